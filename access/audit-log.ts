@@ -1,4 +1,7 @@
-/** Writes one JSON line per change or refusal, using CloudTrail's field names (W4, docs/security/audit-log.md). */
+/**
+ * The audit log: one JSON line per change or rejected request, using CloudTrail's field names (W4,
+ * docs/security/audit-log.md).
+ */
 import { randomUUID } from "node:crypto";
 import type { Clock } from "../core/clock.js";
 import type { Principal } from "./principal.js";
@@ -21,8 +24,8 @@ export interface AuditEvent {
 const IDENTITY_TYPES = { administrator: "Root", user: "IAMUser", session: "AssumedRole" } as const;
 const REPEATS_MS = 60_000;
 /**
- * Distinct refusals logged per `REPEATS_MS`. Unauthenticated callers have a lower limit, so they cannot crowd out the
- * refusals of authenticated ones.
+ * Maximum number of distinct rejections logged per `REPEATS_MS`. Unauthenticated callers have a lower limit, so they
+ * cannot crowd authenticated callers out of the log.
  */
 const REFUSALS_MAX = 1_000;
 const UNAUTHENTICATED_MAX = 200;
@@ -49,7 +52,10 @@ export class AuditLog {
     this.#line(event);
   }
 
-  /** Logs the first occurrence of a refusal immediately, and its repeats as a single line at the end of the minute. */
+  /**
+   * Logs a rejected request immediately the first time it occurs. Repeats are counted and logged as a single line at
+   * the end of the minute.
+   */
   refused(event: AuditEvent): void {
     const { sourceIp, principal, name, errorCode, errorMessage } = event;
     const kind = [sourceIp, principal?.arn, name, errorCode, errorMessage].join("\n");

@@ -1,8 +1,8 @@
 /** The permissions that a request requires. Operations declare them, and a single gate checks them (P2). */
 
 /**
- * Undefined means the request has no such key. Null means the value cannot be determined, which satisfies every Deny
- * and no Allow (P6).
+ * The value of a condition key. Undefined means the request has no such key. Null means the value cannot be determined,
+ * in which case the condition is true in a Deny and false in an Allow (P6).
  */
 export type ConditionValue = string | readonly string[] | null | undefined;
 
@@ -18,7 +18,10 @@ export interface Permission {
   readonly values?: Readonly<Record<string, () => ConditionValue>> | undefined;
   /** Policy JSON that refers to principals by their unique ids (P8). */
   readonly resourcePolicy?: string | undefined;
-  /** A role's trust policy as JSON. Unlike a resource policy, it must allow the request. */
+  /**
+   * A role's trust policy as JSON. Unlike a resource policy, it is mandatory: the request is denied unless this policy
+   * allows it.
+   */
   readonly trustPolicy?: string | undefined;
   readonly resourceTags?: (() => ReadonlyMap<string, string>) | undefined;
   readonly requestTags?: (() => ReadonlyMap<string, string>) | undefined;

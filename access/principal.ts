@@ -1,4 +1,7 @@
-/** Immutable. The same object is reused until the principal changes, so it can serve as a cache key (P3). */
+/**
+ * An authenticated identity. It is immutable, and the same object is reused until the identity changes, so it can serve
+ * as a cache key (P3).
+ */
 export interface Principal {
   /** The administrator is exempt from all policies. */
   readonly kind: "administrator" | "user" | "session";
@@ -21,12 +24,14 @@ export interface Principal {
   readonly sessionPolicySources?: readonly string[] | undefined;
 }
 
-/** Returns the principal's account id. A cluster is a single account, so every resource has the same id. */
+/**
+ * Returns the principal's account id. A cluster is a single account, so this is also the account id of every resource.
+ */
 export function accountIdOf({ arn }: Principal): string {
   return arn.split(":", 5)[4]!;
 }
 
-/** Immutable. The same object is reused until the key changes. */
+/** A secret key and its owner. It is immutable, and the same object is reused until the key changes. */
 export interface AccessKey {
   readonly secretAccessKey: string;
   readonly principal: Principal;

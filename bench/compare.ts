@@ -25,7 +25,8 @@ const builds = [OWN_BUILD, pathToFileURL(`${resolve(options.otherBuild)}/`)];
 const results: Result[] = [];
 console.log("ratio: this build over the other one; median of the rounds (quartiles)");
 for (const nodes of options.nodes) {
-  // Start both concurrently. A cluster that starts first uses a few percent more CPU, regardless of its build.
+  // Start both clusters concurrently, because a cluster that starts first uses a few percent more CPU, regardless of
+  // its build.
   const starting = builds.map((build) =>
     BenchCluster.start({ nodes, nodeFlags: [], build, ...securityOf(options) }),
   );

@@ -19,7 +19,7 @@ import { median, quantile } from "./load/quantile.js";
 const WORKERS = 64;
 const SLICE_MS = 1_000;
 const WARM_UP_MS = 6_000;
-/** Long enough for V8 to compile the write path on three fresh nodes. */
+/** Warm-up before measuring index lag. It is long enough for V8 to compile the write path on three fresh nodes. */
 const LAG_WARM_UP_MS = 30_000;
 const LAG_MS = 10_000;
 const LAG_PROBES = 400;
@@ -30,7 +30,7 @@ const PROGRESS_MS = 10_000;
 const DESCRIBE_MS = 2_000;
 const STREAM_RECORDS = 100_000;
 const TEXT = "x".repeat(300);
-/** Stored in each item so that every write changes it. No-op writes produce no stream record. */
+/** A counter stored in each item, so that every write changes the item. No-op writes produce no stream record. */
 let writes = 0;
 
 const { values } = parseArgs({
@@ -167,7 +167,7 @@ async function measureCosts(client: CoveyClient, cluster: BenchCluster): Promise
     for (const [name, found] of costs) {
       const before = await cluster.cpuMicroseconds();
       const count = await write(client, name, afterMs(SLICE_MS));
-      // Wait for the index feed to finish, since it is part of the writes' cost.
+      // Wait for the index updates to finish, since they are part of the cost of the writes.
       await sleep(100);
       found.push(((await cluster.cpuMicroseconds()) - before) / count);
     }
@@ -263,7 +263,10 @@ function secondsSince(beganMs: number): number {
   return (performance.now() - beganMs) / 1_000;
 }
 
-/** Resolves to a function that reports how much the cluster has fed to indexes since this call. */
+/**
+ * Resolves to a function that reports how many rows the cluster has sent to indexes since this call, and in how many
+ * runs.
+ */
 async function watchFeed(cluster: BenchCluster): Promise<() => Promise<string>> {
   const read = () =>
     Promise.all([cluster.total("covey_outbox_rows_fed_total"), cluster.total("covey_outbox_runs_total")]);

@@ -17,7 +17,10 @@ import { describeMachine } from "./machine.js";
 import { parseOptions, securityOf } from "./options.js";
 
 const DOCS = new URL("../../docs/", import.meta.url);
-/** dynalite runs between the first two clusters, so that each of their windows is adjacent to one of its own. */
+/**
+ * Position of dynalite in the run order. It runs between the first two clusters, so that both are measured right before
+ * or after dynalite.
+ */
 const DYNALITE_AT = 1;
 
 const options = parseOptions(process.argv.slice(2), {

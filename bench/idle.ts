@@ -39,9 +39,9 @@ const { values } = parseArgs({
 interface IdleStats extends MemoryUse {
   readonly build: string;
   readonly node: number;
-  /** Percentage of one core. */
+  /** CPU use as a percentage of one core. */
   readonly cpuPercent: number;
-  /** Summed over all of the node's threads. */
+  /** Wakeups per second, summed over all of the node's threads. */
   readonly wakesPerSecond: number;
   readonly threads: readonly ThreadUse[];
 }

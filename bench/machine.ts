@@ -1,4 +1,4 @@
-/** The machine and commit that produced a result. Results cannot be compared without this. */
+/** The machine and commit that produced a result, recorded so that results can be compared. */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { cpus, release, tmpdir, totalmem, type } from "node:os";
@@ -40,8 +40,8 @@ function filesystemOf(path: string): string {
 }
 
 /**
- * Returns the filesystem type of `path`, given `mounts` in fstab(5) format. The longest matching mount point wins, and
- * the last one breaks ties.
+ * Returns the filesystem type of `path`, given `mounts` in fstab(5) format. Uses the longest matching mount point, or
+ * the last one listed if there is a tie.
  */
 export function filesystemIn(mounts: string, path: string): string {
   let found = { directory: "", type: "unknown" };

@@ -21,7 +21,7 @@ export interface Measurement extends Scenario {
   readonly serverCpuMicroseconds: number;
   /** The load generator's CPU time per operation. */
   readonly clientCpuMicroseconds: number;
-  /** Cores used by other processes during the measurement. A high value degrades all other results. */
+  /** Cores used by other processes during the measurement. If this is high, the other results are less reliable. */
   readonly otherCores: number;
   /** Target for `serverCpuMicroseconds`, or `null` if there is none. */
   readonly budget: Budget | null;

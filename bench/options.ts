@@ -31,7 +31,10 @@ export interface BenchOptions {
   readonly keys: Distribution;
   readonly items: number;
   readonly encryptAtRest: boolean;
-  /** Windows per server and load in a comparison. `warmUpRounds` more run before the first load. */
+  /**
+   * Number of windows that each server runs per load in a comparison. `warmUpRounds` extra rounds run before the first
+   * load.
+   */
   readonly rounds: number;
   readonly warmUpRounds: number;
   /** The `dist` folder to compare with. */
@@ -41,8 +44,8 @@ export interface BenchOptions {
   readonly updatesDocs: boolean;
   readonly durability: (typeof DURABILITIES)[number];
   /**
-   * Warm-up before the first operation of each protocol. It is longer because V8 is slow to compile three nodes' code
-   * on two cores.
+   * Warm-up before the first load of each protocol. It is longer than `warmUpMs` because V8 takes a while to compile
+   * the code of three nodes on two cores.
    */
   readonly firstWarmUpMs: number;
   readonly warmUpMs: number;

@@ -18,7 +18,10 @@ interface Variant {
   readonly name: string;
   readonly encryptAtRest?: true;
   readonly tls?: true;
-  /** If set, signatures are verified and this principal signs. The administrator skips policy evaluation. */
+  /**
+   * The principal that signs requests. Signatures are verified only if this is set. No policies are evaluated for the
+   * administrator.
+   */
   readonly signer?: "administrator" | "user";
 }
 

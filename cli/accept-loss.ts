@@ -1,4 +1,7 @@
-/** Implements `covey accept-loss`, which lets a distrusted store vote again without being rebuilt (R33). */
+/**
+ * Implements `covey accept-loss`, which lets a node whose store may have lost data vote again without rebuilding the
+ * store (R33).
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { newId } from "../core/system.js";

@@ -6,9 +6,9 @@ export type Log = (what: object, message: string) => void;
 
 export interface CommandContext {
   readonly clock: Clock;
-  /** "host:port" of the admin port that a locally started node would use. */
+  /** "host:port" of the admin port that a node started on this machine would use. */
   readonly adminAddress: string;
-  /** "host:port" of that node's DynamoDB endpoint. */
+  /** "host:port" of the DynamoDB endpoint that a node started on this machine would use. */
   readonly httpAddress: string;
   /** Writes to standard output. */
   readonly print: (text: string) => void;

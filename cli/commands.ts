@@ -77,7 +77,7 @@ export function addClusterCommands(program: Command, context: CommandContext): v
   addAutoscaleCommand(program, context, report);
 }
 
-/** The node checks the range. */
+/** Parses a replica count. The range is validated later, by the node. */
 function parseReplicas(text: string): number {
   if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError("It must be a whole number.");
   return Number(text);

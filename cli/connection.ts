@@ -18,7 +18,7 @@ import { SystemClock } from "../core/system.js";
 import { CommandError } from "./command-context.js";
 
 const TIMEOUT_MS = 60_000;
-/** The same reload intervals that nodes use. */
+/** Reload intervals for secrets and CAs. Nodes use the same values. */
 const FILE_RELOAD_MS = 2_000;
 const COMMAND_RELOAD_MS = 60_000;
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\]):\d+$/;
@@ -34,7 +34,7 @@ export interface HttpRequest {
   readonly address: string;
   /** Includes the query string. */
   readonly path: string;
-  /** Service name for the signature. The admin port is "covey". */
+  /** Service name for the signature. Use "covey" for the admin port. */
   readonly service: "dynamodb" | "iam" | "sts" | "covey";
   /** Defaults to POST if there is a body, and GET otherwise. */
   readonly method?: string | undefined;
@@ -53,7 +53,7 @@ export interface ConnectionSettings {
   readonly usesTls: boolean;
   /** Trusted CAs as PEM. If undefined, Node.js's default CAs are used. */
   readonly ca: string | undefined;
-  /** If undefined, certificates must match the host in the address. */
+  /** The name to verify the server's certificate against. Defaults to the host in the address. */
   readonly serverName: string | undefined;
   /** If undefined, requests are not signed. */
   readonly credentials: Credentials | undefined;
@@ -118,8 +118,9 @@ export class Connection {
   }
 
   /**
-   * Returns options for a long-running `CoveyClient` that pick up rotations until `stop` is called. If a reload fails,
-   * `onError` is called once and the last settings stay in effect. Rejects like `settings`.
+   * Returns options for a long-running `CoveyClient` that keep picking up rotated secrets and CAs until `stop` is
+   * called. If a reload fails, `onError` is called once and the previous settings stay in effect. Rejects with
+   * CommandError if the initial load fails.
    */
   async follow(onError: (error: Error) => void): Promise<FollowedOptions> {
     let settings = await this.settings();
@@ -142,7 +143,10 @@ export class Connection {
     };
   }
 
-  /** Sends one request, signing it if there are credentials. Rejects like `settings`, or with the socket's error. */
+  /**
+   * Sends one request, signing it if there are credentials. Rejects with CommandError if the settings cannot be loaded,
+   * or with the socket's error.
+   */
   async send(request: HttpRequest): Promise<HttpReply> {
     const settings = await this.settings();
     const { address } = request;
@@ -151,7 +155,8 @@ export class Connection {
     try {
       return await this.#sendTo(`https://${address}`, request, settings);
     } catch (error) {
-      // A cluster on loopback has a secret but no TLS by default. Never fall back to plaintext for any other address.
+      // Retry in plaintext if a loopback port does not speak TLS, because by default a loopback cluster has a secret
+      // but no TLS. Never do this for any other address.
       const isPlain = /wrong version number|packet length too long/.test((error as Error).message);
       if (!isPlain) throw error;
       if (!LOOPBACK.test(address) || this.#environment["COVEY_TLS"] === "true")
@@ -211,7 +216,8 @@ async function readSettings(
     (secrets && authorityCertificates(secrets));
   const ca = ownCa ?? (await readAuthorities(environment["AWS_CA_BUNDLE"]));
   const isClusterCa = ca !== undefined && isClusterBundle(ca);
-  // AWS_CA_BUNDLE may be meant for something else, such as a company's proxy.
+  // AWS_CA_BUNDLE turns on TLS only if it holds cluster CAs, because it may be meant for something else, such as a
+  // corporate proxy.
   const suggestsTls = (ownCa !== undefined || isClusterCa) && environment["COVEY_INSECURE"] !== "true";
   const administrator = secrets && administratorKey(secrets[0]!);
   return {
@@ -225,7 +231,7 @@ async function readSettings(
 async function readAuthorities(file: string | undefined): Promise<string | undefined> {
   if (!file) return undefined;
   const pem = await readFile(file, "utf8");
-  // With an empty string, Node.js would fall back to trusting the public CAs.
+  // Reject a file without certificates. Given an empty string, Node.js would fall back to trusting the public CAs.
   if (!pem.includes("CERTIFICATE-----")) throw new Error(`${file} contains no certificate`);
   return pem;
 }

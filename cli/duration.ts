@@ -2,7 +2,7 @@
 import { InvalidArgumentError, Option } from "commander";
 import { DURATION, formatQuantity, parseQuantity } from "../node/config/quantities.js";
 
-/** Node.js fires a timer immediately if its delay exceeds 24.8 days. */
+/** Longest accepted duration. Node.js fires a timer immediately if its delay exceeds 24.8 days. */
 const DURATION_MS_MAX = 24 * 86_400_000;
 
 /**

@@ -28,7 +28,7 @@ export async function changeMembers(
   context: CommandContext,
 ): Promise<void> {
   const cluster = new FailoverClient([options.admin], Connection.of(options));
-  // The node given by --admin may be the one that is leaving.
+  // Find the other members to fall back on, because the node given by --admin may be the one that is leaving.
   await cluster.discoverMembers();
   const { members, epoch } = await cluster.ask((node) => node.call("topology"));
   const leaving =
@@ -46,7 +46,7 @@ export async function changeMembers(
   context.print("done\n");
 }
 
-/** Throws CommandError if the decommission was canceled. */
+/** Returns true once the member has left the cluster. Throws CommandError if its decommission was canceled. */
 function hasLeft({ members }: TopologyView, { nodeId, name }: TopologyView["members"][number]): boolean {
   const member = members.find((member) => member.nodeId === nodeId);
   if (member !== undefined && member.state !== "leaving")
@@ -54,7 +54,10 @@ function hasLeft({ members }: TopologyView, { nodeId, name }: TopologyView["memb
   return member === undefined;
 }
 
-/** Resolves to the epoch of the resulting topology, or undefined if there is nothing to do. */
+/**
+ * Shows the plan, asks for confirmation and commits it. Resolves to the new topology's epoch, or undefined if there is
+ * nothing to do.
+ */
 async function commitPlan(
   cluster: FailoverClient,
   change: RouteInput<"plan">,
@@ -63,7 +66,7 @@ async function commitPlan(
 ): Promise<number | undefined> {
   const plan = await cluster.ask((node) => node.call("plan", change));
   print(describePlan(plan, members));
-  // Even a plan without moves makes a joining member active.
+  // If a member is joining, commit even a plan with no moves, because committing it makes the member active.
   const changesMembers = "node" in change || members.some(({ state }) => state === "joining");
   if (!changesMembers && plan.summary.length === 0 && plan.partitions === 0) return undefined;
   if (!isAgreed && !(await confirm("Commit this plan?"))) throw new CommandError("not committed");
@@ -121,7 +124,10 @@ async function untilEnded(
   }
 }
 
-/** Returns undefined if no node responds. That may be transient, and the plan is already committed. */
+/**
+ * Fetches the topology, or returns undefined if no node responds. The caller keeps waiting, because the outage may be
+ * transient and the plan is already committed.
+ */
 async function fetchTopology(cluster: FailoverClient): Promise<TopologyView | undefined> {
   try {
     return await cluster.ask((node) => node.call("topology"));

@@ -56,7 +56,10 @@ export function createProgram(startNode: StartNode): Command {
   return program;
 }
 
-/** Returns the address of a node started with the same environment variables, for example in the same container. */
+/**
+ * Returns the address that a node started with the same environment variables would listen on, such as a node in the
+ * same container.
+ */
 function localAddress(listener: "admin" | "http", environment: NodeJS.ProcessEnv): string {
   const host = environment[variableOf(`${listener}Host`)] ?? "127.0.0.1";
   const port =

@@ -16,7 +16,7 @@ interface ClusterOptions extends ConnectionOptions {
 
 interface MemberSecrets {
   readonly name: string;
-  /** An error message if the node could not be queried. */
+  /** The node's reply, or an error message if it could not be queried. */
   readonly view: RouteOutput<"secret"> | string;
 }
 
@@ -77,8 +77,9 @@ async function showSecrets(options: ClusterOptions, { print }: CommandContext): 
 }
 
 /**
- * All nodes must agree on the secrets. A node that lacks the first secret could not read the rewrapped keys, and a node
- * with a different first secret would wrap new keys with that one.
+ * Re-encrypts all stored keys with the first secret, after checking that all nodes have the same secrets. A node
+ * without that secret could not read the keys afterwards, and a node with a different first secret would keep using it
+ * for new keys.
  */
 async function rewrap(options: ClusterOptions, { print }: CommandContext): Promise<void> {
   const [first] = await agreedFingerprints(await askMembers(options), options);
@@ -106,8 +107,8 @@ async function askMembers(options: ClusterOptions): Promise<MemberSecrets[]> {
 }
 
 /**
- * Returns the shared fingerprints. Throws CommandError unless all members have the same secrets in the same order, as
- * must this command if it was given any.
+ * Returns the fingerprints of the cluster's secrets. Throws CommandError unless all members have the same secrets in
+ * the same order. If this command was given secrets, they must match too.
  */
 async function agreedFingerprints(
   members: readonly MemberSecrets[],

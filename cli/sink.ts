@@ -1,6 +1,6 @@
 /**
- * `covey sink` delivers a table's changes until it is stopped. Secrets come from the environment, because other users
- * of the machine can read the command line.
+ * `covey sink` delivers a table's changes until it is stopped. Secrets are read from the environment, because
+ * command-line arguments are visible to other users of the machine.
  */
 import { type Command, InvalidArgumentError, Option } from "commander";
 import {

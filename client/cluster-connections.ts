@@ -27,7 +27,10 @@ export interface ClusterConnectionsOptions {
   readonly callsInFlightMax: number;
 }
 
-/** Maximum age of the cached topology. Node states and leaders can change without a new epoch. */
+/**
+ * Maximum age of the cached topology. It needs periodic refreshing because node states and leaders can change without a
+ * new epoch.
+ */
 const TOPOLOGY_OLD_MS = 10_000;
 
 /** Minimum interval between background refreshes, no matter how many requests fail. */
@@ -66,8 +69,9 @@ export class ClusterConnections {
   };
 
   /**
-   * Chooses the connection for a request; `undefined` while no topology is known. If no node is reachable at its own
-   * address, this falls back to a seed that has returned this cluster's topology. `nodeId` is then absent.
+   * Chooses the connection for a request, or returns `undefined` if no topology is known yet. If the chosen node seems
+   * unreachable at its advertised address, falls back to the address that last returned the topology and omits
+   * `nodeId`.
    */
   choose(
     route: Route,
@@ -122,7 +126,8 @@ export class ClusterConnections {
   refreshSoon(): void {
     const nowMs = this.#options.clock.monotonicMs();
     if (this.#closed || this.#refreshing || nowMs < this.#refreshedMs + REFRESH_INTERVAL_MS) return;
-    // Keep the old topology on failure. If no node is reachable, the requests themselves will report it.
+    // If the refresh fails, keep the old topology. If all nodes are unreachable, the requests will fail with their own
+    // errors.
     this.refresh().catch(() => undefined);
   }
 

@@ -38,7 +38,10 @@ export interface CoveyClientOptions {
    * causes more needless retries when nodes are just slow.
    */
   readonly attemptTimeoutMs?: number;
-  /** An access key, or a function that provides one, such as those of the AWS SDK. Default: calls are not signed. */
+  /**
+   * An access key, or a function that returns one, such as an AWS SDK credential provider. By default, calls are not
+   * signed.
+   */
   readonly credentials?: CredentialsSource | undefined;
   readonly retryPolicy?: RetryPolicy;
   /** Maximum queued and in-flight requests. Further requests fail with ThrottlingException. Default 10,000. */
@@ -162,7 +165,10 @@ export class CoveyClient {
     return this.#run("DescribeTimeToLive", input, options);
   }
 
-  /** Rejects with ConditionalCheckFailedError if the condition fails. So do `updateItem` and `deleteItem`. */
+  /**
+   * Writes an item. Like `updateItem` and `deleteItem`, rejects with ConditionalCheckFailedError if the condition
+   * fails.
+   */
   putItem(input: requests.PutItemInput, options?: requests.CallOptions): Promise<requests.WriteOutput> {
     return this.#run("PutItem", input, options);
   }
@@ -241,7 +247,7 @@ export class CoveyClient {
     return items;
   }
 
-  /** Resolves even if some statements fail. Each statement gets its own response. */
+  /** Runs a batch of PartiQL statements and returns a separate result for each. Resolves even if some of them fail. */
   batchExecuteStatement(
     input: requests.BatchExecuteStatementInput,
     options?: requests.CallOptions,
@@ -250,7 +256,7 @@ export class CoveyClient {
   }
 
   /**
-   * Builds a transaction that commits actions on items in any tables atomically:
+   * Builds an atomic transaction, which can span multiple items and tables:
    *
    *     await client.transaction().put({ tableName: "orders", item }).delete({ tableName: "carts", key }).commit();
    */
@@ -265,8 +271,8 @@ export class CoveyClient {
 
   /**
    * Reads up to 100 items from a consistent snapshot. Resolves to the items in order, with `undefined` for missing
-   * ones. Retries conflicts with writers, and rejects with TransactionCanceledError if they persist or if the items
-   * exceed 4 MB.
+   * ones. Retries if the read conflicts with a write. Rejects with TransactionCanceledError if the conflicts persist or
+   * the items exceed 4 MB.
    */
   readTransaction(
     gets: readonly GetAction[],

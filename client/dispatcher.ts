@@ -29,7 +29,7 @@ export interface DispatchRequest {
   /** Undefined if the request does not target a single partition. */
   readonly token: number | undefined;
   readonly purpose: "leader" | "replica";
-  /** Without an id, only read-only requests can be retried after they have been sent. */
+  /** Lets nodes deduplicate retries of a write. Without it, a write that may have taken effect cannot be retried. */
   readonly operationId: string | undefined;
   /** Set if an earlier call may already have sent this write with the same operation id. */
   readonly retry: boolean;
@@ -133,21 +133,24 @@ function isNodeFailure(error: CoveyError): boolean {
 
 /** Returns the error to throw after the last attempt has failed. */
 function finalError(request: DispatchRequest, last: CoveyError, doubt: CoveyError | undefined): CoveyError {
-  // An auth failure does not rule out that an earlier attempt, from this call or another, took effect.
+  // An auth failure only proves that this attempt had no effect. If an earlier attempt, from this call or a previous
+  // one, may have taken effect, report an unknown outcome.
   if (isAccessRefusal(last) && !request.changesNothing && (request.retry || doubt !== undefined))
     return new UnknownOutcomeError(
       `an earlier attempt at ${request.operation} may have taken effect, and this one was refused: ${last.message}`,
       last,
       last.code,
     );
-  // An error about the request itself is definitive, regardless of earlier attempts.
+  // An error about the request itself, as opposed to a node failure or throttling, is returned as is, regardless of
+  // earlier attempts.
   const isResponse = last.outcome === "none" && !isNodeFailure(last) && last.code !== "ThrottlingException";
-  // For a transaction, however, only a cancellation proves that an earlier attempt will not commit (T11, T12).
+  // Transactions are the exception: only a cancellation proves that an earlier attempt will not commit (T11, T12).
   const leavesDoubt =
     doubt !== undefined && request.isTransaction && last.code !== "TransactionCanceledException";
   if (isResponse && !leavesDoubt) return last;
   if (!doubt) {
-    // An earlier call with the same operation id may have taken effect even though this one was rejected (R11).
+    // If an earlier call used the same operation id, the write may have taken effect even though this call was
+    // rejected, so the outcome may have to be reported as unknown (R11).
     const refusal = request.retry ? errorForRetriedWrite(last) : last;
     return refusal === last ? last : new UnknownOutcomeError(refusal.message, last);
   }

@@ -29,8 +29,9 @@ export interface ActionFailure {
   readonly code: string;
   readonly message?: string;
   /**
-   * The item that failed its condition, if `returnValuesOnConditionCheckFailure` requested it. It may be missing if a
-   * response was lost (the cluster records a cancellation without its items), or if these items total more than 4 MB.
+   * The item that failed its condition, if `returnValuesOnConditionCheckFailure` requested it. It may be missing if the
+   * failed items total more than 4 MB, or if the original response was lost, because the cluster does not store items
+   * with a cancellation.
    */
   readonly item?: Record<string, NativeValue>;
 }
@@ -67,8 +68,8 @@ function failuresIn(details: CoveyError["details"]): ActionFailure[] {
 }
 
 /**
- * The write may have taken effect, or may still do so. The client has already retried it where that was safe. To
- * resolve this, read the item, resend the write with the same `operationId`, or commit the transaction again.
+ * The write may have taken effect, or may still take effect. The client has already made any retries that were safe. To
+ * find out what happened, read the item, resend the write with the same `operationId`, or commit the transaction again.
  */
 export class UnknownOutcomeError extends CoveyError {
   constructor(message: string, cause: unknown, code: ErrorCode = "InternalServerError") {
@@ -81,7 +82,7 @@ const CLASSES: Partial<Record<ErrorCode, typeof CoveyError>> = {
   TransactionCanceledException: TransactionCanceledError,
 };
 
-/** Converts the error message in a response or in a call's trailing metadata to a CoveyError. */
+/** Converts a protobuf `Error`, from a response or a call's trailing metadata, to a CoveyError. */
 export function errorFromMessage(message: covey.v1.Error.$Properties): CoveyError {
   const code = (message.code || "InternalServerError") as ErrorCode;
   const outcome: Outcome = message.outcome === covey.v1.Outcome.OUTCOME_NONE ? "none" : "unknown";

@@ -118,7 +118,7 @@ function unmarshalNumber(text: string): NativeNumber {
   const number = Number(text);
   if (Number.isSafeInteger(number) && !text.includes(".")) return number;
   if (/^-?\d+$/.test(text)) return BigInt(text);
-  // Both strings parse to the same double, so they are equal if their significant digits match.
+  // Both strings parse to the same double, so they represent the same number if their significant digits match.
   const isExact = significantDigits(String(number)) === significantDigits(text);
   return isExact ? number : new DecimalNumber(text);
 }

@@ -17,9 +17,9 @@ const CHANNEL_OPTIONS: ChannelOptions = {
   "grpc.keepalive_timeout_ms": 5_000,
   "grpc.initial_reconnect_backoff_ms": 100,
   "grpc.max_reconnect_backoff_ms": 2_000,
-  // The client does its own retries, because only it knows which are safe.
+  // Disable gRPC's retries. The client does its own, because gRPC cannot tell which requests are safe to retry.
   "grpc.enable_retries": 0,
-  // With the shared pool, a new channel could inherit a stuck connection.
+  // Use a private subchannel pool. With the shared pool, a new channel could inherit a stuck connection.
   "grpc.use_local_subchannel_pool": 1,
   "grpc.service_config_disable_resolution": 1,
 };
@@ -66,7 +66,7 @@ export class NodeChannel {
         this.#cancelTimeout();
         this.#timeoutMs = connectTimeoutMs;
       }
-      // Deferred, because gRPC calls back in the middle of its own state change.
+      // Defer the next check to a microtask, because gRPC invokes the callback in the middle of its own state change.
       channel.watchConnectivityState(state, Infinity, () => queueMicrotask(() => watch(wasReady || isReady)));
     };
     channel.getConnectivityState(true);

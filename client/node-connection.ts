@@ -2,8 +2,8 @@
  * The connection to one node. A single Pipeline stream carries all calls, and calls made in the same event-loop turn
  * share a frame.
  *
- * A call is queued until the connection is up and the window has room. If it fails while queued, its outcome is `none`.
- * Once it has been sent, the outcome is `unknown` until the response arrives.
+ * A call is queued until the connection is up and fewer than `callsInFlightMax` calls are in flight. If it fails while
+ * queued, its outcome is `none`. Once it has been sent, the outcome is `unknown` until the response arrives.
  */
 import {
   connectivityState,
@@ -30,12 +30,12 @@ export interface ConnectionCall {
   /** DynamoDB JSON in UTF-8. */
   readonly body: Uint8Array;
   readonly operationId: string | undefined;
-  /** The operation was already sent to this node or another one. */
+  /** True if the operation was already sent to this node or another one. */
   readonly retry: boolean;
   readonly timeoutMs: number;
   /** Set if the node was chosen as the presumed leader of this partition. */
   readonly leaderOfPartition: PartitionId | undefined;
-  /** Writes that an eventual read must reflect. */
+  /** This client's earlier writes, which an eventually consistent read must reflect. */
   readonly written: readonly Written[];
 }
 
@@ -176,7 +176,7 @@ export class NodeConnection {
     signal?: AbortSignal,
   ): AsyncGenerator<Response, void> {
     const metadata = await this.#sign(method.path);
-    // A signal that is already aborted will not fire the listener below.
+    // Check the signal first, because the abort listener below will not fire if it is already aborted.
     if (signal?.aborted === true) return;
     this.#requireOpen();
     const call = this.#channel.open().makeServerStreamRequest(
@@ -197,7 +197,7 @@ export class NodeConnection {
       if (isTransportFailure(failure.cause)) this.#suspect();
       throw failure;
     } finally {
-      // gRPC emits the cancellation as an error event.
+      // Ignore the error event that gRPC emits when the call is canceled.
       call.on("error", () => undefined);
       call.cancel();
       this.#streamCalls.delete(cancel);
@@ -288,7 +288,7 @@ export class NodeConnection {
     this.#flush(stream);
   }
 
-  /** Sends as many queued calls as the window allows. */
+  /** Sends queued calls until the in-flight limit is reached or the stream applies backpressure. */
   #flush(stream: Stream): void {
     let calls: covey.v1.Call.$Properties[] = [];
     let bytes = 0;
@@ -318,7 +318,7 @@ export class NodeConnection {
     this.#isSuspect = false;
     for (const reply of frame.replies ?? []) {
       const pending = this.#sent.get(reply.id!);
-      // The call has already timed out.
+      // Ignore replies to calls that have already timed out.
       if (!pending) continue;
       this.#sent.delete(reply.id!);
       pending.cancelTimer();
@@ -341,7 +341,8 @@ export class NodeConnection {
     if (!pending) return;
     this.#queue.delete(id);
     this.#sent.delete(id);
-    // One slow call does not make the node suspect if it responded to other calls in the meantime.
+    // Mark the node as suspect only if it was silent for the whole timeout. One slow call is not enough if other calls
+    // got responses.
     const silentMs = this.#options.clock.monotonicMs() - this.#repliedMs;
     if (silentMs >= pending.call.timeoutMs) this.#suspect();
     pending.reject(

@@ -55,7 +55,8 @@ export class PartitionKeys {
     } catch (error) {
       if (error instanceof CoveyError && error.code === "AccessDeniedException")
         this.#keep(tableName, undefined);
-      // The request is still sent, to any node, and will report the underlying problem itself.
+      // Ignore the failed lookup. The request is sent to an arbitrary node and, if the problem persists, fails with its
+      // own error.
       return undefined;
     } finally {
       this.#asked.delete(tableName);

@@ -23,11 +23,14 @@ interface Traits {
   readonly effect: "read" | "write" | "definition";
   /** An atomic write of several items. */
   readonly isTransaction?: true;
-  /** The member that holds the item's key, or the key condition. */
+  /** The request field that holds the item's key or the key condition. */
   readonly key?: "Item" | "Key" | "KeyConditionExpression";
 }
 
-/** A test compares these with the traits that the server's operations declare. */
+/**
+ * Routing and retry traits, keyed by operation name. A test checks that they match what the server's operations
+ * declare.
+ */
 const TRAITS: Readonly<Record<string, Traits>> = {
   PutItem: { effect: "write", key: "Item" },
   UpdateItem: { effect: "write", key: "Key" },
@@ -95,7 +98,7 @@ function partitionKeyValue(operation: string, input: Json, name: string): Attrib
   const { key } = traitsOf(operation);
   if (key === undefined) return undefined;
   if (key === "KeyConditionExpression") {
-    // A global index is partitioned by its own key.
+    // Do not derive a token for an index query, because a global index is partitioned by its own key.
     return input["IndexName"] === undefined ? equalityIn(input, name) : undefined;
   }
   const item = input[key];

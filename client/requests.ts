@@ -12,8 +12,8 @@ export interface CallOptions {
   /** Defaults to the client's `requestTimeoutMs`. */
   readonly timeoutMs?: number;
   /**
-   * Idempotency key for a write, up to 64 characters. For 10 minutes, a request with the same id returns the first
-   * result. By default, each call gets a new id.
+   * Idempotency key for a write, up to 64 characters. Repeating a request with the same id within 10 minutes returns
+   * the original result. By default, each call gets a new id.
    */
   readonly operationId?: string;
 }
@@ -55,7 +55,7 @@ interface IndexThroughput {
   };
 }
 
-/** The key has 1 to 4 partition attributes, then up to 4 sort attributes. */
+/** A global secondary index. Its key has 1 to 4 partition attributes, followed by up to 4 sort attributes. */
 export interface GlobalIndex extends Index, IndexThroughput {}
 
 export interface GlobalIndexDescription extends GlobalIndex {
@@ -217,8 +217,8 @@ export interface GetItemInput extends ExpressionNames {
   readonly tableName: string;
   readonly key: NativeItem;
   /**
-   * If true, the read reflects all previously acknowledged writes. By default, it returns the recent state of any
-   * replica.
+   * If true, the read reflects all previously acknowledged writes. By default, any replica can serve the read, so the
+   * result may be slightly stale.
    */
   readonly consistentRead?: boolean;
   readonly projectionExpression?: string;

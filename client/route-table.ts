@@ -28,8 +28,8 @@ export interface TopologyPartition {
 }
 
 /**
- * The purpose is `leader` for writes and strong reads, and `replica` for eventual reads. Without a partition, any
- * node will do.
+ * Where a request should go. `purpose` is `leader` for writes and strongly consistent reads, and `replica` for
+ * eventually consistent reads. Without a partition, any node will do.
  */
 export interface Route {
   readonly partition?: PartitionId | undefined;
@@ -66,8 +66,8 @@ export class RouteTable {
       );
     }
     if (topology.epoch < this.epoch) return;
-    // A node that has just started knows all members, but not the addresses of those it has not yet been in contact
-    // with.
+    // Drop nodes without an address. A node that has just started knows every member, but learns a member's address
+    // only after contact with it.
     const nodes = topology.nodes.filter(({ address }) => address !== "");
     this.#topology = { ...topology, nodes };
     this.#leaders = topology.partitions.map(({ leader }) => leader);

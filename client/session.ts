@@ -1,6 +1,7 @@
 /**
- * Tracks the log index of this client's latest write to each partition. Eventual reads send this index, and the node
- * waits briefly until it has applied it. The client therefore reads its own writes on any node.
+ * Tracks the log index of this client's latest write to each partition. Eventually consistent reads include this index,
+ * and the node waits briefly until it has applied the log that far. This lets the client read its own writes on any
+ * node.
  */
 import type { LogIndex, PartitionId } from "../core/ids.js";
 
@@ -17,7 +18,10 @@ export class Session {
     if (before === undefined || before.index < written.index) this.#written.set(written.partition, written);
   }
 
-  /** Returns the writes that a read of `partition` must reflect, or those of all partitions if it is undefined. */
+  /**
+   * Returns this client's latest write to `partition`, which a read must reflect. If `partition` is undefined, returns
+   * the latest write to every partition.
+   */
   writtenTo(partition: PartitionId | undefined): readonly Written[] {
     if (partition === undefined) return [...this.#written.values()];
     const written = this.#written.get(partition);

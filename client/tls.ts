@@ -7,8 +7,9 @@ import { connect } from "node:tls";
 
 export interface TlsOptions {
   /**
-   * CA certificates to trust, in PEM format, as printed by `covey ca`. A function is called for each new connection, so
-   * it can pick up rotated certificates. Defaults to the CAs that Node.js trusts, including `NODE_EXTRA_CA_CERTS`.
+   * CA certificates to trust, in PEM format, as printed by `covey ca`. If this is a function, it is called for each new
+   * connection, so it can pick up rotated certificates. Defaults to the CAs that Node.js trusts, including
+   * `NODE_EXTRA_CA_CERTS`.
    */
   readonly ca?: string | (() => string | undefined) | undefined;
   /** The name that every node's certificate must match. Defaults to the host in the node's address. */

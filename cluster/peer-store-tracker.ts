@@ -1,16 +1,16 @@
 /**
- * Nodes remember the state of each other's stores in order to detect a data directory that was rolled back as a whole
- * (R16). Such a copy cannot detect this by itself.
+ * Tracks the state of the other nodes' stores in order to detect a data directory that was rolled back as a whole
+ * (R16). A rolled-back node cannot detect this on its own.
  *
  * Each node asks the other members for their store generation and for the generation they remember for its own store.
  * It asks a peer within about a second of being notified of a new generation, and asks all peers every ten seconds in
- * case a notification was lost. It only trusts replies to its own requests to a member's known address, because an
- * unsolicited claim would let an outsider take away a node's vote. The results are saved in the store, so they survive
- * a crash.
+ * case a notification was lost. It only trusts replies to requests that it sent to a member's known address, because
+ * otherwise an outsider could take away a node's vote with a forged message. The results are saved in the store, so
+ * they survive a crash.
  *
- * A store's generation increases once a second while the store is being written (`store-generation.ts`). A generation and
- * all earlier writes are durable before peers learn of it, so a store that is behind what its peers remember has lost
- * data.
+ * A store's generation increases once a second while the store is being written (`store-generation.ts`). A generation
+ * and all earlier writes are durable before peers learn of it, so a store that is behind what its peers remember has
+ * lost data.
  */
 import type { Clock } from "../core/clock.js";
 import { ByteReader, ByteWriter } from "../core/byte-writer.js";
@@ -63,7 +63,7 @@ export interface StoreReport {
   readonly yours: StoreState | undefined;
 }
 
-/** Never rejects. `later` means that the node is up but cannot report yet. */
+/** Queries a peer for its report. Never rejects. Resolves to `later` if the node is up but cannot report yet. */
 export type AskStore = (peer: StorePeer) => Promise<StoreReport | "later" | "unreachable">;
 
 export interface PeerStoreTrackerOptions {
@@ -98,7 +98,7 @@ export class PeerStoreTracker {
     this.#known = known;
   }
 
-  /** The store must already have been admitted (`store-admission.ts`). */
+  /** Loads the remembered peer states. The store must already have passed the checks in `store-admission.ts`. */
   static async open(options: PeerStoreTrackerOptions): Promise<PeerStoreTracker> {
     const { store } = options;
     const range = { gte: PREFIX, lt: PREFIX_END, limit: Infinity };
@@ -134,9 +134,9 @@ export class PeerStoreTracker {
   }
 
   /**
-   * Call this before this node's replicas vote. If a peer remembers a newer state of this store than was found at
-   * startup, the store loses its vote, unless an operator has accepted the loss. Skips unreachable peers and waits up
-   * to `waitMs` for the rest.
+   * Asks the peers whether this store was rolled back. Call it before this node's replicas vote. If a peer remembers a
+   * newer state than the store had at startup, the store loses its vote, unless an operator has accepted the loss.
+   * Skips unreachable peers and waits up to `waitMs` for the rest.
    */
   async consult(peers: readonly StorePeer[], waitMs: number): Promise<void> {
     const { clock } = this.#options;
@@ -169,9 +169,10 @@ export class PeerStoreTracker {
   }
 
   /**
-   * Starts polling the other members. If one remembers a newer state of this store, `onOutdated` is called once. The
-   * process must then exit, and it restarts without a vote. It keeps running if it already started without a vote, or
-   * if the loss was accepted and no earlier run can have led with the same ballot rounds.
+   * Starts polling the other members. If one of them remembers a newer state of this store, calls `onOutdated` once.
+   * The process must then exit, and it will restart without a vote. `onOutdated` is not called if the node already
+   * started without a vote, or if an operator accepted the loss and no earlier run could have used the same ballot
+   * rounds as leader.
    */
   start(peers: () => readonly StorePeer[], onOutdated: () => void): void {
     const { clock, fail, generationRecord } = this.#options;
@@ -183,12 +184,15 @@ export class PeerStoreTracker {
     });
   }
 
-  /** Call this when a peer announces a new store generation or has just connected. */
+  /**
+   * Schedules a peer to be polled in the next round. Call this when it announces a new store generation or has just
+   * connected.
+   */
   markChanged(from: NodeId): void {
     this.#quiet.delete(from);
   }
 
-  /** Call this before closing the store. */
+  /** Stops polling and starts a final generation if there were writes. Call this before closing the store. */
   async stop(): Promise<void> {
     this.#stopTimer();
     await this.#turn;
@@ -199,7 +203,8 @@ export class PeerStoreTracker {
     if (await this.#advance()) for (const peer of peers) this.#options.tell(peer);
     const isForAll = this.#turns++ % QUIET_TURNS === 0;
     const asked = peers.filter(({ nodeId }) => isForAll || !this.#quiet.has(nodeId));
-    // Mark peers before asking, because their replies may not cover changes announced from now on.
+    // Mark the peers as quiet before asking them, so that a change announced while the request is in flight triggers
+    // another poll.
     for (const { nodeId } of asked) this.#quiet.add(nodeId);
     const reports = await Promise.all(asked.map((peer) => this.#options.ask(peer)));
     const mutations: Mutation[] = [];
@@ -239,7 +244,8 @@ export class PeerStoreTracker {
   #remember({ nodeId, storeId, address }: StorePeer, own: StoreReport["own"]): Mutation[] {
     if (own.storeId !== storeId) return [];
     const known = this.#known.get(nodeId);
-    // Keep the remembered state of a rolled-back store until its node has detected the rollback and moved past it.
+    // If the peer's store was rolled back, keep the state we remember until the peer has detected the rollback and
+    // advanced its generation past that state.
     const isLater =
       known?.storeId !== storeId || (!isOutdated(own, known) && own.generation > known.generation);
     if (!isLater && address === known.address) return [];
@@ -249,7 +255,7 @@ export class PeerStoreTracker {
     return [{ family: this.#options.store.nodeFamily, key: keyOf(nodeId), value: encodeKnown(news) }];
   }
 
-  /** Returns the newer of two remembered states that show this store was rolled back, or undefined if neither does. */
+  /** Returns `b` if it shows that this store was rolled back and is newer than `a`. Otherwise returns `a`. */
   #laterOf(a: StoreState | undefined, b: StoreState | undefined): StoreState | undefined {
     if (!isOutdated(this.#options.generationRecord, b)) return a;
     return a === undefined || b!.generation > a.generation ? b : a;

@@ -7,7 +7,10 @@ export class BoundedMap<K, V> extends Map<K, V> {
     this.#sizeMax = sizeMax;
   }
 
-  /** Makes the entry the newest. `get` does not, so a cache that wants LRU order calls `set` on every hit. */
+  /**
+   * Stores the entry and marks it as the most recent. `get` does not change the order, so an LRU cache must call `set`
+   * on every hit.
+   */
   override set(key: K, value: V): this {
     this.delete(key);
     super.set(key, value);

@@ -115,9 +115,9 @@ export function throttled(what: string): CoveyError {
 
 /**
  * Returns the error to report for a retried write whose earlier attempt may have taken effect or still be in flight
- * (R11). A transient refusal of the retry says nothing about the earlier attempt, so the outcome becomes unknown. The
- * same applies to an access refusal, but it keeps its code, because clients use the code to renew credentials and must
- * not retry blindly. Other errors are returned unchanged.
+ * (R11). A transient error on the retry says nothing about the earlier attempt, so the outcome becomes unknown.
+ * Authentication and authorization errors also get an unknown outcome, but keep their code, because clients rely on the
+ * code to renew credentials and must not retry blindly. Other errors are returned unchanged.
  */
 export function errorForRetriedWrite(error: CoveyError): CoveyError {
   if (error.outcome === "unknown") return error;

@@ -1,7 +1,7 @@
 /**
- * Runs `work` on every element, at most `concurrency` concurrently, and returns the results in order. After an error, it
- * starts no more work, waits for the calls in flight, and rejects with the first error. A retry therefore never
- * overlaps the previous attempt.
+ * Runs `work` on every element, with at most `concurrency` calls in flight, and returns the results in order. After an
+ * error, it starts no more work, waits for the calls in flight, and rejects with the first error. A retry therefore
+ * never overlaps the previous attempt.
  */
 export async function forEachBounded<T, R>(
   elements: readonly T[],

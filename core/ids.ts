@@ -31,12 +31,15 @@ export const OPERATION_ID_LENGTH_MAX = 64;
 export type LogIndex = number;
 
 /**
- * Distinguishes one start of a node from its other starts (R38). It is random because a counter on disk would repeat
- * after a backup is restored, so a later start may have a lower id. It has 31 bits, which V8 stores without allocating.
+ * Identifies one run of a node (R38). The id is random, because a counter on disk would repeat after a backup is
+ * restored. A later run may therefore have a lower id. It fits in 31 bits, so V8 can store it without allocating.
  */
 export type BootId = number;
 
-/** Spreads the id ranges of different boots over half of the safe integers. One boot may use more ids than this. */
+/**
+ * Gap between the initial counter values of consecutive boot ids, which spreads them over half of the safe integer
+ * range. A single run may issue more ids than this.
+ */
 const BOOT_SPACING = 2 ** 21;
 
 /**
@@ -48,8 +51,8 @@ export function bootIdOf(startId: string): BootId {
 }
 
 /**
- * Returns the initial value for a boot's id counters, so that a late reply meant for another boot matches no request.
- * The value is below 2^52.
+ * Returns the initial value for this run's id counters. Each run starts at a different value, so that a late reply
+ * meant for another run matches no request. The value is below 2^52.
  */
 export function firstIdOf(boot: BootId): number {
   return boot * BOOT_SPACING;

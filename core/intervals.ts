@@ -69,7 +69,7 @@ export class Intervals {
     }
     // Re-arm first, so that a callback that throws cannot stop the other intervals.
     this.#arm(nextMs);
-    // An earlier callback may have cancelled a later interval.
+    // Skip any interval that an earlier callback has just canceled.
     for (const interval of due) if (this.#intervals.has(interval)) interval.callback();
   }
 

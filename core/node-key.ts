@@ -1,7 +1,7 @@
 /**
  * The key pair of a data directory. The node id is the fingerprint of the public key, so anyone who knows the id can
- * verify that a statement came from the node, without a certificate or prior contact. An id generated without a key (16
- * hex digits) cannot be verified, so its statements are accepted as they are.
+ * verify that a statement came from the node, without a certificate or prior contact. Statements from a node whose id
+ * was generated without a key (16 hex digits) are accepted without verification.
  *
  * A proof consists of the public key and an Ed25519 signature. `purpose` prevents a proof from being reused in another
  * context.
@@ -23,7 +23,7 @@ export const PROOF_BYTES = PUBLIC_KEY_BYTES + 64;
 /** The bytes that precede a 32-byte Ed25519 public key in its SubjectPublicKeyInfo (RFC 8410). */
 const PUBLIC_KEY_PREFIX = Buffer.from("302a300506032b6570032100", "hex");
 
-/** The letter `k`, which is not a hex digit, followed by 75 bits in base32. */
+/** Matches a node id derived from a key: the letter `k`, which is not a hex digit, followed by 75 bits in base32. */
 const KEYED_ID = /^k[a-z2-7]{15}$/;
 const DIGITS = "abcdefghijklmnopqrstuvwxyz234567";
 

@@ -1,6 +1,6 @@
 /**
- * The tracing interface for the layers below `node`. They name the parts of their work, and `node` decides how to
- * record them. Most requests are not traced and pay only for an `undefined` check.
+ * The tracing interface for the layers below `node`. Those layers open named spans, and `node` decides how to record
+ * them. Most requests are not traced and pay only for an `undefined` check.
  */
 export interface RequestTrace {
   /** Starts a span for one part of the work. */

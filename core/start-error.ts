@@ -1,6 +1,7 @@
 /**
- * Reasons why a node cannot start or keep running that an operator can fix. The process prints the message on one line,
- * without a stack trace, and exits with a non-zero code. Any other startup failure is a bug and keeps its stack trace.
+ * Operator-fixable problems that prevent a node from starting or force it to stop. The process prints the message on
+ * one line, without a stack trace, and exits with a non-zero code. Any other startup failure is a bug and is reported
+ * with its stack trace.
  */
 export type StartProblem =
   | "configuration"

@@ -8,8 +8,8 @@ import { Intervals } from "./intervals.js";
 import { SeededRandom, type Random } from "./random.js";
 
 /**
- * Random offset for all intervals in this process. A quorum masks one replica's periodic work, but not when all
- * replicas do it at the same moment.
+ * Random offset for all intervals in this process, so that replicas do their periodic work at different times. A quorum
+ * can hide one busy replica, but not all of them at once.
  */
 export const PHASE_MS = randomInt(60_000);
 

@@ -40,8 +40,8 @@ export class Ticker {
   }
 
   /**
-   * Switches to fast ticks because work may have started. Ignored during a tick, which reports its own work through its
-   * return value.
+   * Switches to the fast tick interval. Call it whenever work may have started. Calls made during a tick are ignored,
+   * because the tick's return value already says whether work is in progress.
    */
   speedUp(): void {
     if (this.#stopResting === undefined || this.#isTicking) return;

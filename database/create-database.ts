@@ -39,11 +39,11 @@ export interface DatabaseDependencies {
   readonly tables: TableCatalog;
   /** Returns the topology epoch of the last unsafe recovery. Defaults to 0, meaning there has been none. */
   readonly lastRecovery?: () => Epoch;
-  /** Whether this node is the partition's first live replica. Defaults to true. */
+  /** Whether this node is the first live node in the partition's replica list. Defaults to true. */
   readonly isFirstReplica?: (partition: PartitionId) => boolean;
-  /** Dependencies of key rotation. Defaults to no secrets and no other members. */
+  /** Dependencies for key rotation. By default there are no cluster secrets and no other members to wait for. */
   readonly keys?: Pick<JobsOptions, "secrets" | "newKey" | "membersBehind">;
-  /** See FeedDriverOptions. */
+  /** Maximum bytes of index rows per feed command; see `FeedDriverOptions`. */
   readonly commandBytesMax?: number;
   /** Receives the failures of background jobs. */
   readonly logger: JobsOptions["logger"];
@@ -168,7 +168,8 @@ class Coordinator implements DatabaseWithJobs {
         checkArnScope(one, operation.name, this.#services);
     }
     const confirmation = context.authorize?.confirm?.();
-    // Wait for both concurrently, because each can take ten seconds on a node that is cut off.
+    // Confirm the caller's authorization and refresh the catalog concurrently, because each can take ten seconds on a
+    // node that is cut off from the cluster.
     if (operation.describesCatalog === true) await Promise.all([confirmation, this.#freshness.current()]);
     else if (confirmation !== undefined) await confirmation;
     let services = this.#services;

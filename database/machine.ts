@@ -164,8 +164,8 @@ function always(evaluation: Evaluation): WriteCommand {
 }
 
 /**
- * Closes the tables. The result lists those that may have rows to sweep, because they have items, indexes or streams,
- * or were already closed.
+ * Returns a command that closes the tables. Its result lists the tables that may have rows to sweep: those with items,
+ * indexes or streams, and those that were already closed.
  */
 function closing(tableIds: readonly number[]): WriteCommand {
   const keys = tableIds.map(statisticsKey);

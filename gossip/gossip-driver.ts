@@ -42,7 +42,7 @@ export interface GossipOptions {
   /** Without a keyring, packets are neither encrypted nor authenticated. */
   readonly keyring?: Keyring | undefined;
   readonly config?: Partial<GossipConfig>;
-  /** `bootCount` must have been incremented durably since the previous run. */
+  /** This node's own record. Its `bootCount` must have been incremented and persisted since the previous run. */
   readonly self: LocalMember;
   /** The key that this node's id was derived from, if any. */
   readonly key?: NodeKey | undefined;
@@ -253,8 +253,8 @@ export class GossipDriver {
     if (!this.#running) return;
     const nowMs = this.#nowMs();
     const atMs = Math.min(this.#started().wakeMs, nowMs + SLEEP_MS_MAX);
-    // Keep an earlier timer. Firing early only causes a check and a re-arm, which is cheaper than rescheduling every
-    // time.
+    // If the existing timer fires earlier, keep it. It will just check and re-arm, which is cheaper than rescheduling
+    // every time.
     if (this.#timer !== undefined && this.#timer.atMs <= atMs) return;
     this.#timer?.cancel();
     const cancel = this.#options.clock.after(Math.max(0, Math.ceil(atMs - nowMs)), () => {

@@ -16,12 +16,12 @@ export const systemResolve: Resolve = async (host) => {
 };
 
 /**
- * Returns the IP address that other nodes should use. This is the configured address if there is one, or else the bind
- * address, or for a wildcard bind this machine's first non-loopback address.
+ * Returns the IP address that other nodes should use. In order of preference, this is the configured `advertise`
+ * address, the bind address if it is not a wildcard, or this machine's first non-loopback address.
  *
- * A configured hostname is used only with a wildcard bind, because DNS may return a pod's old address for half a minute
- * after it restarts. The hostname is resolved only once, since a node whose address changes comes back with a new
- * incarnation.
+ * If `advertise` is a hostname, it is used only with a wildcard bind, because DNS may return a pod's old address for
+ * half a minute after the pod restarts. The hostname is resolved only once, since a node whose address changes comes
+ * back with a new incarnation.
  */
 export async function advertisedHost(
   resolve: Resolve,

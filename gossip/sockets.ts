@@ -15,7 +15,7 @@ const CONNECTIONS_MAX = 64;
 const EXCHANGES_MAX = 32;
 /** Limit on inbound and outbound TCP connections combined. */
 export const GOSSIP_CONNECTIONS_MAX = CONNECTIONS_MAX + EXCHANGES_MAX;
-/** How many ports to try when binding to port 0 yields one that is free for UDP but taken for TCP. */
+/** Maximum bind attempts for port 0. The port that the OS picks for UDP may already be taken for TCP. */
 const PORT_ATTEMPTS_MAX = 10;
 
 export interface SocketHandlers {
@@ -71,7 +71,7 @@ export class Sockets {
   }
 
   send(to: Address, bytes: Uint8Array): void {
-    // A forged datagram can come from port 0, and Node.js throws when asked to send there.
+    // Never send to port 0, which would make Node.js throw. A forged datagram can have 0 as its source port.
     if (to.port !== 0) this.#datagrams?.send(bytes, to.port, to.host);
   }
 

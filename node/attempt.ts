@@ -1,4 +1,7 @@
-/** One client attempt at an operation. Has the fields needed to decide whether a refusal by this node is definite. */
+/**
+ * One attempt by a client to run an operation. If this node rejects the attempt, these fields determine whether it can
+ * tell the client that the operation had no effect.
+ */
 import { errorForRetriedWrite, type CoveyError } from "../core/errors.js";
 import type { OperationId } from "../core/ids.js";
 import { effectOf } from "../database/operations/index.js";

@@ -1,9 +1,9 @@
 /**
- * The composition root. It constructs every part of a node by hand, and starts and stops them in order. All other code
- * knows only its own layer.
+ * The composition root. It wires up all parts of a node, and starts and stops them in order. Every other module knows
+ * only its own layer.
  *
- * At startup, a node opens the data directory (which holds its identity), opens the listeners, joins gossip, loads,
- * joins or bootstraps the cluster, opens the store, and starts serving.
+ * At startup, a node opens the data directory (which holds its identity), opens the listeners and joins gossip. It then
+ * resumes, joins or bootstraps a cluster, opens the store, and starts serving.
  */
 import type { Clock } from "../core/clock.js";
 import type { NodeId } from "../core/ids.js";
@@ -51,7 +51,10 @@ import { readStoredTopology } from "../cluster/topology/topology-record.js";
 
 export const VERSION = "0.1.0";
 
-/** How long a restarted member waits for its seeds before serving, in case one reports that it was removed. */
+/**
+ * How long a restarted member waits for its seeds to reply before it starts serving. A seed may report that the member
+ * was removed while it was down.
+ */
 const SEEDS_MS = 3_000;
 
 /**
@@ -253,7 +256,8 @@ class CoveyNode implements RunningNode {
     if (this.#endedBecause !== "") return this.#endedBecause;
     if (this.#askingSeeds) return "waiting for the seeds to reply";
     if (this.#topology !== undefined) return "reading the store";
-    // If gossip has peers, the name conflict is over.
+    // Report a recent name conflict only while this node is alone. Once gossip has found peers, the conflict is
+    // resolved.
     const isAlone = this.#members().length <= 1;
     const taken = this.#nameTaken;
     if (isAlone && taken !== undefined && this.#clock.monotonicMs() - taken.atMs < NAME_TAKEN_MS)
@@ -271,7 +275,7 @@ class CoveyNode implements RunningNode {
     this.#disk = new DiskWatch(heartbeat, this.#config);
   }
 
-  // Entering the cluster.
+  // Startup: joining gossip and entering the cluster.
 
   async #startGossip(ports: Ports): Promise<void> {
     const gossip = await startGossip({
@@ -312,7 +316,10 @@ class CoveyNode implements RunningNode {
     );
   }
 
-  /** Stops the node, because another copy of its data directory may have made promises that this store lacks (R16). */
+  /**
+   * Stops the node because its data directory is a duplicate. The node running on the other copy may have made promises
+   * that this store has no record of (R16).
+   */
   #onCopied({ bootCount, address }: IdentityConflictEvent): void {
     const { name, dataDirectory } = this.#config;
     this.#halt(
@@ -331,8 +338,8 @@ class CoveyNode implements RunningNode {
   }
 
   /**
-   * Keeps a decommissioned node idle, because its supervisor would restart it if it exited. The next start empties its
-   * data directory.
+   * Puts a decommissioned node into an idle state instead of exiting, because its supervisor would restart it. The data
+   * directory is emptied at the next start.
    */
   #retire(): void {
     this.#ready = false;
@@ -344,7 +351,7 @@ class CoveyNode implements RunningNode {
   }
 
   #halt(problem: StartProblem, message: string): void {
-    // Peers also refuse a node that has already left, so ignore later reports.
+    // Handle only the first reason to stop. More reports can follow, because peers refuse a node that has left.
     if (this.#endedBecause !== "") return;
     this.#ready = false;
     this.#endedBecause = "the node cannot continue, see its log";
@@ -409,7 +416,8 @@ class CoveyNode implements RunningNode {
     this.#gossip!.setClusterId(clusterId);
     this.#links.refresh();
     const store = this.#store ?? (await this.#openStore(partitionCount));
-    // Gossip may know members, or newer addresses, that the store does not.
+    // Check the store against the peers again, because gossip may have found members or addresses that were not saved
+    // on disk.
     await this.#nodeStore.consult(this.#storePeers());
     const services = new ClusterServices({
       ...this.#context,
@@ -428,8 +436,8 @@ class CoveyNode implements RunningNode {
     await services.start();
     this.#services = services;
     this.#gossip!.updateSelf({ status: { formatted: true, epoch: services.topology.topology.epoch } });
-    // This enables links. It must come after the services have started, because peers send their initial messages only
-    // once.
+    // Setting the cluster id enables peer links. Do it only after the services have started, because peers send their
+    // initial messages only once.
     this.#transport.setClusterId(clusterId);
     this.#nodeStore.watch(services.replication, () => this.#storePeers());
     registerClusterMetrics(this.#metrics.registry, services, this.#transport);
@@ -438,7 +446,7 @@ class CoveyNode implements RunningNode {
     this.#logger.info("ready");
   }
 
-  // Running in the cluster.
+  // Normal operation as a cluster member.
 
   #storePeers(): StorePeer[] {
     return storePeersOf(this.#directory.nodeId, this.#members(), this.#topology!);
@@ -456,7 +464,7 @@ class CoveyNode implements RunningNode {
 
   #onMessage(from: NodeId, message: PeerMessage): void {
     if (message.kind === "control") this.#control.receive(from, message);
-    // Non-members are linked only so that they can ask to join.
+    // Drop replication messages from non-members, which are linked only so that they can ask to join.
     else if (this.#memberIds.has(from)) this.#services?.replication.onMessage(from, message);
   }
 
@@ -485,7 +493,7 @@ class CoveyNode implements RunningNode {
   }
 }
 
-/** Closes the directory if construction fails. */
+/** Constructs the node. Closes the data directory if that fails. */
 async function makeNode(config: NodeConfig, logger: Logger, directory: DataDirectory): Promise<CoveyNode> {
   try {
     const { context, storeFilesMax } = await createContext(config, logger, directory);

@@ -36,7 +36,7 @@ export interface EndpointsOptions extends ProcessContext {
   readonly database: Pick<Database, "operations" | "execute">;
   readonly status: NodeStatus;
   readonly transport: PeerTransport;
-  /** Serves other nodes' queries about stores. */
+  /** The gRPC service that other nodes call to compare store records. */
   readonly stores: GrpcService;
   /** Returns the reason to restart the process, or "" if it is healthy. */
   readonly livenessError: () => string;
@@ -49,7 +49,7 @@ export interface EndpointsOptions extends ProcessContext {
 
 /** Poll interval while waiting for gRPC requests to finish. */
 const DRAIN_POLL_MS = 20;
-/** Poll interval for abandoning the drain. */
+/** How often `drain` checks whether to stop waiting for requests in flight. */
 const ABANDON_POLL_MS = 50;
 
 export class Endpoints {
@@ -92,7 +92,7 @@ export class Endpoints {
   async drain(shouldAbandon: () => boolean): Promise<void> {
     let isDrained = false;
     const drained = Promise.all(this.#drains.map((drain) => drain())).then(() => (isDrained = true));
-    // A failure after this method returns is reported by the cleanups instead.
+    // Suppress an unhandled rejection if the drain fails after this method returns. `stop` reports that failure.
     drained.catch(() => undefined);
     while (!isDrained && !shouldAbandon()) {
       const poll = pause(this.#options.clock, ABANDON_POLL_MS);
@@ -212,7 +212,8 @@ export class Endpoints {
       tls: this.#options.tls,
       clock,
       logger,
-      // `allowedOrigins` grants web pages access to data only, not to admin operations such as removing nodes.
+      // Allow no origins here. `allowedOrigins` gives web pages access to data, not to admin operations such as
+      // removing nodes.
       pageGuard: new PageGuard({ hosts: hostsOf(config), origins: [] }),
       gate,
       handlers,

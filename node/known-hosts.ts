@@ -1,7 +1,8 @@
 /**
- * The host names that a node accepts. This check prevents DNS rebinding: a page on evil.example points that name at
- * 127.0.0.1, the browser treats the node as the page's own server, and no cross-origin rule applies. The `Host` header
- * still says evil.example, which gives the attack away.
+ * Checks the `Host` header against the node's known host names, to prevent DNS rebinding. In that attack, a page on
+ * evil.example makes its own name resolve to the loopback address. The browser then treats the node as the page's own
+ * server, so no cross-origin rules apply. The `Host` header still says evil.example, which is how the attack is
+ * detected.
  *
  * Any IP address is accepted, because only names can be rebound. Names without a dot, such as Docker Compose or
  * Kubernetes services, are accepted too, because an attacker cannot register them in public DNS.

@@ -41,7 +41,7 @@ const pending = new WeakMap<Socket, number>();
  * certain requests itself.
  */
 class CountedResponse<Request extends IncomingMessage> extends ServerResponse<Request> {
-  // `node:http` passes more arguments than its types declare.
+  // Forward all arguments, because `node:http` passes more than its types declare.
   constructor(...parameters: [Request]) {
     super(...parameters);
     const [{ socket }] = parameters;
@@ -52,7 +52,10 @@ class CountedResponse<Request extends IncomingMessage> extends ServerResponse<Re
   }
 }
 
-/** If one of these headers is repeated, a proxy and the node might act on different values (RFC 9112, section 3.2). */
+/**
+ * Headers that must not be repeated, because a proxy and the node might each use a different value (RFC 9112, section
+ * 3.2).
+ */
 const SINGLE_HEADERS: ReadonlySet<string> = new Set([
   "host",
   "authorization",
@@ -65,7 +68,10 @@ const SINGLE_HEADERS: ReadonlySet<string> = new Set([
   "amz-sdk-request",
 ]);
 
-/** `node:http` silently drops headers beyond this count, which could hide a duplicate. */
+/**
+ * Requests with this many headers are rejected. `node:http` silently drops any further ones, which could hide a
+ * duplicate.
+ */
 const HEADERS_MAX = 1_000;
 
 function mayRepeatSingleHeader({ rawHeaders }: IncomingMessage): boolean {
@@ -80,8 +86,8 @@ function mayRepeatSingleHeader({ rawHeaders }: IncomingMessage): boolean {
 }
 
 /**
- * Creates a server that rejects requests with duplicates of a unique header. It also closes connections with too many
- * pipelined requests, which `node:http` would run concurrently (W7).
+ * Creates a server that rejects requests that repeat any of `SINGLE_HEADERS`. It also closes connections with too many
+ * pipelined requests, which `node:http` would otherwise run concurrently (W7).
  */
 export function createHttpServer(options: ServerOptions, handle: RequestListener): Server {
   return createServer({ ...options, ServerResponse: CountedResponse }, (request, response) => {

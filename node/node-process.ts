@@ -40,7 +40,7 @@ export interface RunningNode {
 /** Resolves when the node's listeners are open. Rejects with StartError for problems that the operator can fix. */
 export type StartNode = (config: NodeConfig, logger: Logger) => Promise<RunningNode>;
 
-/** The subset of `process` that is used, so that tests can fake it. */
+/** The parts of `process` that this module uses, so that tests can substitute a fake. */
 export interface ProcessHost {
   readonly stdin: Pick<Readable, "on" | "resume">;
   readonly stderr: Pick<Writable, "write">;

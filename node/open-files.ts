@@ -9,11 +9,17 @@ import type { NodeConfig } from "./config/settings.js";
 import { StartError } from "../core/start-error.js";
 import { GOSSIP_CONNECTIONS_MAX } from "../gossip/sockets.js";
 
-/** The admin port serves only a few probes and scrapers, never database clients. */
+/**
+ * Connection limit for the admin port. It is low because the port serves only a few probes and scrapers, never database
+ * clients.
+ */
 export const ADMIN_CONNECTIONS_MAX = 100;
-/** Reserve for logs, listeners and peer streams, whose number hardly depends on load. */
+/** Files reserved for logs, listeners and peer streams. Their number hardly depends on load. */
 const OWN_FILES = 128;
-/** Minimum number of files left over, enough for the store to run slowly and for some connections. */
+/**
+ * Minimum number of files that must remain after the fixed reservations. It is enough for a few connections and for the
+ * store to run, if slowly.
+ */
 const SHARED_FILES_MIN = 256;
 
 type Connections = Pick<NodeConfig, "httpConnectionsMax" | "grpcConnectionsMax">;
@@ -38,8 +44,8 @@ export function openFilesLimit(): number {
 }
 
 /**
- * Divides the limit. Connections get their configured number, capped at two thirds of the available files. Throws
- * StartError if the limit is too low to run a node.
+ * Divides `limit` between connections and the store. The connection limits are kept as configured, unless they exceed
+ * two thirds of the available files. Throws StartError if the limit is too low to run a node.
  */
 export function shareOpenFiles(limit: number, wanted: Wanted): OpenFiles {
   const { httpConnectionsMax: http, grpcConnectionsMax: grpc, partitions } = wanted;

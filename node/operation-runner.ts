@@ -75,7 +75,7 @@ export class OperationRunner {
   }
 }
 
-/** DynamoDB's wording. */
+/** DynamoDB's message for internal errors. */
 const INTERNAL_MESSAGE =
   "The request processing has failed because of an unknown error, exception or failure.";
 

@@ -1,8 +1,8 @@
 /**
- * Blocks requests from web pages to a node that the user's browser can reach. Signatures do not help, because they are
- * not verified on loopback. Pages are recognized by headers that browsers set and scripts cannot change: `Origin` (on
- * every cross-origin POST, with or without a preflight), `Sec-Fetch-Site`, and `Host` (known-hosts.ts). SDKs and tools
- * send neither of the first two.
+ * Stops web pages from using a visitor's browser to send requests to a node. Signatures are no protection, because they
+ * are not verified on loopback. Such requests are recognized by headers that browsers set and scripts cannot change:
+ * `Origin` (on every cross-origin POST, with or without a preflight), `Sec-Fetch-Site`, and `Host` (known-hosts.ts).
+ * SDKs and tools never send `Origin` or `Sec-Fetch-Site`.
  */
 import { quoted } from "../core/errors.js";
 import { KnownHosts } from "./known-hosts.js";

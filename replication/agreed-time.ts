@@ -1,6 +1,6 @@
 /**
- * Computes a partition's agreed time: the latest time that a majority of its voters' clocks have reached (X16). A
- * single wrong clock cannot push it outside the range of the others.
+ * Computes a partition's agreed time: the latest timestamp that the clocks of a majority of its voters have passed
+ * (X16). A single wrong clock cannot push the result outside the range of the other clocks.
  */
 import type { Clock } from "../core/clock.js";
 import type { NodeId } from "../core/ids.js";

@@ -21,7 +21,7 @@ export interface DigestsOptions {
   readonly digestMs: number;
   /** This node's replicas. */
   readonly replicas: ReadonlyMap<PartitionId, PartitionReplica>;
-  /** All other nodes that are a replica of any partition. */
+  /** Returns all other nodes that hold a replica of at least one partition. */
   readonly peers: () => Iterable<NodeId>;
 }
 
@@ -63,7 +63,7 @@ export class Digests {
     this.#send(peer);
   }
 
-  /** The peer may have missed the last digest, so the next one must be a full one. */
+  /** Makes the next digest to this peer a full one, because the peer may have missed the last one. */
   linkBroke(peer: NodeId): void {
     this.#lastSent.delete(peer);
   }

@@ -1,4 +1,4 @@
-/** A local replica, as exposed to the layer above, which processes a partition's changes on a node that holds it. */
+/** A local replica as seen by the layer above, which uses it to process the partition's changes on this node. */
 import type { PartitionId } from "../core/ids.js";
 import type { Position } from "../core/position.js";
 import type { CachedView, PartitionView } from "./machine.js";
@@ -8,7 +8,7 @@ export interface LocalPartition {
   readonly partition: PartitionId;
   /** Whether this replica believes it is the leader and can read all entries from before its ballot. */
   readonly isProposing: boolean;
-  /** `view` reflects everything up to this position. Read this before reading from `view`. */
+  /** `view` reflects all entries up to this position. Get the position before reading from `view`. */
   readonly position: Position;
   /** The applied state, which includes only committed changes. */
   readonly view: PartitionView;
@@ -16,7 +16,10 @@ export interface LocalPartition {
   locks(): readonly Uint8Array[];
   /** Call when a read from `view` fails. Corruption quarantines the replica, and any other error stops the node. */
   readFailed(error: unknown): void;
-  /** The time that a majority of the partition's voters have reached (X16). See `WriteContext`. */
+  /**
+   * Returns the latest timestamp that the clocks of a majority of the partition's voters have passed (X16). See
+   * `WriteContext`.
+   */
   agreedMs(): number | undefined;
 }
 

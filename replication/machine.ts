@@ -28,10 +28,11 @@ export type Evaluation =
   /** Log the effects, and return `result` once they are committed. */
   | { readonly kind: "write"; readonly effects: readonly Effect[]; readonly result: Uint8Array }
   /**
-   * A negative result with nothing to log, such as a failed condition or no change. It counts as a strong read (R7).
-   * - `isTransient`: the cause is transient. The result is never logged and never returned to a retry, whose outcome
-   *   stays unknown (R11).
-   * - `isPermanent`: every later attempt will be refused too, so even a retry's refusal needs no entry.
+   * A negative result with nothing to log, such as a failed condition or a write that changes nothing. It is handled
+   * like a strong read (R7).
+   * - `isTransient`: the cause is temporary, so the result is never logged. A retry gets an unknown outcome instead
+   *   (R11).
+   * - `isPermanent`: every later attempt will be refused too, so the refusal need not be logged even for a retry.
    */
   | {
       readonly kind: "result";
@@ -51,8 +52,9 @@ export interface WriteContext {
   /** The position that the write will have in the partition's history if it is logged. */
   readonly position: Position;
   /**
-   * Returns the latest time that a majority of the voters' clocks have reached, as a Unix timestamp in milliseconds
-   * (X16). Use it for decisions that must not depend on a single clock. Undefined until a majority's clocks are known.
+   * Returns the latest Unix timestamp, in milliseconds, that the clocks of a majority of voters have passed (X16). Use
+   * it for decisions that must not depend on a single clock. Returns undefined until enough voters have reported their
+   * clocks.
    */
   agreedMs(): number | undefined;
   /** Returns the value of the item's lock row, as if all earlier commands had been applied. */
@@ -66,7 +68,7 @@ export interface WriteCommand {
 }
 
 export interface VersionedValue {
-  /** The index of the entry that wrote it. */
+  /** Index of the log entry that wrote the value. */
   readonly version: LogIndex;
   readonly value: Uint8Array;
 }
@@ -88,15 +90,18 @@ export interface PartitionView {
 export interface CachedView {
   getMany(keys: readonly Uint8Array[]): (Uint8Array | undefined)[] | undefined;
   scan(range: Range): Row[] | undefined;
-  /** Runs `read` without copying rows. It must not modify, keep or return their bytes. */
+  /** Runs `read` without copying rows. `read` must not modify, keep or return the rows' bytes. */
   lend<T>(read: () => T): T;
 }
 
-/** Serves one read, as `PartitionMachine.read` would. */
+/** A function that serves one read in place of `PartitionMachine.read`. */
 export type ViewRead = (view: PartitionView) => Promise<Uint8Array>;
 
 export interface PartitionMachine {
-  /** Decodes a command that this layer encoded on any node. Throws only on malformed bytes, which indicate a bug. */
+  /**
+   * Decodes a command, which may have been encoded on another node. Throws only on malformed bytes, which indicate a
+   * bug.
+   */
   decodeWrite(command: Uint8Array): WriteCommand;
   /**
    * Serves a read from a view that is as fresh as the caller requested. A thrown CoveyError is passed to the caller,

@@ -4,7 +4,10 @@ import { replicasOf } from "./consensus/quorum.js";
 import type { PartitionReplica } from "./partition/partition-replica.js";
 
 const MAINTAIN_MS = 1_000;
-/** Tolerance for early ticks. Ticks are imprecise and an idle node has few, so none should be missed. */
+/**
+ * A tick this much too early still runs maintenance. Timers are imprecise, and an idle node ticks too rarely to wait
+ * for the next one.
+ */
 const TICK_EARLY_MS = 10;
 
 export interface MaintenanceOptions {

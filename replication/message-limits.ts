@@ -15,7 +15,7 @@ export const MESSAGE_BYTES_MAX = 32 * MEBIBYTE;
  */
 export const PAYLOAD_BYTES_MAX = MESSAGE_BYTES_MAX - MEBIBYTE;
 
-/** Batch size for lists that can be split anywhere, so that a batch does not delay other messages. */
+/** Size at which long lists are split into batches, so that one batch does not delay other messages. */
 export const BATCH_BYTES_MAX = MESSAGE_BYTES_MAX / 8;
 
 /** A command, result or log entry is larger than PAYLOAD_BYTES_MAX. It was neither sent nor logged. */

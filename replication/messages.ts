@@ -136,7 +136,7 @@ export interface ScrubRows extends ScrubHeader {
 export type ScrubQuestion = ScrubRequest | ScrubRowsRequest;
 export type AnyScrubReply = ScrubReply | ScrubRows;
 
-/** Sends the majority's version of the rows on which the receiver differs. */
+/** Repairs a replica by sending it the majority's version of the rows that it has wrong. */
 export interface ScrubHeal extends ScrubHeader {
   readonly kind: "scrubHeal";
   /** Rows to write. An empty value deletes the row. */
@@ -161,7 +161,7 @@ export interface QuorumReadRequest extends MessageHeader {
   readonly command: Uint8Array;
 }
 
-/** Sent only by voters in the same epoch (see quorum-read.ts). */
+/** A voter's reply to a `QuorumReadRequest`. Only voters in the request's epoch reply (see quorum-read.ts). */
 export interface QuorumReadReply extends MessageHeader, QuorumReadPart {
   readonly kind: "quorumReadReply";
   readonly requestId: number;
@@ -192,7 +192,8 @@ export interface Forward extends PartitionRequest {
   readonly requestId: number;
   readonly timeoutMs: number;
   /**
-   * How long the client may have been trying the operation. The receiver adds the time that it holds the request (R11).
+   * Upper bound on the time since the client's first attempt. The receiver adds the time that the request waits there
+   * (R11).
    */
   readonly ageMs: number;
   /** How many more times the request may be forwarded, to prevent loops (R12). */

@@ -12,7 +12,10 @@ import { PartitionReplica } from "./partition/partition-replica.js";
 /** Covers every key in a column family, since the first byte is the record kind. */
 const WHOLE_FAMILY = { gte: Uint8Array.of(0), lt: Uint8Array.of(0xff) };
 
-/** More than the number of elections that a partition can have had in the period that a store has lost. */
+/**
+ * Number of ballot rounds to skip after data loss. It exceeds the number of elections that a partition could have held
+ * during the lost period.
+ */
 const ROUNDS_SKIPPED = 10_000;
 
 export interface OpenReplicasOptions {
@@ -23,14 +26,14 @@ export interface OpenReplicasOptions {
   readonly configurations: readonly Configuration[];
   /** Called when the system group's state changes on this node. */
   readonly onSystemApplied?: OnApplied;
-  /** Whether the store may have lost synced writes. If so, its replicas have no vote until they are rebuilt (R16). */
+  /** Whether the store may have lost synced writes. If so, its replicas cannot vote until they are rebuilt (R16). */
   readonly distrusted?: () => boolean;
   /**
    * Whether the journal's last record was damaged. If so, replicas compare logs with their peers before they vote
    * (R39).
    */
   readonly hasDamagedTail?: () => boolean;
-  /** Whether an operator has accepted, for this start, that the store may have lost promises and entries. */
+  /** Whether an operator has allowed this start even though the store may have lost promises and entries. */
   readonly isLossAccepted?: boolean;
 }
 
@@ -60,7 +63,7 @@ export class OpenReplicas {
     return this.#peers;
   }
 
-  /** A live map, which changes as replicas open and close. */
+  /** The open replicas. The map is live, so it changes as replicas open and close. */
   get byPartition(): ReadonlyMap<PartitionId, PartitionReplica> {
     return this.#replicas;
   }
@@ -141,9 +144,9 @@ export class OpenReplicas {
   }
 
   /**
-   * Skips ahead in ballot rounds, so that every ballot this voter helps to elect is newer than those it has forgotten.
-   * Otherwise a node that returns with the lost entries could override everything written since (R40). Using the clock
-   * covers the case where rounds were skipped before and the whole promise was then lost.
+   * Raises the promise by many rounds, so that every ballot this voter helps to elect is newer than any it has
+   * forgotten. Otherwise a node that comes back with the lost entries could overwrite everything written since (R40).
+   * The wall clock serves as a lower bound, in case an earlier skip was lost along with the promise.
    */
   #skipLostRounds({ consensus }: PartitionReplica): void {
     const { self, boot, clock } = this.#context;
@@ -176,7 +179,7 @@ export class OpenReplicas {
     });
     if (this.#options.isLossAccepted === true) this.#skipLostRounds(replica);
     this.#replicas.set(partition, replica);
-    // The outbox may still hold changes from when the replica was last open.
+    // Notify the outbox listener, because changes may be left over from when the replica was last open.
     if (!system) this.#context.onOutbox(partition);
   }
 }

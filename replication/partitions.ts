@@ -43,7 +43,10 @@ export const REPEATABLE: WriteOptions = Object.freeze({ operationId: "" });
 
 export interface ReadOptions extends RequestOptions {
   readonly consistency: Consistency;
-  /** Replaces the state machine's read when the local replica serves the request by itself. Called once per attempt. */
+  /**
+   * Called instead of the state machine's `read` when the local replica serves the request alone. Called once per
+   * attempt.
+   */
   readonly readHere?: ViewRead | undefined;
 }
 

@@ -52,7 +52,7 @@ export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
   readonly onCorruption?: (found: Corruption) => void;
   /** Called when a local replica may have changes in its outbox. */
   readonly onOutbox?: NodeContext["onOutbox"];
-  /** Whether the disk has stalled. Defaults to never. */
+  /** Returns whether the disk has stalled. If omitted, it is assumed never to stall. */
   readonly diskStalled?: () => boolean;
   /** Whether a peer is about to stop, in which case no ballots are handed to it. Defaults to false for all peers. */
   readonly isLeaving?: (nodeId: NodeId) => boolean;
@@ -82,7 +82,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   readonly #arrivals: Arrivals;
   #failed = false;
   #stopped = false;
-  /** Set once this node has resigned. Tests whether another node may take over from it. */
+  /** Returns whether a given node may take over leadership from this one. Undefined unless this node has resigned. */
   #successor: ((nodeId: NodeId) => boolean) | undefined;
 
   constructor(options: ReplicationOptions) {
@@ -181,8 +181,8 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   }
 
   /**
-   * Prepares to stop. From now on, this node leads no partition that another node can lead, and forwards their
-   * requests. Resolves to true once its ballots are handed over, or to false after `timeoutMs`.
+   * Prepares for shutdown. From now on, this node gives up leadership wherever another node can take over, and forwards
+   * requests for those partitions. Resolves to true once all are handed over, or to false after `timeoutMs`.
    */
   resign(timeoutMs: number): Promise<boolean> {
     const { self, clock, transport } = this.#options;
@@ -268,8 +268,8 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   }
 
   /**
-   * Returns the time that a majority of the system group's voters have reached (X16), or undefined while their clocks
-   * are unknown.
+   * Returns the latest timestamp that the clocks of a majority of system-group voters have passed (X16), or undefined
+   * until enough voters have reported their clocks.
    */
   agreedMs(): number | undefined {
     return this.#context.agreedTime.of(this.configurationOf(this.systemPartition));
@@ -381,7 +381,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
       case "hints":
         return this.#standIns?.take(from, message);
       case "catchUp":
-        // A node without a replica may still hold hints for the sender.
+        // If this node has no replica, serve the request from any hints that it keeps as the sender's stand-in.
         return replica === undefined
           ? this.#standIns?.handOver(from, message)
           : replica.receive(from, message);
@@ -405,7 +405,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
 
   // Time.
 
-  /** Returns whether there is pending work that needs frequent ticks. */
+  /** Runs periodic work. Returns true if pending work needs frequent ticks. */
   #tick(now: number): boolean {
     this.#forwarding.expire(now);
     this.#quorumReads.tick(now);
@@ -436,7 +436,10 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     this.#options.onFailure(error);
   }
 
-  /** A failed assertion stops the node before the next turn is written, whatever the caller does with the error. */
+  /**
+   * Rethrows `error`. If it is a failed assertion, first stops the node so that the next turn is never written, even if
+   * the caller catches the error.
+   */
   #rethrow(error: unknown): never {
     if (error instanceof FailedAssertion) this.#fail(error);
     throw error;

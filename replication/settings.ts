@@ -55,7 +55,10 @@ export interface ReplicationSettings {
   readonly catchUpBytesPerSecond: number;
   /** Maximum number of partitions that catch up concurrently. */
   readonly catchUpsMax: number;
-  /** Size of one reply to a catch-up, transfer or scrub request, not counting its last row. At most 512 KiB. */
+  /**
+   * Maximum size of one reply to a catch-up, transfer or scrub request, not counting its last row. Must not exceed 512
+   * KiB.
+   */
   readonly chunkBytesMax: number;
   /**
    * Interval between scrubs of each partition. With 0, scrubs run only on demand. A shorter interval finds silent

@@ -4,13 +4,13 @@
  */
 import type { Clock } from "../core/clock.js";
 
-/** Work budget per turn, in milliseconds. Remaining work waits for the next turn. */
+/** Time budget per turn, in milliseconds. Remaining work waits for the next turn. */
 export const TIME_SLICE_MS = 20;
 
 export class TimeSlice {
   readonly #clock: Pick<Clock, "monotonicMs" | "atTurnEnd">;
   #usedMs = 0;
-  /** Resolves when the slice is renewed. Undefined while none of it has been used. */
+  /** Resolves when the time budget is reset at the end of the turn. Undefined while no time has been used. */
   #renewed: Promise<void> | undefined;
 
   constructor(clock: Pick<Clock, "monotonicMs" | "atTurnEnd">) {
@@ -21,7 +21,7 @@ export class TimeSlice {
     return this.#usedMs >= TIME_SLICE_MS;
   }
 
-  /** Resolves when the slice is renewed. Other waiters may use it up again first. */
+  /** Resolves when the time budget is reset. Other waiters may use it up again before the caller runs. */
   nextTurn(): Promise<void> {
     return this.#renewed ?? Promise.resolve();
   }

@@ -1,10 +1,10 @@
 /**
- * Brings loads within their bounds with as few moves as possible. Each augmenting path shifts one unit from an
- * overloaded node to an underloaded one, leaving the load of intermediate nodes unchanged. Paths are always shortest.
- * Shifts that help both ends are done first, so no unit moves twice.
+ * Moves load between nodes until each is within its bounds, using as few moves as possible. Each augmenting path shifts
+ * one unit from an overloaded node to an underloaded one, leaving the load of intermediate nodes unchanged. The
+ * shortest path is always used. Shifts that help both ends are done first, so no unit moves twice.
  *
- * This is Ford-Fulkerson on the flow network partitions → nodes, with partitions folded into the edges between nodes.
- * Folding is sound for a shortest path, because if two of its edges used the same partition's zone capacity, that
+ * This is Ford-Fulkerson on the flow network partitions → nodes, with each partition collapsed into edges between
+ * nodes. Collapsing is safe for shortest paths: if two edges of a path used the same partition's zone capacity, that
  * partition would offer a shorter path.
  */
 
@@ -16,7 +16,7 @@ export interface Shift {
 }
 
 export interface Balance {
-  /** Units per node; `shift` keeps them up to date. */
+  /** Each node's current load, in units. Updated by `shift`. */
   readonly loads: readonly number[];
   readonly low: readonly number[];
   /** Invariant: low[i] <= high[i]. */

@@ -39,8 +39,8 @@ export function configurationOf(partition: PartitionConfiguration): Configuratio
 }
 
 /**
- * Prefers departing replicas, which have the least work ahead. The others follow in reverse preference order, since the
- * last is the least likely to be the leader.
+ * Orders the replicas by suitability as a copy source. Departing replicas come first, because they have the least work
+ * ahead. The rest follow in reverse preference order, so that the likely leader comes last.
  */
 function sourcesOf(replicas: readonly NodeId[], next: readonly NodeId[]): NodeId[] {
   const going = replicas.filter((nodeId) => !next.includes(nodeId));

@@ -3,8 +3,8 @@
  *
  * Two constraints skew the proportions. A node holds at most one replica of a partition. Replicas also go to distinct
  * zones where possible, so with few zones a small zone must hold as much as a large one. Shares are computed by
- * water-filling, clamped to these bounds. A placement that gives every node its share, rounded up or down, always
- * exists, because the shares form a fractional placement (the integral flow theorem).
+ * water-filling, clamped to these bounds. Because the shares form a valid fractional placement, the integral flow
+ * theorem guarantees a real placement that gives every node its share, rounded up or down.
  */
 
 import { zoneBounds, zonesOf } from "./zones.js";
@@ -53,8 +53,8 @@ export function roundedUp(share: number): number {
 /** Returns the lowest level at which the nondecreasing function `amountAt` reaches `total`. */
 function levelOf(total: number, amountAt: (level: number) => number): number {
   let high = 1;
-  // Amounts grow linearly until they are clamped, so the doubling terminates. The cap keeps `high` from overflowing a
-  // double.
+  // Double `high` until it is an upper bound. This terminates because amounts grow linearly until they are clamped. The
+  // iteration limit prevents floating-point overflow.
   for (let i = 0; i < 1000 && amountAt(high) < total - ROUNDING / 1000; i++) high *= 2;
   let low = 0;
   for (let i = 0; i < 100; i++) {

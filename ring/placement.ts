@@ -3,8 +3,8 @@
  *
  * There are three passes. The first keeps existing replicas where possible. The second fills each gap by walking the
  * ring from the partition's point, skipping nodes and zones that already have their share ("bounded load"). The third
- * balances every node to its fair share, rounded up or down. It balances first positions too, because a partition's
- * first replica is its preferred leader and does the most work.
+ * balances every node to its fair share, rounded up or down. It also balances how often each node is listed first,
+ * because a partition's first replica is its preferred leader and does the most work.
  *
  * The ring walk alone is not enough. With a 5% bound, recomputing it from scratch moves 1.5 times the ideal amount of
  * data when growing from 50 to 51 nodes. With a 0% bound, it can leave the last partitions without an eligible node.
@@ -35,8 +35,8 @@ export interface PlacementRequest {
   /** Replicas per partition. If there are fewer members than this, every member holds every partition. */
   readonly replicationFactor: number;
   /**
-   * The placement to stay close to, as each partition's nodes in preference order. Nodes that are no longer members are
-   * replaced.
+   * The previous placement, which is changed as little as possible. Lists each partition's nodes in preference order.
+   * Nodes that are no longer members are replaced.
    */
   readonly previous?: readonly (readonly NodeId[])[] | undefined;
 }
@@ -64,12 +64,15 @@ class Placement {
   readonly #loads: number[];
   readonly #low: readonly number[];
   readonly #high: readonly number[];
-  /** Each partition's existing replicas. Moving one costs a transfer, whereas reassigning a new one is free. */
+  /**
+   * The replicas that each partition kept from the previous placement. Moving one of these costs a data transfer,
+   * whereas reassigning a newly placed replica is free.
+   */
   #kept: readonly ReadonlySet<number>[];
-  /** Each partition's first replica, or undefined until one is chosen. */
+  /** Each partition's first replica (its preferred leader), or undefined until one is chosen. */
   readonly #firsts: (number | undefined)[];
   #keptFirsts: readonly (number | undefined)[];
-  /** Number of partitions in which each node is first. */
+  /** Number of partitions for which each node is the preferred leader. */
   readonly #firstLoads: number[];
   readonly #firstLow: readonly number[];
   readonly #firstHigh: readonly number[];
@@ -153,7 +156,10 @@ class Placement {
     });
   }
 
-  /** Balances first positions in proportion to weight, as far as each node's partitions allow. */
+  /**
+   * Chooses each partition's preferred leader from its replicas, spreading leadership as closely as possible in
+   * proportion to node weight.
+   */
   chooseFirsts(): void {
     const surplus = (node: number): number => this.#firstLoads[node]! - this.#firstHigh[node]!;
     this.#replicas.forEach((replicas, partition) => {
@@ -232,7 +238,8 @@ class Placement {
   }
 
   /**
-   * Scores a shift's effect on first positions: 0 if it helps, 1 if it is neutral, and 2 if it would have to be undone.
+   * Scores a shift's effect on the balance of preferred leaders: 0 if it helps, 1 if it is neutral, and 2 if it would
+   * have to be undone.
    */
   #firstCost(from: number, to: number, via: number): 0 | 1 | 2 {
     if (this.#firsts[via] !== from) return 1;

@@ -20,8 +20,8 @@ import { place } from "./placement.js";
 import { REPLICATION_FACTOR_MAX } from "./replication-factor.js";
 
 /**
- * A `joining` member is receiving its first partitions. A `leaving` member is giving up its partitions and is dropped
- * when it has none.
+ * A `joining` member is receiving its first partitions. A `leaving` member is handing off its partitions and is removed
+ * once it has none left.
  */
 export type OwnershipState = "joining" | "active" | "leaving";
 
@@ -69,10 +69,13 @@ export interface PartitionConfiguration {
   readonly recoveredAt?: Epoch | undefined;
 }
 
-/** A history of topologies started by an unsafe recovery. The nodes declared lost may have a different history. */
+/**
+ * The branch of topology history that an unsafe recovery starts. Nodes that were declared lost may still be on a
+ * different branch.
+ */
 export interface Lineage {
   readonly id: string;
-  /** Epoch of the lineage's first topology. */
+  /** Epoch of the first topology after the recovery. */
   readonly epoch: Epoch;
   readonly lost: readonly NodeId[];
 }
@@ -81,7 +84,7 @@ export interface Topology {
   readonly clusterId: ClusterId;
   readonly arnScope: ArnScope;
   readonly epoch: Epoch;
-  /** Q, a power of two that never changes. */
+  /** The number of partitions (Q). It is a power of two and never changes. */
   readonly partitionCount: number;
   readonly replicationFactor: number;
   readonly members: readonly TopologyMember[];

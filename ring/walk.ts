@@ -1,7 +1,7 @@
 /**
- * Walks the consistent-hash ring to list, for each partition, all nodes in the order in which their points follow the
- * partition's point. Adding or removing a node does not change the relative order of the others, which keeps each
- * placement close to the previous one.
+ * Walks the consistent-hash ring clockwise from each partition's point and lists all nodes in the order they are
+ * encountered. Adding or removing a node does not change the relative order of the others, which keeps each placement
+ * close to the previous one.
  *
  * Source: Karger et al., "Consistent Hashing and Random Trees" (STOC 1997), section 4; Dynamo section 4.2 (virtual
  * nodes), section 4.3 (preference lists).
@@ -9,10 +9,13 @@
 import HashRing from "hashring";
 import { firstTokenOf } from "../core/token.js";
 
-/** With `POINTS_PER_DIGEST`, this gives a node of weight 1 a total of 128 ring points. */
+/** At `POINTS_PER_DIGEST` points each, this gives a node of weight 1 a total of 128 ring points. */
 const DIGESTS_PER_WEIGHT = 16;
 const DIGESTS_MIN = 1;
-/** More digests would not help a heavy node. The walk only has to be roughly fair, and `balance.ts` does the rest. */
+/**
+ * Caps the digests of a node with a very high weight. The walk only has to be roughly fair, because `balance.ts` evens
+ * out the result.
+ */
 const DIGESTS_MAX = 256;
 /** Uses all 32 bytes of a SHA-256 digest. MD5, the `hashring` default, is unavailable in FIPS mode. */
 const POINTS_PER_DIGEST = 8;

@@ -29,9 +29,9 @@ export function zonesOf(nodes: readonly { readonly zone: string }[]): Zones {
 }
 
 /**
- * Returns each zone's minimum and maximum number of replicas of one partition. Replicas are dealt round-robin to the
- * zones that still have free nodes. If the last round is incomplete, a zone that it may reach has `high` equal to `low`
- * + 1.
+ * Returns the minimum and maximum number of a partition's replicas that each zone may hold. Replicas are dealt
+ * round-robin to the zones that still have free nodes. If the last round is incomplete, each zone that could receive
+ * one of the leftover replicas has `high` equal to `low` + 1.
  */
 export function zoneBounds(sizes: readonly number[], replicas: number): ZoneBounds[] {
   const dealt = (rounds: number): number => sizes.reduce((sum, size) => sum + Math.min(size, rounds), 0);

@@ -56,7 +56,7 @@ export class Batcher {
     });
   }
 
-  /** Stops waiting for batches to fill, now and for all later records. */
+  /** Stops waiting for batches to fill. Pending and future records are delivered as soon as possible. */
   stopBatching(): void {
     this.#isBatchingStopped = true;
     this.#next();

@@ -29,7 +29,7 @@ export class Bucket implements ObjectStore {
       ...(sessionToken !== undefined && { sessionToken }),
       region,
       service: "s3",
-      // The sink worker handles retries.
+      // Disable retries here, because the sink worker handles them.
       retries: 0,
     });
     const base = endpoint?.replace(/\/$/, "") ?? `https://s3.${region}.amazonaws.com`;
@@ -40,7 +40,7 @@ export class Bucket implements ObjectStore {
   async put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
     const url = this.#url + name;
     const { sessionToken } = this.#client;
-    // Check this here, because the signer's own error would leak the token.
+    // Reject a malformed token here, because the signer's own error message would leak the token.
     if (/[\r\n]/.test(sessionToken?.trim() ?? "")) throw new Error("AWS_SESSION_TOKEN contains a line break");
     const signed = await this.#client.sign(url, {
       method: "PUT",

@@ -26,7 +26,8 @@ export class DeadLetters {
     if (refusals.length === 0) return;
     const [client, tableName] = [this.#client, this.#tableName];
     if (!this.#tableExists) await createKeyTable({ client, clock: this.#clock, tableName, key: KEY });
-    // If a put fails, the table may have been deleted, so the next call must check again.
+    // Clear the flag until all puts succeed. If one fails, the table may have been deleted, so the next call must
+    // re-create it if needed.
     this.#tableExists = false;
     await Promise.all(
       refusals.map(async ({ record, reason }) => {

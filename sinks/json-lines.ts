@@ -28,7 +28,8 @@ export interface JsonLinesOptions extends SinkSource {
 export class JsonLines implements Sink {
   readonly views = ["KEYS_ONLY", "NEW_IMAGE", "OLD_IMAGE", "NEW_AND_OLD_IMAGES"] as const;
   /**
-   * A shard's maximum page size. A higher value could stall a shard, whose next page waits until this one is delivered.
+   * Matches a shard's maximum page size. A shard reads its next page only after the current one is delivered, so a
+   * higher threshold could stall it.
    */
   readonly recordsMin = 1_000;
   readonly waitMs: number;
@@ -47,7 +48,7 @@ export class JsonLines implements Sink {
   }
 }
 
-/** Deterministic, so redelivering the same records overwrites the same object. */
+/** Derives an object name from the records, so that redelivering the same records overwrites the same object. */
 function nameOf(records: readonly StreamRecord[]): string {
   const time = records[0]!.dynamodb.approximateCreationDateTime.toISOString();
   const hash = createHash("sha256");

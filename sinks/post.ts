@@ -9,7 +9,10 @@ import { StartError } from "../core/start-error.js";
 
 const TIMEOUT_MS = 30_000;
 const REASON_LENGTH_MAX = 500;
-/** Secrets are redacted word by word, because receivers escape the characters between words in many different ways. */
+/**
+ * Splits secrets into words, which are redacted individually. A receiver that echoes a secret may escape the characters
+ * between words in many different ways.
+ */
 const WORDS = /[\w-]{4,}/g;
 const UNAVAILABLE: ReadonlySet<number> = new Set([401, 403, 404, 408, 425, 429]);
 
@@ -30,7 +33,10 @@ export function isUnavailable(status: number): boolean {
   return status >= 500 || UNAVAILABLE.has(status);
 }
 
-/** Returns only the origin for messages and logs, because the path and query may contain a token. */
+/**
+ * Returns the URL's origin, for use in messages and logs. The path and query are omitted because they may contain a
+ * token.
+ */
 export function originOf(url: string, base?: string): string {
   return URL.canParse(url, base) ? new URL(url, base).origin : "an invalid URL";
 }
@@ -46,8 +52,8 @@ export function checkedUrl(url: string, credentialsVariable = "COVEY_SINK_AUTHOR
 }
 
 /**
- * Sends a POST request. Rejects if there is no response, or if the status is unrelated to the payload, such as a
- * redirect or a server error.
+ * Sends a POST request. Rejects if there is no response, or on a redirect, a server error or any other failure that is
+ * not caused by the payload.
  */
 export async function post(
   url: string,
@@ -98,7 +104,7 @@ export async function send(
   try {
     const open = new URL(url).protocol === "https:" ? httpsRequest : httpRequest;
     const outgoing = open(url, { ...TLS_SETTINGS, method, headers, signal });
-    // Safe to ignore, because an error after the headers also fails the body read.
+    // Ignore error events here. Errors before the headers reject `once`, and later ones fail the body read.
     outgoing.on("error", () => undefined);
     const [response] = (await once(outgoing.end(body), "response", { signal })) as [IncomingMessage];
     const text = await readText(response);
@@ -109,7 +115,7 @@ export async function send(
     return { status: statusCode!, location, text, excerpt: excerptOf(text, secrets) };
   } catch (error) {
     const { message, code } = error as NodeJS.ErrnoException;
-    // If several addresses were tried, the error has a code but no message.
+    // Fall back to the error code, because the message is empty if several addresses were tried.
     const reason = timeout.aborted ? `timed out after ${timeoutMs / 1_000} s` : message.trim() || code;
     throw new Error(`${originOf(url)} did not respond: ${reason}`, { cause: error });
   }
@@ -118,7 +124,7 @@ export async function send(
 function excerptOf(text: string, secrets: readonly (string | undefined)[]): string {
   const all = secrets.join(" ");
   const words: string[] = `${all} ${unescape(all)}`.match(WORDS) ?? [];
-  // Keep extra text for now, so that a secret that straddles the limit is still redacted.
+  // Truncate only after redacting, so that a secret that straddles the length limit is still redacted.
   let excerpt = text.slice(0, REASON_LENGTH_MAX + all.length);
   const isCut = excerpt.length > REASON_LENGTH_MAX;
   for (const word of words.sort((a, b) => b.length - a.length))

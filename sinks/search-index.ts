@@ -12,15 +12,15 @@ import { groupsOf, type Refusal, type Sink, type SinkSource } from "./sink.js";
 
 const REQUEST_BYTES_MAX = 5 * 1024 * 1024;
 const REQUEST_RECORDS_MAX = 1_000;
-/** The index rejects longer ids. */
+/** Maximum length of a document id that the search index accepts. */
 const ID_BYTES_MAX = 512;
 /**
- * The low bits of a version, which hold the log index. The rest of the positive 64-bit integer holds the recovery
- * epoch.
+ * Number of low bits in a document version that hold the log index. The remaining bits of the positive 64-bit integer
+ * hold the recovery epoch.
  */
 const INDEX_BITS = 43n;
 const CONFLICT = 409;
-/** Reported like a per-document error, but affects the whole index. */
+/** An error type that is reported per document but means that the whole index is unavailable. */
 const INDEX_CLOSED = "index_closed_exception";
 
 export interface SearchIndexOptions extends SinkSource {
@@ -85,7 +85,7 @@ export class SearchIndex implements Sink {
     if (outcomes?.length !== actions.length)
       throw new Error(`${originOf(this.#url)} did not respond like a search index: ${excerpt}`);
     return outcomes.flatMap(({ status: outcome, error }, i) => {
-      // A conflict means that the index already has this version or a newer one.
+      // Treat a version conflict as success, because the index already has this version or a newer one.
       if (error === undefined || outcome === CONFLICT) return [];
       const reason = `status ${outcome}: ${error.type}: ${error.reason}`;
       if (isUnavailable(outcome) || error.type === INDEX_CLOSED)

@@ -6,7 +6,9 @@ import { DeadLetters } from "./dead-letters.js";
 import { Batcher } from "./batcher.js";
 import type { Sink, SinkSource } from "./sink.js";
 
-/** Grace period on stop. Unfinished deliveries are then aborted, and are repeated after the next start. */
+/**
+ * How long `stop` waits for deliveries in flight. Unfinished ones are then aborted and repeated after the next start.
+ */
 const STOP_MS = 10_000;
 
 export interface SinkWorkerOptions {
@@ -20,7 +22,9 @@ export interface SinkWorkerOptions {
   readonly fromLatest?: boolean;
   /** Called when a delivery fails and will be retried. */
   readonly onError: (error: unknown) => void;
-  /** Called with the number of records written to the dead-letter table, and the reason why the first was rejected. */
+  /**
+   * Called when records are written to the dead-letter table, with their count and the first record's rejection reason.
+   */
   readonly onRefused?: (count: number, tableName: string, reason: string) => void;
   readonly leaseTimeoutMs?: number;
 }

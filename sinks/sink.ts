@@ -15,9 +15,9 @@ export interface Sink {
   /** How long a smaller batch waits for more records. */
   readonly waitMs: number;
   /**
-   * Delivers records from several shards. Changes to the same item are in order. Resolves to the permanently rejected
-   * records once the rest are delivered. Rejects if the receiver is unavailable or `signal` aborts, in which case the
-   * whole batch is redelivered.
+   * Delivers records from several shards. Changes to the same item are in order. Resolves once delivery is complete,
+   * with any records that were permanently rejected. Rejects if the receiver is unavailable or `signal` aborts, in
+   * which case the whole batch is redelivered.
    */
   deliver(records: readonly StreamRecord[], signal: AbortSignal): Promise<readonly Refusal[]>;
 }

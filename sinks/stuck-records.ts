@@ -1,7 +1,7 @@
 /**
- * Distinguishes a record that the receiver cannot handle from an outage. A minute counts against a record only if the
- * receiver failed on it before and after that minute, and accepted other records in between. No minutes count during an
- * outage.
+ * Decides when to give up on a record that the receiver keeps failing on. To avoid giving up during an outage, a minute
+ * counts against a record only if the record failed both before and after that minute while the receiver accepted other
+ * records in between.
  */
 import type { Clock } from "../core/clock.js";
 import type { StreamRecord } from "../client/index.js";
@@ -31,7 +31,8 @@ export class StuckRecords {
   }
 
   /**
-   * Call after a request that starts with `record` fails. Returns whether it has been failing for at least a minute.
+   * Records that a request starting with `record` has failed. Returns whether the record has been failing for at least
+   * a minute.
    */
   isStuck(record: StreamRecord): boolean {
     const nowMs = this.#clock.monotonicMs();
@@ -41,7 +42,7 @@ export class StuckRecords {
     return false;
   }
 
-  /** Call after a request with only `record` fails. Returns whether to give up on the record. */
+  /** Records that a request containing only `record` has failed. Returns whether to give up on the record. */
   shouldGiveUp(record: StreamRecord): boolean {
     if (!this.isStuck(record)) return false;
     const { sinceMs, minutes: before } = this.#failures.get(record)!;

@@ -21,7 +21,10 @@ import { checkedUrl, post, type Reply } from "./post.js";
 import { groupsOf, type Refusal, type Sink, type SinkSource } from "./sink.js";
 import { StuckRecords } from "./stuck-records.js";
 
-/** Retry delays shared by one delivery. Once they are used up, a rejection is final. */
+/**
+ * Delays before each retry of a rejected record. All records in a delivery share this list; once it is used up,
+ * rejections are final.
+ */
 const PAUSES_MS = [500, 1_000, 2_000];
 const REQUEST_BYTES_MAX = 4 * 1024 * 1024;
 const SECRET_PREFIX = "whsec_";
@@ -29,7 +32,7 @@ const SECRET_PREFIX = "whsec_";
 export interface WebhookOptions extends SinkSource {
   readonly clock: Clock;
   readonly url: string;
-  /** Either `whsec_` followed by base64, or plain text. If omitted, requests are not signed. */
+  /** The signing secret, either `whsec_` followed by base64, or plain text. If omitted, requests are not signed. */
   readonly secret?: string | undefined;
   readonly authorization?: string | undefined;
   /** Maximum records per request. Default 100. */

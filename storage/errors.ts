@@ -11,11 +11,14 @@ export type StorageErrorCode =
   | "ForeignDirectory"
   /** The directory's data format is not supported by this version of Covey. */
   | "UnknownFormat"
-  /** The stored data is inconsistent. For example, a checksum is wrong or the write-ahead log is behind its tables. */
+  /**
+   * The stored data is inconsistent. For example, a checksum is wrong, or the table files are ahead of the write-ahead
+   * log.
+   */
   | "StoreCorrupt"
   /** The database has more partitions than the cluster, so it belongs to another cluster. */
   | "StoreForeign"
-  /** Another node remembers a later state of the store. After a restart, the node runs without a vote (R16). */
+  /** Another node has seen a newer generation of this store. After a restart, the node runs but cannot vote (R16). */
   | "StoreOutdated"
   /** A write or sync failed, and the store rejects all further calls (R15). `cause` has the underlying error. */
   | "StoreFailed"

@@ -53,8 +53,8 @@ export type Durability = "fsync" | "os";
 
 export interface Reader {
   /**
-   * Returns the values of `keys` in order, with `undefined` for missing keys. Calls made in one turn are served by one
-   * batch.
+   * Returns the values of `keys` in order, with `undefined` for missing keys. Calls made in the same event-loop turn
+   * are batched together.
    */
   getMany(family: Family, keys: readonly Uint8Array[]): Promise<(Uint8Array | undefined)[]>;
   get(family: Family, key: Uint8Array): Promise<Uint8Array | undefined>;

@@ -1,6 +1,6 @@
 /**
- * Goal: lint really enforces the structure in CONTRIBUTING.md. Method: each rule gets code that breaks it. `npm run lint`
- * shows that the product itself passes.
+ * Goal: the linters really enforce the structure described in CONTRIBUTING.md. Method: lint a code sample that breaks
+ * each rule. `npm run lint` checks that the product itself passes.
  */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -52,7 +52,7 @@ describe("a pure folder", () => {
 });
 
 describe("imports", () => {
-  /** What each file of a small repository imports. */
+  /** The imports of each file in a small sample repository. */
   const FILES: Record<string, readonly string[]> = {
     "core/ids": [],
     "core/pause": [],

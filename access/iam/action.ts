@@ -15,11 +15,13 @@ export interface Call {
   readonly principal: Principal;
   readonly secrets: ClusterSecrets;
   readonly nowMs: number;
-  /** The time that a majority of node clocks has reached (X16). Undefined until the clocks have been compared. */
+  /**
+   * The latest time that a majority of node clocks have passed (X16). Undefined until the nodes have compared clocks.
+   */
   readonly agreedMs: number | undefined;
   /**
-   * Every action must call this. The permission's `action` defaults to the request's action. Throws CoveyError
-   * AccessDeniedException.
+   * Checks that the caller may access `resource`. Every action must call this. The permission's `action` defaults to
+   * the request's action. Throws CoveyError AccessDeniedException.
    */
   readonly authorize: (resource: string, permission?: Partial<Permission>) => void;
 }
@@ -35,7 +37,7 @@ export type Action = (call: Call) => ActionResult;
 /** Keyed by action name. Actions that start with Get or List are read-only. */
 export type Actions = Readonly<Record<string, Action>>;
 
-/** Authorizes the call against the entity named in its parameters, and returns that entity. */
+/** Looks up the entity named in the call's parameters, checks that the caller may access it, and returns it. */
 export function target<K extends Kind>(
   call: Call,
   kind: K,

@@ -19,7 +19,7 @@ export interface IamRequest {
   readonly requestId: string;
   /** Absent if signatures are not verified, in which case the request runs as the administrator. */
   readonly caller?: Caller | undefined;
-  /** If absent, everything is allowed. */
+  /** Checks the caller's permissions. If absent, everything is allowed. */
   readonly authorize?: Authorize | undefined;
 }
 
@@ -35,7 +35,9 @@ export interface IamResponse extends XmlResponse {
   /** True for actions that change identities or issue credentials. */
   readonly isChange: boolean;
   readonly errorCode?: string | undefined;
-  /** Excludes secrets. If the action issued credentials, `accessKeyId` identifies them. */
+  /**
+   * The request parameters to log, without secrets. If the action issued credentials, `accessKeyId` identifies them.
+   */
   readonly auditParameters: Readonly<Record<string, string>>;
 }
 
@@ -90,9 +92,10 @@ export class IamApi {
 
   async #run(name: string, parameters: Parameters, { caller, authorize }: IamRequest): Promise<ActionResult> {
     const principal = caller?.principal ?? this.#identities.administrator;
-    // As on AWS, no policy can deny this action, because the error message would reveal the same information.
+    // Skip the permission check. As on AWS, no policy can deny this action, because the error message would reveal the
+    // caller's identity anyway.
     if (name === "GetCallerIdentity") {
-      // All other actions refresh the identities anyway.
+      // Refresh the identities if they are stale. Every other action does this when it reads the catalog.
       await authorize?.confirm?.();
       return { result: { Arn: principal.arn, UserId: principal.id, Account: accountIdOf(principal) } };
     }
@@ -126,7 +129,7 @@ export class IamApi {
   }
 }
 
-/** Builds the error response for a request that was refused before it reached `IamApi`. */
+/** Builds the error response for a request that was rejected before it reached `IamApi`. */
 export function iamErrorXml(error: CoveyError, requestId: string): XmlResponse {
   return errorResponse("iam", IamError.from(error), requestId);
 }

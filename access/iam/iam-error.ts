@@ -22,7 +22,7 @@ const STATUSES = {
 };
 type IamErrorCode = keyof typeof STATUSES;
 
-/** Keyed by CoveyError code. Unlisted codes map to ValidationError. */
+/** Maps CoveyError codes to IAM error codes. Unlisted codes map to ValidationError. */
 const TRANSLATIONS: Readonly<Record<string, IamErrorCode>> = {
   AccessDeniedException: "AccessDenied",
   ExpiredTokenException: "ExpiredToken",

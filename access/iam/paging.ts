@@ -1,4 +1,7 @@
-/** Pagination. A marker holds the sort key of the page's last entry, so it stays valid across nodes and changes. */
+/**
+ * Pagination. A marker holds the sort key of the page's last entry, so it works on any node and stays valid when
+ * entries change.
+ */
 import type { Entity } from "../identities/entity.js";
 import type { Call } from "./action.js";
 import type { XmlMembers } from "./xml.js";

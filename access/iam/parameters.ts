@@ -10,7 +10,7 @@ const TAG = /^[\p{L}\p{Z}\p{N}_.:/=+\-@]*$/u;
 
 type Format = readonly [lengthMin: number, lengthMax: number, pattern: RegExp];
 
-/** Taken from the IAM and STS API references. */
+/** Length limits and patterns for each parameter, from the IAM and STS API references. */
 const FORMATS = {
   AccessKeyId: [16, 128, /^\w+$/],
   AssumeRolePolicyDocument: [1, 131_072, LATIN1],
@@ -39,7 +39,7 @@ export type TextName = keyof typeof FORMATS;
 
 /** Form fields that belong to the protocol rather than the action. */
 const ENVELOPE = /^(?:Action$|Version$|X-Amz-)/;
-/** Length of the longest valid value. */
+/** Values in the audit log are truncated to this length, which fits the longest valid value. */
 const AUDITED_LENGTH_MAX = 131_072;
 
 /** The constructor and the methods throw IamError ValidationError on invalid input. */
@@ -55,7 +55,7 @@ export class Parameters {
     }
   }
 
-  /** `name` differs from `format` only for list members. */
+  /** Reads a text parameter and validates it against `format`. `name` only needs to be passed for list members. */
   optional(format: TextName, name: string = format): string | undefined {
     const value = this.#take(name);
     if (value === undefined) return undefined;
@@ -81,7 +81,7 @@ export class Parameters {
     return Number(text);
   }
 
-  /** The parameter is required unless `fallback` is given. */
+  /** Reads a parameter that must be one of `choices`. It is required unless `fallback` is given. */
   choice(name: string, choices: readonly string[], fallback?: string): string {
     const value = this.#take(name);
     if (value === undefined && fallback !== undefined) return fallback;
@@ -98,7 +98,7 @@ export class Parameters {
    * has, such as `.Key`.
    */
   members(list: string, field: string, lengthMax: number): string[] {
-    // This is how SDKs send an empty list.
+    // SDKs send an empty list as an empty string.
     if (this.#values.get(list) === "") this.#take(list);
     const names: string[] = [];
     for (let i = 1; this.#values.has(`${list}.member.${i}${field}`); i++) names.push(`${list}.member.${i}`);
@@ -112,7 +112,10 @@ export class Parameters {
         throw new IamError("ValidationError", `Covey does not support the parameter ${quoted(name)}.`);
   }
 
-  /** Returns the parameters that were read, with CloudTrail's naming (W4). Omits ExternalId, the only secret one. */
+  /**
+   * Returns the parameters that the action read, named as in CloudTrail (W4). Omits ExternalId, the only secret
+   * parameter.
+   */
   forAudit(): Record<string, string> {
     const known = [...this.#values].filter(([name]) => this.#read.has(name) && name !== "ExternalId");
     return Object.fromEntries(

@@ -41,13 +41,16 @@ export class Account {
     return isOfKind(kind, entity) ? entity : undefined;
   }
 
-  /** Case-insensitive. */
+  /** Looks up an entity by name, ignoring case. */
   byName<K extends Kind>(kind: K, name: string): EntityOf<K> | undefined {
     const entity = this.#byName.get(nameKey(kind, name));
     return isOfKind(kind, entity) ? entity : undefined;
   }
 
-  /** Requires the exact ARN, because a different spelling could bypass a policy that names the entity. */
+  /**
+   * Looks up an entity by ARN. The match must be exact, because a different spelling could bypass a policy that names
+   * the entity.
+   */
   byArn<K extends Kind>(kind: K, arn: string): EntityOf<K> | undefined {
     const entity = this.byName(kind, arn.slice(arn.lastIndexOf("/") + 1));
     return entity !== undefined && this.arnOf(entity) === arn ? entity : undefined;

@@ -45,8 +45,8 @@ const entitySchema = z.discriminatedUnion("kind", [
 ]);
 
 /**
- * Encodes an entity. Throws FormatError if `decodeEntity` would reject the record, because committing it would stop
- * every node.
+ * Encodes an entity. Throws FormatError if `decodeEntity` would reject the result, because committing an unreadable
+ * record would stop every node.
  */
 export function encodeEntity(entity: Entity): Uint8Array {
   const value = Buffer.from(JSON.stringify(entity));

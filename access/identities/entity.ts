@@ -24,7 +24,7 @@ interface HolderBase extends EntityBase {
 
 export interface StoredKey {
   readonly id: string;
-  /** The secret access key in base64, sealed with the `wrap` key and with `id` as its owner (U1). */
+  /** The secret access key, encrypted with the `wrap` key, bound to `id`, and encoded in base64 (U1). */
   readonly wrapped: string;
   readonly isInactive: boolean;
   readonly createdAtMs: number;

@@ -19,7 +19,8 @@ export interface IdentitiesOptions {
   readonly secrets: ClusterSecrets;
   readonly hasAdministrator: boolean;
   /**
-   * The administrator's account id until `attach` supplies the cluster's. Defaults to the one in `DEFAULT_ARN_SCOPE`.
+   * The account id to use for the administrator until `attach` supplies the cluster's id. Defaults to the id in
+   * `DEFAULT_ARN_SCOPE`.
    */
   readonly accountId?: string;
 }
@@ -27,7 +28,7 @@ export interface IdentitiesOptions {
 interface CachedKey {
   readonly key: AccessKey;
   readonly sessionToken: string | undefined;
-  /** The entry is valid while this is the current generation. */
+  /** The value of `#generation` when the entry was cached. The entry is stale once they differ. */
   readonly generation: number;
 }
 
@@ -48,7 +49,7 @@ export class Identities implements AccessKeys, WrappedKeys {
     secrets.onChange(() => this.#generation++);
   }
 
-  /** Until this is called, only the administrator is known. */
+  /** Loads the identities from the system group. Until this is called, only the administrator can be resolved. */
   attach(group: SystemGroup, scope: ArnScope = DEFAULT_ARN_SCOPE): void {
     this.#catalog = new IdentityCatalog(group, scope);
     this.#administrator = administratorOf(scope.accountId);
@@ -73,7 +74,7 @@ export class Identities implements AccessKeys, WrappedKeys {
     await this.catalog.read();
   }
 
-  /** Also returns expired sessions, so the caller must check `expiresAtMs`. */
+  /** Looks up an access key. Expired sessions are returned too, so the caller must check `expiresAtMs`. */
   find(accessKeyId: string, sessionToken: string | undefined): AccessKey | undefined {
     const account = this.#catalog?.account;
     if (account !== this.#account) {
@@ -98,8 +99,8 @@ export class Identities implements AccessKeys, WrappedKeys {
   }
 
   /**
-   * Rewraps stored keys with the first secret and returns how many changed. If this node cannot unwrap a key, it
-   * rewraps the rest and then throws CoveyError ValidationException.
+   * Re-encrypts the stored keys with the first cluster secret and returns how many changed. If this node cannot decrypt
+   * a key, it finishes the others and then throws CoveyError ValidationException.
    */
   async rewrap(): Promise<number> {
     await this.refresh();

@@ -1,9 +1,9 @@
 /**
  * Stores each entity as one record in the system group.
  *
- * Every change also rewrites a shared guard record, so it commits only if nothing else changed between its reads and
- * its write (U6). This keeps names unique, quotas exact and references intact, even when changes go through different
- * nodes.
+ * Every change also rewrites a shared guard record, so a change commits only if no other change has committed since it
+ * read the account (U6). This enforces unique names, quotas and referential integrity, even when changes go through
+ * different nodes.
  */
 import { DEFAULT_ARN_SCOPE, type ArnScope } from "../../core/ids.js";
 import { CoveyError, throttled } from "../../core/errors.js";
@@ -18,8 +18,8 @@ const GUARD_KEY = "identity-guard";
 const ATTEMPTS_MAX = 32;
 const WAITING_MAX = 256;
 /**
- * Each record is one log entry, and every node keeps all records in memory. IAM's quotas bound neither size, because
- * they ignore whitespace.
+ * Byte limits, needed because each record must fit in one log entry and every node keeps all records in memory. IAM's
+ * quotas ignore whitespace, so they do not limit the stored size.
  */
 const ENTITY_BYTES_MAX = 256 * 1024;
 const TOTAL_BYTES_MAX = 32 * 1024 * 1024;
@@ -52,7 +52,7 @@ export class IdentityCatalog {
     });
   }
 
-  /** This node's snapshot. Returns the same object until an entity changes. */
+  /** This node's local snapshot of the account. Returns the same object until an entity changes. */
   get account(): Account {
     return (this.#account ??= new Account(
       Array.from(this.#entries.values(), ({ entity }) => entity),
@@ -77,8 +77,8 @@ export class IdentityCatalog {
     const failures = this.#failures;
     const commit = (): Promise<T> => {
       if (this.#failures === failures) return this.#commit(decide);
-      // Fail fast. Otherwise each queued change would wait out its own timeout, and the last could take effect long
-      // after its caller gave up.
+      // An earlier change failed while this one was queued, so fail immediately. Otherwise each queued change would
+      // wait for its own timeout, and the last one could take effect long after its caller gave up.
       throw new CoveyError("ServiceUnavailable", "the system group did not reply to an earlier change");
     };
     const turn = this.#lastTurn.then(commit).finally(() => this.#waiting--);
@@ -91,8 +91,8 @@ export class IdentityCatalog {
       const decision = decide(this.account);
       const change = this.#recordChange(decision);
       if (change === undefined) return decision;
-      // If the guard is newer than this snapshot, `decide` has missed changes. Expecting the lower version makes the
-      // attempt fail.
+      // If the guard record is newer than this snapshot, `decide` saw stale data. Expect the lower version so that the
+      // compare-and-set fails and is retried.
       const expectedVersion = Math.min(this.#versionOf(GUARD_KEY), this.#group.version);
       const guard = { key: GUARD_KEY, expectedVersion, value: new Uint8Array() };
       try {

@@ -1,6 +1,6 @@
 /**
- * Builds the principal for a user or session. If any of its policies is missing, no principal is returned, because that
- * policy might deny.
+ * Builds the principal for a user or session. Returns no principal if one of its policies is missing, because the
+ * missing policy might contain a Deny.
  */
 import type { Principal } from "../principal.js";
 import type { Account } from "./account.js";

@@ -3,7 +3,7 @@ import type { ClusterSecrets } from "../secret/cluster-secrets.js";
 
 export interface RoleSession {
   readonly secretAccessKey: string;
-  /** The id rather than the name, so that deleting and recreating a role does not revive its sessions. */
+  /** The role is identified by id rather than name, so deleting and recreating it does not revive its sessions. */
   readonly roleId: string;
   readonly name: string;
   readonly issuedAtMs: number;
@@ -28,7 +28,7 @@ export function openSession(
   token: string,
 ): RoleSession | undefined {
   const sealed = Buffer.from(token, "base64");
-  // Node's base64 decoder silently skips invalid characters.
+  // Reject tokens that do not round-trip, because Node's base64 decoder silently skips invalid characters.
   if (sealed.toString("base64") !== token) return undefined;
   const plain = secrets.open("session", sealed, accessKeyId);
   return plain && (JSON.parse(plain.toString()) as RoleSession);

@@ -25,12 +25,12 @@ export interface Applicable {
 }
 
 /**
- * Callers control resource names and session policies, so each cache is cleared when its keys total this many
- * characters.
+ * Cache size limits, in characters of cache keys. A cache is cleared when it exceeds its limit. The limits are needed
+ * because callers control resource names and session policies.
  */
 const POLICY_CHARACTERS_MAX = 2_000_000;
 const RULE_CHARACTERS_MAX = 4_000_000;
-/** Size charged for each cached rule. */
+/** Number of characters that each cached rule counts toward `RULE_CHARACTERS_MAX`. */
 const RULE_CHARACTERS = 32;
 
 const policies = new Map<string, ReturnType<typeof compilePolicy>>();
@@ -88,7 +88,7 @@ function compiled(json: string, kind: PolicyKind): ReturnType<typeof compilePoli
   if (policyCharacters > POLICY_CHARACTERS_MAX) {
     policies.clear();
     policyCharacters = 0;
-    // Cached rules would keep the evicted statements in memory.
+    // Clear the rule cache too, or it would keep the evicted statements in memory.
     forgetRules();
   }
   policy = compilePolicy(json, kind);

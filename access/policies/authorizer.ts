@@ -48,7 +48,8 @@ function reasonToRefuse(request: PolicyRequest): string | undefined {
     if (source === "trust") isTrusted = true;
     if (isGranted && isInSession && isTrusted) return undefined;
   }
-  // With this order, a caller without permissions gets the same message whether or not the resource exists.
+  // Report a missing identity policy first, so that a caller without permissions gets the same message whether or not
+  // the resource exists.
   const lacking = !isGranted ? "identity-based" : !isInSession ? "session" : "role trust";
   return `because no ${lacking} policy allows the ${permission.action} action`;
 }

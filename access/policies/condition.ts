@@ -71,7 +71,8 @@ function comparison(
   const { matcherOf, takesVariables, isNegated = false } = found;
   const templates = texts.map((text) => compileTemplate(text, hasVariables && takesVariables, matcherOf));
   const holdsWhenAbsent = ifExists !== undefined || (set === undefined ? isNegated : set === "ForAllValues");
-  // Without a set operator, a multivalued key gets the more restrictive interpretation (P4).
+  // Without `ForAllValues` or `ForAnyValue`, use the stricter reading of a multivalued key: an Allow needs all values
+  // to match, and a Deny needs only one (P4).
   const needsAll = set === undefined ? !isDeny : set === "ForAllValues";
   const read = keyReader(key);
 

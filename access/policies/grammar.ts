@@ -4,8 +4,8 @@
 export class MalformedPolicy extends Error {}
 
 /**
- * Returns `value` as an object. Throws MalformedPolicy if it is not one, or if `known` is given and it has other
- * fields.
+ * Returns `value` as an object. Throws MalformedPolicy if it is not an object, or if `known` is given and the object
+ * has a field that is not listed there.
  */
 export function objectOf(
   value: unknown,

@@ -19,7 +19,7 @@ export interface Operator {
 
 type Entry = readonly [name: string, operator: Operator];
 
-/** Subnet checks cost extra because the call into native code is slow. */
+/** Cost of a subnet check, in passes over the text. It is high because the call into native code is slow. */
 const SUBNET_PASSES = 8;
 const ISO_TIME = /^\d{4}-\d\d(?:-\d\d(T\d\d:\d\d(?::\d\d(?:\.\d+)?)?)?)?(Z|[+-]\d\d:?\d\d)?$/;
 
@@ -84,7 +84,10 @@ function ordered<T>(
   ];
 }
 
-/** `parse` returns undefined for text of the wrong type. A request value of the wrong type matches nothing. */
+/**
+ * Builds an operator that parses both values before comparing them. `parse` returns undefined for text of the wrong
+ * type. A request value of the wrong type matches nothing.
+ */
 function typed<T>(
   type: string,
   parse: (text: string) => T | undefined,
@@ -131,7 +134,10 @@ function inSubnet(pieces: readonly Piece[]): Matcher {
   return withPasses(SUBNET_PASSES, (text) => isIP(text) === version && subnet.check(text, family));
 }
 
-/** Uses DynamoDB's 38-digit numbers, because adjacent keys would compare equal as doubles. */
+/**
+ * Returns the value in canonical form, or undefined if it is invalid. Numbers keep DynamoDB's 38 digits, because
+ * distinct keys could compare equal as doubles.
+ */
 function validValue(value: AttributeValue): AttributeValue | undefined {
   try {
     return canonicalValue(value);

@@ -72,7 +72,7 @@ export function compilePolicy(json: string, kind: PolicyKind): readonly Statemen
     const statements = listOf(document["Statement"], "Statement").map((one) =>
       compileStatement(objectOf(one, "A statement", ELEMENTS[kind]), kind, version === "2012-10-17"),
     );
-    // `JSON.parse` keeps only the last of two duplicate keys, which could silently drop a restriction.
+    // Reject duplicate keys. `JSON.parse` keeps only the last one, which could silently drop a restriction.
     if (memberCount(json) !== memberCount(JSON.stringify(document)))
       return "An object in the policy has the same key twice.";
     return statements;
@@ -148,7 +148,10 @@ function compileResource(
   };
 }
 
-/** Service and federated principals are accepted, although they never call Covey. */
+/**
+ * Compiles `Principal` or `NotPrincipal`. Service and federated principals are accepted, although they never call
+ * Covey.
+ */
 function compilePrincipal(members: Members, isDeny: boolean): Pick<Statement, "principals" | "names"> {
   const { value, isNot } = either(members, "Principal");
   if (isNot && !isDeny) throw new MalformedPolicy("NotPrincipal can only be used with Deny.");
@@ -163,7 +166,7 @@ function compilePrincipal(members: Members, isDeny: boolean): Pick<Statement, "p
   );
   if (invalid !== undefined) throw new MalformedPolicy(`Invalid principal in policy: ${invalid}.`);
   const named = new Set(principals);
-  // Any account named here is ours, because a policy that names another account is never stored (P7).
+  // The account id needs no comparison, because a policy that names a different account is never stored (P7).
   const namesAccount = principals.some((text) => ACCOUNT.test(text));
   return {
     principals,

@@ -61,7 +61,10 @@ function arnOf(id: string, account: Account): string | undefined {
   return role && account.sessionNames(role, id.slice(colon + 1)).arn;
 }
 
-/** In a valid policy, the key `AWS` occurs only in `Principal` and `NotPrincipal`. */
+/**
+ * Applies `map` to every principal in the policy. It finds them by the key `AWS`, which in a valid policy occurs only
+ * in `Principal` and `NotPrincipal`.
+ */
 function mapPrincipals(json: string, map: (text: string) => string): string {
   const mapString = (literal: string): string => {
     const text = JSON.parse(literal) as string;

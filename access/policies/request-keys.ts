@@ -27,10 +27,10 @@ const GLOBAL_KEYS = new Map<string, KeyReader>([
   ["aws:principaltype", ({ caller }) => PRINCIPAL_TYPES[caller.principal.kind]],
   ["aws:principalaccount", ({ caller }) => accountIdOf(caller.principal)],
   ["aws:resourceaccount", ({ caller }) => accountIdOf(caller.principal)],
-  // The cluster's region, not the one in the signature, which the caller chooses.
+  // Use the cluster's region from the resource ARN. The region in the signature is chosen by the caller.
   ["aws:requestedregion", ({ permission }) => permission.resource.split(":", 4)[3] || undefined],
-  // Policies that deny by IP address often use these keys to exempt AWS services. If the keys were missing, those
-  // policies would deny nothing.
+  // Always false, but these keys must exist. Policies that deny by IP address often test them to exempt AWS services,
+  // and would deny nothing if they were missing.
   ["aws:viaawsservice", () => "false"],
   ["aws:principalisawsservice", () => "false"],
   [
@@ -69,7 +69,10 @@ export function globalKeyReader(key: string): KeyReader | undefined {
   return (request) => tagValue(tagsOf(request), name);
 }
 
-/** Condition keys are case-insensitive but table tags are not, so several tags may match. */
+/**
+ * Returns the value of the tag `name`. Several tags may match, because condition keys are case-insensitive but table
+ * tags are not.
+ */
 function tagValue(tags: Tags, name: string): ConditionValue {
   const values: string[] = [];
   for (const [key, value] of tags ?? []) if (key.toLowerCase() === name) values.push(value);

@@ -23,7 +23,10 @@ const ARN_KEYS = ["aws:principalarn", "iam:policyarn"];
 const ACCOUNT_KEYS = ["aws:principalaccount", "aws:resourceaccount"];
 const VARIABLE = /\$\{[^{}]*\}/g;
 
-/** Returns a sentence naming the first unmatchable value and its fix, or undefined if there is none. */
+/**
+ * Returns an error message that names the first value that can never match and suggests a replacement, or undefined if
+ * all values can match.
+ */
 export function unmatchableArnProblem(
   statements: readonly StatementArns[],
   scope: ArnScope,
@@ -43,7 +46,7 @@ function* corrections(
   scope: ArnScope,
   attachedTo: string | undefined,
 ): Generator<readonly [text: string, correction: string | undefined]> {
-  // A variable may have any value.
+  // Treat variables as wildcards, since they can have any value.
   const patternOf = (text: string): string => (hasVariables ? text.replace(VARIABLE, "*") : text);
   const ofArn = (text: string): string | undefined => arnCorrection(text, patternOf(text), scope);
   const ofAccount = (text: string): string | undefined =>
@@ -62,7 +65,8 @@ function* corrections(
     if (ACCOUNT_KEYS.includes(key)) for (const text of values) yield [text, ofAccount(text)];
     if (!ARN_KEYS.includes(key)) continue;
     for (const text of values) {
-      // In StringLike, one `*` can span several fields.
+      // Accept a pattern with too few fields if it could still match, because in StringLike one `*` can span several
+      // fields.
       const hasAllFields = patternOf(text).split(":").length > PREFIX_FIELDS;
       if (!hasAllFields && canStartWith(patternOf(text), `arn:aws:iam::${scope.accountId}:`)) continue;
       // For a session, aws:PrincipalArn is the ARN of its role.
@@ -98,7 +102,10 @@ function resourceOf(arn: string): string {
   return fields.slice(Math.min(PREFIX_FIELDS, fields.length - 1)).join(":");
 }
 
-/** A table's policy also applies to its indexes. */
+/**
+ * Returns true if the pattern can match the table or stream `arn`. For a table, a match on one of its indexes also
+ * counts, because the table's policy applies to them.
+ */
 function canCover(pattern: string, arn: string): boolean {
   if (arnMatcher([{ text: pattern, isLiteral: false }])(arn)) return true;
   return !arn.includes("/stream/") && canStartWithFields(pattern, `${arn}/index/`);

@@ -1,6 +1,6 @@
 /**
- * Matches patterns with `*` and `?` without backtracking. Each segment between two stars is matched at its earliest
- * position.
+ * Matches patterns with `*` and `?` without backtracking. Each segment between two `*` wildcards is matched at its
+ * earliest position.
  */
 
 export interface Matcher {
@@ -22,10 +22,10 @@ export interface Piece {
   readonly isLiteral: boolean;
 }
 
-/** A pattern segment between two stars, split at each `?`. */
+/** The part of a pattern between two `*` wildcards, split at each `?`. */
 type Segment = readonly string[];
 
-/** The last field is the resource, which may contain colons. */
+/** Number of colon-separated fields in an ARN. The last field is the resource, which may itself contain colons. */
 const ARN_FIELDS = 6;
 
 export function wildcardMatcher(pieces: readonly Piece[]): Matcher {

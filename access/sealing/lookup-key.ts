@@ -20,7 +20,7 @@ export class LookupKey {
   readonly #digestKey: Uint8Array;
   readonly #maskKey: Uint8Array;
   readonly #nonce = Buffer.alloc(NONCE_BYTES);
-  /** The start of `#nonce`; the rest stays zero. */
+  /** A view of the first 16 bytes of `#nonce`. The remaining bytes stay zero. */
   readonly #iv = this.#nonce.subarray(0, IV_BYTES);
   readonly #maskInput = Buffer.alloc(4);
   readonly #maskOutput = Buffer.alloc(8);
@@ -33,7 +33,7 @@ export class LookupKey {
     this.#maskKey = deriveKey(key, "mask", MASK_KEY_BYTES);
   }
 
-  /** The first 16 bytes of the result are uniformly distributed. */
+  /** Encrypts `plain` deterministically. The first 16 bytes of the result are uniformly distributed. */
   seal(plain: Uint8Array): Buffer {
     const sealed = Buffer.allocUnsafe(IV_BYTES + plain.length);
     sodium.crypto_generichash(this.#iv, plain, this.#ivKey);
@@ -60,7 +60,7 @@ export class LookupKey {
     return digest.toString("base64");
   }
 
-  /** A keyed function from 32 bits to 32 bits. */
+  /** Maps a 32-bit checksum to a 32-bit keyed hash of it. */
   mask(checksum: number): number {
     this.#maskInput.writeUInt32BE(checksum);
     sodium.crypto_shorthash(this.#maskOutput, this.#maskInput, this.#maskKey);

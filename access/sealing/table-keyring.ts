@@ -10,7 +10,10 @@ import { keyIdOf, ValueKey } from "./value-key.js";
 
 const KEY_BYTES = 32;
 const LOOKUP_ID = 0;
-/** Revisions stay below this, so a sealed value never starts with `{` like JSON does. */
+/**
+ * Upper bound on key ids, which are table revisions. A sealed value starts with its key id, so its first byte is never
+ * `{` and it cannot be mistaken for JSON.
+ */
 const IDS_END = "{".charCodeAt(0) * 2 ** 24;
 
 export function randomTableKey(): Uint8Array {
@@ -37,7 +40,10 @@ export interface KeyringOwner {
   readonly table: { readonly name: string; readonly uuid: string; readonly revision: number };
   readonly secrets: ClusterSecrets | undefined;
   readonly notes?: Notes | undefined;
-  /** Returns the table's current keyring. A request may encounter a key that was added after it started. */
+  /**
+   * Returns the table's latest keyring. Used when a request reads a value sealed with a key that was added after the
+   * request started.
+   */
   readonly latest?: () => TableKeyring | undefined;
 }
 
@@ -84,7 +90,7 @@ export class TableKeyring {
     return (this.#lookup ??= new LookupKey(this.#unwrap(LOOKUP_ID)));
   }
 
-  /** See ValueKey. */
+  /** Encrypts `plain` with the current key. See `ValueKey.seal` for the parameters. */
   seal(plain: Uint8Array, place: Uint8Array, room = 0): Buffer {
     return this.#valueKey(this.#stored.current).seal(plain, place, room);
   }

@@ -20,14 +20,17 @@ export class ValueKey {
     this.#aead = new Aead(key);
   }
 
-  /** The result can only be opened with the same `place`. Its first `room` bytes are left for the caller to fill. */
+  /**
+   * Encrypts `plain`. Decryption requires the same `place`, which is authenticated as associated data. The first `room`
+   * bytes of the result are left for the caller to fill.
+   */
   seal(plain: Uint8Array, place: Uint8Array, room: number): Buffer {
     const sealed = this.#aead.seal(plain, place, kernelRandomBytes(NONCE_BYTES), room + ID_BYTES);
     sealed.writeUInt32BE(this.#id, room);
     return sealed;
   }
 
-  /** Returns undefined if the bytes were altered or were sealed with a different `place`. */
+  /** Decrypts `sealed`, or returns undefined if it was altered or was sealed with a different `place`. */
   open(sealed: Uint8Array, place: Uint8Array): Buffer | undefined {
     return keyIdOf(sealed) === this.#id ? this.#aead.open(sealed, place, ID_BYTES) : undefined;
   }

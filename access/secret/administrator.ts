@@ -1,5 +1,6 @@
 /**
- * Derives the built-in administrator's access key, so anyone who has the cluster secret can never be locked out (U2).
+ * Derives the built-in administrator's access key from the cluster secret, so nobody who has the secret can be locked
+ * out (U2).
  */
 import type { ClusterSecret } from "./cluster-secret.js";
 
@@ -8,8 +9,8 @@ export function administratorKey(secret: ClusterSecret): {
   readonly secretAccessKey: string;
 } {
   return {
-    // Do not use the fingerprint, which appears in every certificate. Knowing a valid id is enough to make a node read
-    // a request's body.
+    // Derive the id separately from the fingerprint, which appears in every certificate. The id should be hard to
+    // guess, because a node reads the body of any request that has a valid id.
     accessKeyId: `AKIA${secret.key("administrator id").toString("hex", 0, 8).toUpperCase()}`,
     // 40 characters, like an AWS secret key.
     secretAccessKey: secret.key("administrator").toString("base64", 0, 30),

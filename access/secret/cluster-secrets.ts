@@ -1,6 +1,6 @@
 /**
- * The node's current cluster secrets: one, or several during a rotation. The first is used to seal, and any of them can
- * open (K1, K2).
+ * The node's current cluster secrets. There is normally one, and several during a rotation. The first secret is used to
+ * encrypt, and all of them can be used to decrypt (K1, K2).
  *
  *     sealed   fingerprint of the secret (8 bytes) · random nonce (24) · ciphertext · tag (16)
  */
@@ -44,7 +44,7 @@ export class ClusterSecrets {
     return () => this.#listeners.delete(listener);
   }
 
-  /** The result can only be opened with the same `owner`, such as an access key id. */
+  /** Encrypts `plain` with the first secret. Decryption requires the same `owner`, such as an access key id. */
   seal(label: "wrap" | "session", plain: Uint8Array, owner: string): Buffer {
     const aead = new Aead(this.first.key(label));
     const sealed = aead.seal(plain, Buffer.from(owner), kernelRandomBytes(NONCE_BYTES), FINGERPRINT_BYTES);
@@ -53,7 +53,8 @@ export class ClusterSecrets {
   }
 
   /**
-   * Returns undefined if the bytes were altered, belong to a different owner, or need a secret that this node lacks.
+   * Decrypts `sealed`. Returns undefined if it was altered, was sealed for a different owner, or needs a secret that
+   * this node does not have.
    */
   open(label: "wrap" | "session", sealed: Uint8Array, owner: string): Buffer | undefined {
     const secret = this.#all.find(({ fingerprint }) => fingerprint === sealerOf(sealed));

@@ -29,7 +29,10 @@ export async function readSecrets(source: SecretSource): Promise<ClusterSecret[]
   }
 }
 
-/** Discards the error from `exec`, because it includes the command and its output, which may contain secrets. */
+/**
+ * Runs the command and resolves to its standard output. The error from `exec` is replaced, because it includes the
+ * command and its output, which may contain secrets.
+ */
 function outputOf(command: string): Promise<string> {
   return new Promise((resolve, reject) => {
     exec(command, { timeout: COMMAND_TIMEOUT_MS, killSignal: "SIGKILL" }, (error, stdout) => {

@@ -5,7 +5,7 @@ import { CoveyError } from "../../core/errors.js";
 import { SIGNATURE_ALGORITHM, signatureDate } from "../../core/signature.js";
 import { constantName } from "./header-names.js";
 
-/** The part of a claim that stays the same across a client's requests on a given day. */
+/** The signature details that stay the same across all of a client's requests on a given day. */
 export interface Signer {
   readonly accessKeyId: string;
   /** `day/region/service/aws4_request`. */
@@ -19,7 +19,7 @@ export interface Signer {
   readonly lineStarts: readonly string[];
 }
 
-/** Each signed header costs a scan of the request's headers. SDKs sign about ten. */
+/** Limits the work per request, because each signed header requires a scan of all headers. SDKs sign about ten. */
 const SIGNED_HEADERS_MAX = 64;
 
 /** Parses an `Authorization` header. Throws IncompleteSignatureException or InvalidSignatureException. */
@@ -40,8 +40,8 @@ export function readAuthorization(authorization: string): { signer: Signer; sign
 }
 
 /**
- * Validates the parts of a claim and builds its `Signer`. Throws IncompleteSignatureException or
- * InvalidSignatureException.
+ * Validates the algorithm, credential and signed header list, and builds a `Signer` from them. Throws
+ * IncompleteSignatureException or InvalidSignatureException.
  */
 export function signerOf(algorithm: string, credential: string, signedHeaders: string): Signer {
   if (algorithm !== SIGNATURE_ALGORITHM) throw incomplete(`Unsupported AWS 'algorithm': '${algorithm}'.`);

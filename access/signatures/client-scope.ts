@@ -6,7 +6,7 @@ import { hash } from "node:crypto";
 import { OPERATION_ID_LENGTH_MAX, type OperationId } from "../../core/ids.js";
 import type { Principal } from "../principal.js";
 
-/** 84 bits. */
+/** 14 base64url characters, or 84 bits. */
 const SCOPE_LENGTH = 14;
 
 /** Scope for requests that fail before their signature is verified. It never matches a principal's scope. */
@@ -17,8 +17,9 @@ const scopes = new WeakMap<Principal, string>();
 export function scopeOf(principal: Principal): string {
   let scope = scopes.get(principal);
   if (scope === undefined) {
-    // Different tenants may have sessions with the same role and name that differ only in their policies. The inputs
-    // must not change between a write and its retry, which rules out role tags and the text of managed policies.
+    // Include the session policies, because different tenants' sessions may have the same role and name and differ only
+    // in their policies. Leave out role tags and the text of managed policies, which could change between a write and
+    // its retry.
     const session = principal.sessionPolicySources ?? [];
     scope = hash("sha256", JSON.stringify([principal.id, session]), "base64url").slice(0, SCOPE_LENGTH);
     scopes.set(principal, scope);

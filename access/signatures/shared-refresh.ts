@@ -1,7 +1,7 @@
 /**
- * An unknown access key may have just been created on another node, so the request waits for a refresh that starts
- * after it arrived (A7). Because anyone can trigger this, refreshes are shared and rate-limited, and both the wait time
- * and the number of waiters are capped.
+ * Refreshes the identities for requests with an unknown access key. The key may have just been created on another node,
+ * so each request waits for a refresh that starts after it arrived (A7). Because anyone can trigger this, refreshes are
+ * shared and rate-limited, and both the wait time and the number of waiters are capped.
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled } from "../../core/errors.js";

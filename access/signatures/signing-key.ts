@@ -25,7 +25,7 @@ export class SigningKey {
 
   /** Compares the signature in constant time (A2). `date` must be valid, such as `20150830T123600Z`. */
   accepts(signature: string, date: string, canonicalRequest: string): boolean {
-    // A shorter write would leave digits of the previous signature in the buffer.
+    // Require the full length. A shorter write would leave digits of the previous signature in the buffer.
     if (signature.length !== SIGNATURE_DIGITS || received.write(signature) !== SIGNATURE_DIGITS) return false;
     const stringToSign = `${SIGNATURE_ALGORITHM}\n${date}\n${this.#scope}\n${hash("sha256", canonicalRequest)}`;
     expected.write(createHmac("sha256", this.#key).update(stringToSign).digest("hex"), "latin1");

@@ -58,12 +58,18 @@ export class Verifier {
    * evictions (A2).
    */
   readonly #signers = new BoundedMap<string, CachedSigner>(SIGNERS_MAX);
-  /** Saves a map lookup, since comparing a prefix is much cheaper than hashing it. */
+  /**
+   * The most recently used signer. Checking it first avoids a map lookup, and comparing a prefix is much cheaper than
+   * hashing it.
+   */
   #lastSigner: CachedSigner | undefined;
-  /** Most requests have the same date as the previous one. */
+  /** Caches the last parsed date, because most requests have the same date as the previous one. */
   #last: { readonly date: string; readonly epochMs: number } | undefined;
 
-  /** Runs the checks that need neither the key nor the body. `nowMs` is wall time. Throws CoveyError. */
+  /**
+   * Parses the request's signature details and runs the checks that need neither the key nor the body. `nowMs` is
+   * wall-clock time. Throws CoveyError.
+   */
   claimOf(head: SignedHead, nowMs: number): SignatureClaim {
     const claim = this.#read(head);
     const { signer, date, validForMs } = claim;
@@ -87,7 +93,8 @@ export class Verifier {
     const { signer } = claim;
     const bodyHash = hash("sha256", body);
     let canonical = canonicalRequest(head, signer, bodyHash, false);
-    // Whitespace rarely needs collapsing, and searching the whole string once is cheaper than searching each value.
+    // Rebuild the string if it has whitespace to collapse. That is rare, and searching the whole string once is cheaper
+    // than searching each header value.
     if (canonical.includes("  ") || canonical.includes("\t"))
       canonical = canonicalRequest(head, signer, bodyHash, true);
     const key = signer.key?.isOf(secretAccessKey)
@@ -170,7 +177,7 @@ function dateOf(head: SignedHead, signer: Signer): string | undefined {
   return Number.isNaN(epochMs) ? httpDate : signatureDate(epochMs);
 }
 
-/** Returns the value of a header that must be signed if present (A1). */
+/** Returns a header's value. Throws IncompleteSignatureException if the header is present but not signed (A1). */
 function signedValue({ rawHeaders }: SignedHead, signer: Signer, name: string): string | undefined {
   const value = headerValue(rawHeaders, name);
   if (value === undefined || signer.headerNames.includes(name)) return value;

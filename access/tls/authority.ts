@@ -7,8 +7,9 @@ import type { ClusterSecret } from "../secret/cluster-secret.js";
 import { rootCertificate, type Party } from "./certificate.js";
 
 /**
- * Every node certificate includes this name. Requesting it through SNI selects the node's certificate rather than the
- * operator's, and verifies cluster membership at any address. No public CA issues names under `.invalid`.
+ * A host name included in every node certificate. A client that requests it through SNI gets the node's certificate
+ * instead of the operator's, and can verify that the node belongs to the cluster whatever its address. No public CA
+ * issues names under `.invalid`.
  */
 export const ANY_NODE_NAME = "node.covey.invalid";
 

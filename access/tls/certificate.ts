@@ -24,7 +24,10 @@ const VERSION_3 = der.explicit(0, der.integer(Buffer.of(2)));
 const ALGORITHM = der.sequence(der.objectId(OID.ecdsaWithSha256));
 const USAGE_DIGITAL_SIGNATURE = der.bitString(Buffer.of(0x80), 7);
 const USAGE_SIGN_CERTIFICATES = der.bitString(Buffer.of(0x04), 2);
-/** Some verifiers reject the whole certificate if one name does not match this pattern. */
+/**
+ * Only host names that match this pattern are included, because some verifiers reject the whole certificate if one name
+ * is invalid.
+ */
 const DNS_NAME = /^(\*\.)?([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(\.(?!$)|$))+$/i;
 
 export interface Party {
@@ -118,7 +121,7 @@ function hostName(host: string): Buffer[] {
 }
 
 function ipv6Bytes(address: string): Buffer {
-  // `URL` converts an embedded IPv4 address to hex, but rejects a zone id.
+  // Strip the zone id, which `URL` rejects, then let `URL` convert any embedded IPv4 address to hex.
   const canonical = new URL(`http://[${address.replace(/%.*/, "")}]`).hostname.slice(1, -1);
   const hexOf = (groups: string): string =>
     groups

@@ -45,7 +45,10 @@ interface State extends IssuedCertificate {
 
 export class NodeCertificates {
   readonly #options: NodeCertificatesOptions;
-  /** The key is fixed for the process, so a reissued certificate also covers connections that are already open (C5). */
+  /**
+   * The key stays the same for the life of the process, so a reissued certificate is also valid for connections that
+   * are already open (C5).
+   */
   readonly #privateKey = newPrivateKey();
   #state: State;
 
@@ -54,14 +57,17 @@ export class NodeCertificates {
     this.#state = this.#issue();
   }
 
-  /** Returns the same object until the secrets change or the certificate is due for renewal. */
+  /**
+   * The node's current certificate. Returns the same object until the secrets change or the certificate is due for
+   * renewal.
+   */
   get current(): IssuedCertificate {
     return this.#freshState();
   }
 
   /**
-   * Returns a message naming the certificate and why it is not currently valid for the expected node, or undefined if
-   * it is valid.
+   * Checks that the certificate is currently valid for the expected node. Returns a message describing the problem, or
+   * undefined if there is none.
    */
   problemWith(certificate: X509Certificate, expected: ExpectedNode): string | undefined {
     const name = describeCertificate(certificate);
@@ -87,7 +93,7 @@ export class NodeCertificates {
   #freshState(): State {
     const { secrets, clock } = this.#options;
     const ageMs = clock.wallMs() - this.#state.issuedMs;
-    // The age can be negative after a fast clock is corrected.
+    // Also reissue if the issue time is far in the future, which happens after a fast clock is corrected.
     const isDue = ageMs >= RENEW_AFTER_MS || ageMs < -BACKDATED_MS / 2;
     if (isDue || secrets.all !== this.#state.secrets) this.#state = this.#issue();
     return this.#state;

@@ -25,8 +25,8 @@ export function requestBytes(operation: string, body: Buffer | string, headers =
 }
 
 /**
- * Sends 16 KB requests that decompress to 16 MB. Once each has been served or disconnected, resolves to the count of
- * each status.
+ * Sends 16 KB requests that decompress to 16 MB. Waits until each gets a response or is disconnected, then resolves to
+ * the number of requests per status.
  */
 export async function sendGzipBombs(address: string, count: number): Promise<Map<string, number>> {
   const item = { id: { S: "a" }, n: { N: "1" }, text: { S: "a".repeat(16 * MEBIBYTE - 200) } };

@@ -1,6 +1,6 @@
 /**
- * Items close to the maximum size that share one partition key, and requests that read as much of them as the limits
- * allow.
+ * A table of near-maximum-size items that share one partition key, and requests that read as much data from it as the
+ * limits allow.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { CoveyClient } from "../../client/index.js";
@@ -13,10 +13,10 @@ const POLL_MS = 50;
 
 const keys = Array.from({ length: ITEMS }, (_, i) => ({ id: { S: "a" }, n: { N: String(i) } }));
 
-/** Produces a response of the maximum size, 16 MB. */
+/** A BatchGetItem request that produces the maximum response size, 16 MB. */
 export const largeBatch = JSON.stringify({ RequestItems: { [LARGE_TABLE]: { Keys: keys } } });
 
-/** Produces a full page. */
+/** A Query request that returns a full page. */
 export const largeQuery = JSON.stringify({
   TableName: LARGE_TABLE,
   KeyConditionExpression: "id = :id",

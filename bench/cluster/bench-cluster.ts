@@ -13,14 +13,14 @@ import { freePlacement } from "../../test/support/free-placement.js";
 import { cpuMicrosecondsOf } from "../profile/process-use.js";
 
 const READY_TIMEOUT_MS = 60_000;
-/** The build that contains this benchmark. */
+/** The `dist` folder that this benchmark runs from. */
 export const OWN_BUILD = new URL("../../", import.meta.url);
 const CPU_SECONDS = /^process_cpu_(?:user|system)_seconds_total ([\d.e+-]+)$/gm;
 
 type Security = Pick<NodeConfig, "tls" | "auth" | "encryptAtRest">;
 
 export class BenchCluster {
-  /** Authenticates as the administrator if the cluster has a secret. */
+  /** Sends requests to the nodes, authenticating as the administrator if the cluster has a secret. */
   readonly connection: Connection;
   readonly #directory: string;
   readonly #command: NodeCommand;
@@ -80,7 +80,8 @@ export class BenchCluster {
 
   /** Returns the total user and system CPU time of all nodes. Rejects if a node does not respond. */
   async cpuMicroseconds(): Promise<number> {
-    // Avoid the metrics endpoint if possible. Rendering it costs a node milliseconds, which would skew the result.
+    // On Linux, read the CPU times from /proc. Rendering the metrics page takes a node several milliseconds, which
+    // would skew the result.
     if (process.platform === "linux") return cpuMicrosecondsOf(this.processIds);
     return (await this.metrics()).reduce((sum, page) => sum + cpuSecondsIn(page), 0) * 1e6;
   }

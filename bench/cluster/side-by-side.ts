@@ -1,6 +1,6 @@
 /**
- * Applies load to several clusters in alternating windows. A shared machine's speed can vary by 50% within minutes, but
- * barely changes between adjacent windows.
+ * Applies load to several clusters in alternating time windows, so that they are compared under the same conditions. A
+ * shared machine's speed can vary by 50% within minutes, but barely changes between adjacent windows.
  */
 import { runWindow, type Side, type Window } from "./window.js";
 

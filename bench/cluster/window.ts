@@ -6,8 +6,8 @@ import type { LoadResult } from "../load/load.js";
 import { busyMicroseconds, stolenMicroseconds } from "../machine.js";
 
 /**
- * Long enough for the work that a node defers after a write. The exception is its last RocksDB batch (up to about 1,000
- * mutations), which may be applied up to a second after the window and then goes uncounted.
+ * Minimum wait after a window, so that nodes can finish the work they defer after a write. A node's last RocksDB batch
+ * (up to about 1,000 mutations) may still be applied up to a second later, in which case it is not counted.
  */
 const SETTLE_MS_MIN = 150;
 const SETTLE_MS_MAX = 2_000;
@@ -25,7 +25,7 @@ export interface Side {
 }
 
 export interface Window extends LoadResult {
-  /** Includes work done after the last response. */
+  /** CPU time used by the server, including work done after the last response. */
   readonly serverCpuMicroseconds: number;
   /** `elapsedMs` plus the time that the deferred work would take if spread over all cores. */
   readonly chargedMs: number;

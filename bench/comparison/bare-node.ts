@@ -1,8 +1,9 @@
 /**
- * One of the three processes of `../parts/replication-floor.ts`. It makes only the Node.js calls that a replicated
- * write needs, batched per turn. It does not parse requests, validate anything or keep data.
+ * One of the three processes started by `../parts/replication-floor.ts`. It makes only the Node.js calls that a
+ * replicated write needs, batched per event loop turn. It does not parse requests, validate anything or keep data.
  *
- * The first byte of a request is the leader's node number. Any other value means a read.
+ * If the first byte of a request is a node number, the request is a write and that node is its leader. Any other value
+ * means a read.
  *
  * The arguments are this node's number and a directory. The process sends its `Ports` to the parent and waits for the
  * ports of all nodes. It then replies to every message with its CPU time in microseconds.

@@ -6,7 +6,10 @@ import type { Result } from "./contest.js";
 import { ratioText, type Summary } from "./summary.js";
 
 const GENERATED = /(?<=<!-- results -->\n).*(?=<!-- end of results -->)/s;
-/** Threshold for reporting the machine as disturbed. Idle servers between their windows use far less than this. */
+/**
+ * The machine is reported as disturbed if other processes and the hypervisor together take at least this many cores.
+ * Servers that are idle between their windows use far less.
+ */
 const DISTURBING_CORES = 0.3;
 
 export interface Run extends Pick<

@@ -6,7 +6,7 @@ import { median, quantile } from "../load/quantile.js";
 /** Stats over all windows, with none discarded. Percentiles are computed over all operations. */
 export interface Summary {
   readonly operationsPerSecond: number;
-  /** Per operation. */
+  /** Server CPU time per operation. */
   readonly serverCpuMicroseconds: number;
   readonly clientCpuMicroseconds: number;
   readonly serverCores: number;

@@ -1,6 +1,6 @@
 /**
- * Runs operations through `CoveyClient`, which routes by the ring and batches each turn's calls into one frame per
- * node.
+ * Runs operations through `CoveyClient`, which routes calls using the ring and batches those made in the same event
+ * loop turn into one frame per node.
  */
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";

@@ -32,7 +32,7 @@ export class HttpConnection {
     const buffer = Buffer.allocUnsafeSlow(READ_BYTES);
     const callback = (length: number): boolean => {
       this.#onData(buffer.subarray(0, length));
-      // The next read overwrites the buffer.
+      // Copy a partial response out of the buffer, because the next read overwrites it.
       if (this.#received?.buffer === buffer.buffer) this.#received = Buffer.from(this.#received);
       return true;
     };

@@ -57,7 +57,7 @@ export class HttpRequest {
     this.#revisionAt = revisionAt < 0 ? -1 : head.length + revisionAt + 1;
   }
 
-  /** Points the request at another item from `items.ts`, or at that item's page. */
+  /** Rewrites the request to target the given item (see `items.ts`), or that item's page if the request is a Query. */
   setItem(item: number): this {
     const { customer, sortKey, title } = (this.#itemPlaces ??= {
       customer: this.#after('"customer-'),

@@ -12,7 +12,7 @@ const ATTEMPTS_MAX = 600;
 /** Sends one request in DynamoDB JSON. Calls must not overlap. Rejects unless the status is 200. */
 export type Call = <Output>(operation: string, input: object) => Promise<Output>;
 
-/** The server is overloaded or does not know about the new table yet. */
+/** A retryable error, thrown when the server is overloaded or does not know about the new table yet. */
 class TransientError extends Error {}
 
 /** Runs `work` with `count` connections, spread over `addresses` (host:port), and closes them afterwards. */

@@ -15,7 +15,7 @@ export const CUSTOMER_DIGITS = 6;
 export const SORT_KEY_DIGITS = 2;
 export const FIRST_SORT_KEY = 10;
 
-/** Revisions count up from here, so that they keep the same number of digits. */
+/** Revisions count up from this large value, so that they all have the same number of digits. */
 export const FIRST_REVISION = 1_764_000_000_000;
 
 /** Width of a revision in a request, needed to modify a prebuilt request in place. */

@@ -50,7 +50,7 @@ export class LoadProcess {
       const ended = once(this.#process, "exit", { signal }).then(([code]): LoadResponse => {
         return { kind: "failed", message: `the load generator ended with exit code ${code}` };
       });
-      // The promise that loses the race rejects when the signal is aborted.
+      // Ignore the rejection that the loser of the race gets when the signal is aborted.
       responded.catch(() => undefined);
       ended.catch(() => undefined);
       this.#process.send(order);

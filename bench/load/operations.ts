@@ -19,7 +19,10 @@ export type RequestKind = Exclude<OperationName, "Mixed">;
 export const PROTOCOLS = ["http", "grpc"] as const;
 export type Protocol = (typeof PROTOCOLS)[number];
 
-/** One in this many responses is fully verified. Verifying a page costs 50 times as much as verifying an item. */
+/**
+ * One in this many responses is fully verified. Query pages are verified less often, because a page costs 50 times as
+ * much to verify as an item.
+ */
 const CHECK_INTERVAL = 64;
 const PAGE_CHECK_INTERVAL = 512;
 

@@ -1,4 +1,7 @@
-/** Tracks the last revision written to each item, for verifying reads. If writes overlap, any of them may win. */
+/**
+ * Tracks the last revision written to each item, so that reads can be verified. If writes to an item overlap, any of
+ * them may win, so its revision is treated as unknown.
+ */
 import { FIRST_REVISION, ITEM_COUNT } from "./items.js";
 
 export class Revisions {

@@ -7,7 +7,10 @@ export interface Schedule {
   readonly perform: (worker: number, dueMs: number) => Promise<boolean>;
 }
 
-/** Each worker sends its next request as soon as it gets a response, so the server sets the pace. */
+/**
+ * Runs a closed loop, in which each worker sends its next request as soon as it gets a response, so the server sets the
+ * pace.
+ */
 export async function closedLoop({ workers, forMs, perform }: Schedule): Promise<void> {
   const endMs = performance.now() + forMs;
   const work = async (worker: number) => {

@@ -35,7 +35,10 @@ function cpuMs(): number {
   return (user + system) / 1_000;
 }
 
-/** Measures pauses in CPU time as well, so that other processes cannot inflate them. */
+/**
+ * Runs `step` `count` times and prints the cost per step, the slowest batch and resident memory. All times are CPU
+ * time, so that other processes cannot inflate them.
+ */
 function measure(name: string, count: number, step: (i: number) => unknown): void {
   const startMs = cpuMs();
   let longestMs = 0;

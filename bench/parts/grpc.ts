@@ -149,8 +149,8 @@ function unaryGet(client: Client): Promise<unknown> {
 }
 
 /**
- * Uses the stream directly, without the client library. A frame is sent once it has `calls` calls, or at the end of the
- * turn.
+ * Returns a function that sends a GetItem directly on the stream, bypassing the client library. A frame is sent once it
+ * holds `calls` calls, or at the end of the event loop turn.
  */
 function bareCalls(client: Client, body: Buffer, calls: number): () => Promise<unknown> {
   const { path, requestSerialize, responseDeserialize } = pipelineMethod;
@@ -164,7 +164,7 @@ function bareCalls(client: Client, body: Buffer, calls: number): () => Promise<u
       waiting.delete(reply.id!);
     }
   });
-  // The stream fails when the client is closed.
+  // Ignore the error that the stream emits when the client is closed.
   stream.on("error", () => undefined);
   const send = () => {
     if (frame.length > 0) stream.write({ calls: frame });

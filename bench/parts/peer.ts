@@ -22,7 +22,7 @@ import type { Accept, PeerMessage } from "../../replication/messages.js";
 const SENDER = "00000000000000aa";
 const RECEIVER = "00000000000000bb";
 const ENTRY_BYTES = 400;
-/** Maximum number of turns' worth of unacknowledged records. */
+/** The sender pauses when this many turns' worth of records are unacknowledged. */
 const TURNS_AHEAD = 8;
 const WARM_UP_MS = 1_500;
 
@@ -31,7 +31,7 @@ type Report = { readonly port: number } | { readonly cpuMicroseconds: number };
 
 interface Row {
   readonly "records a turn": number;
-  /** Exceeds the records per turn when gRPC has not yet taken the previous frame. */
+  /** Can exceed the records per turn, because records accumulate until gRPC accepts the previous frame. */
   readonly "records a frame": string;
   readonly "records/s": number;
   readonly "sender µs": string;

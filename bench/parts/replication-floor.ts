@@ -1,8 +1,8 @@
 /**
  * Measures the CPU cost of moderate load on three Node.js processes that only move bytes. The load is half reads and
- * half writes, and each write uses the same frames and journal writes as Covey. This estimates how much of the cost in
- * `compare.js --rates` leaner code could not remove. It is not a strict lower bound, because larger batches would be
- * cheaper.
+ * half writes, and each write uses the same frames and journal writes as Covey. The result estimates how much of the
+ * cost reported by `compare.js --rates` would remain even with leaner code. It is not a strict lower bound, because
+ * larger batches would be cheaper.
  *
  * `node dist/bench/parts/replication-floor.js` prints the total CPU time per operation, ± two standard errors.
  */

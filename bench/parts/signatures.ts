@@ -1,6 +1,6 @@
 /**
- * Measures the gate's cost per request: signature check, key lookup and auth context, without policies. Run with `node
- * dist/bench/parts/signatures.js`.
+ * Measures what `Gate` costs per request for checking the signature, looking up the key and building the auth context.
+ * No policies are evaluated. Run with `node dist/bench/parts/signatures.js`.
  */
 import type { AccessKey } from "../../access/principal.js";
 import type { SignatureClaim } from "../../access/signatures/verifier.js";

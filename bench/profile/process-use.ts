@@ -32,8 +32,8 @@ export function threadUse(processId: number): ThreadUse[] {
 }
 
 /**
- * Returns the cumulative CPU time of the processes' threads, from the scheduler's stats. Exited threads would be
- * missed, but Node.js and RocksDB keep theirs alive.
+ * Returns the cumulative CPU time of all threads in the given processes, from the scheduler's stats. Threads that have
+ * exited are not counted, but Node.js and RocksDB keep their threads alive.
  */
 export function cpuMicrosecondsOf(processIds: readonly number[]): number {
   let nanoseconds = 0;

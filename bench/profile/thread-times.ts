@@ -1,10 +1,10 @@
 /**
- * Reads CPU time by thread name, to show the cost that a profile misses because it covers only the main thread. Linux
+ * Reads CPU time by thread name. CPU profiles cover only the main thread, so this shows the cost that they miss. Linux
  * only.
  */
 import { readdirSync, readFileSync } from "node:fs";
 
-/** The clock tick is the same on every architecture that Node.js supports. */
+/** Length of a kernel clock tick, which is the same on every architecture that Node.js supports. */
 const TICK_MICROSECONDS = 10_000;
 
 /**

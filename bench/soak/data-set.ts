@@ -8,11 +8,14 @@ import { isDeepStrictEqual } from "node:util";
 import type { WireItem } from "../load/items.js";
 
 export const PAGE_ITEMS = 10;
-/** Keeps a page below Query's 1 MB limit. */
+/** Maximum item size, chosen so that a page stays below Query's 1 MB limit. */
 export const ITEM_BYTES_MAX = 100_000;
 export const MIXED_SIZES = [400, 4_000, 400, 32_000, 400, 4_000, 400, 32_000, 400, 4_000];
 const CYCLE = 8;
-/** Item texts are slices of a random string with this many start offsets, so they barely compress. */
+/**
+ * Number of possible start offsets in the random string that item texts are sliced from. With this many, the texts
+ * barely compress.
+ */
 const TEXT_STARTS = 4_000_037;
 
 export class DataSet {
@@ -36,7 +39,7 @@ export class DataSet {
     return { pk: { S: `page-${Math.floor(number / PAGE_ITEMS)}` }, sk: { N: String(number) } };
   }
 
-  /** Returns the item at `revision`, which defaults to that of the last write sent. */
+  /** Returns the item at `revision`, which defaults to the last revision sent. */
   itemOf(number: number, revision = this.#sent[number]!): WireItem {
     const start = (number * 104_729 + (revision >> 1) * 7_919) % TEXT_STARTS;
     const text = this.#text.slice(start, start + this.#sizes[number % this.#sizes.length]!);

@@ -32,7 +32,7 @@ export class Observer {
   readonly #cluster: BenchCluster;
   readonly #directory: string;
   readonly #budgetBytes: number;
-  /** Keyed by process id. */
+  /** Number of lines already read from each probe's file, keyed by process id. */
   readonly #linesRead = new Map<number, number>();
   #before = { hits: 0, misses: 0, evictions: 0, stolen: stolenMicroseconds() };
 

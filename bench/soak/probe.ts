@@ -8,7 +8,10 @@ import { PerformanceObserver } from "node:perf_hooks";
 import { isMainThread } from "node:worker_threads";
 import { NO_PAUSE, PAUSE_MS_MAX, SAMPLE_MS, type Sample } from "./samples.js";
 
-/** Pauses are measured between ticks, so they can be overstated by up to this much but are never understated. */
+/**
+ * Timer interval for detecting pauses. A pause is the time between two ticks, so it can be overstated by up to this
+ * much but is never understated.
+ */
 const TICK_MS = 4;
 
 if (isMainThread) watch(new URL(import.meta.url).searchParams.get("directory")!);

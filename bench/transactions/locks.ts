@@ -1,7 +1,7 @@
 /**
  * Measures how long locks outlive their coordinator (T8). One node coordinates transactions continuously until it is
- * killed or frozen. Each of their items is then written through the other nodes until the write succeeds. Items outside
- * the transactions are written too, to show how much of the delay comes from leader failover.
+ * killed or frozen. The benchmark then writes to each of the transactions' items through the other nodes, retrying
+ * until it succeeds. It also writes unrelated items, to show how much of the delay comes from leader failover.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { BenchCluster } from "../cluster/bench-cluster.js";
@@ -13,7 +13,10 @@ const TRANSACTIONS = 4;
 const SIZE = 10;
 const HELD_ITEMS = TRANSACTIONS * SIZE;
 const LOAD_MS = 2_000;
-/** Randomizes the signal's timing relative to the periodic check for abandoned prepares. */
+/**
+ * Maximum random delay before the signal, so that it falls at different points between the periodic checks for
+ * abandoned prepares.
+ */
 const JITTER_MS = 1_000;
 const PROBE_MS = 50;
 const GIVE_UP_MS = 30_000;

@@ -74,7 +74,10 @@ export function randomItems(count: number, among: number): number[] {
   return [...items];
 }
 
-/** Gives consecutive items different partition keys, so that even a few items spread across partitions. */
+/**
+ * Builds the input for a put. Consecutive items get different partition keys, so that even a few items are spread
+ * across partitions.
+ */
 function putOf(item: number): object {
   const number = (item % PARTITION_KEYS) * ITEMS_PER_KEY + Math.floor(item / PARTITION_KEYS);
   return { TableName: TABLE, Item: toWireItem(itemOf(number, ++revision)) };

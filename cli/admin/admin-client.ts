@@ -47,7 +47,10 @@ export class AdminClient {
     this.address = address;
   }
 
-  /** Resolves to the route's validated output, also for a probe that reports a problem. Rejects with AdminError. */
+  /**
+   * Calls a route and resolves to its validated output. A health probe that responds with 503 also resolves normally.
+   * Rejects with AdminError.
+   */
   async call<Name extends RouteName>(
     name: Name,
     ...[input, options]: CallArguments<Name>
@@ -89,7 +92,7 @@ export class AdminClient {
   }
 }
 
-/** Returns text that is not JSON unchanged, so that the schema rejects it. */
+/** Parses JSON. Invalid JSON is returned as the original string, which then fails schema validation. */
 function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -98,7 +101,9 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** An AbortError has a generic message, so use the message of its cause. */
+/**
+ * Returns the message to display for an error. An AbortError's own message is generic, so its cause is used instead.
+ */
 function reasonOf(error: unknown): string {
   const { name, message, code, cause } = error as NodeJS.ErrnoException;
   return name === "AbortError" && cause instanceof Error ? cause.message : message || (code ?? name);

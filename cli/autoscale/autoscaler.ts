@@ -3,9 +3,9 @@
  * memory. After a restart, progress is derived from the StatefulSet, the topology and the Lease, and the load is
  * measured again.
  *
- * Running two instances is safe, because only one holds the Lease at a time. If the other still acts, its writes fail.
- * `replicas` and the Lease are only updated if they have not changed since they were read for the decision, and a plan
- * is only committed if it is still current.
+ * Running two instances is safe, because only one holds the Lease at a time. If an instance keeps acting after losing
+ * the Lease, its stale writes fail: `replicas` and the Lease are updated only if they are unchanged since they were
+ * read, and a plan is committed only if it is still current.
  */
 import type { Clock } from "../../core/clock.js";
 import type { RouteInput } from "../../node/admin/api/routes.js";
@@ -68,7 +68,7 @@ export class Autoscaler {
 
   async #step(): Promise<void> {
     const { clock, observer, statefulSet, lease, limits } = this.#options;
-    // Read this first, so that any later change to the StatefulSet makes our update fail.
+    // Read the StatefulSet first, so that our update fails if it changes while we observe the cluster.
     const set = await statefulSet.read();
     const seen = await observer.observe();
     if ("expect" in seen) {
@@ -105,15 +105,17 @@ export class Autoscaler {
       case "rebalance":
         return this.#commit(node, { change: "rebalance" });
       case "decommission":
-        // Record the removal first, because an empty node will have left by the next poll.
+        // Record the removal before starting it, because a node with no partitions will already have left by the next
+        // poll.
         if (await lease.noteRemoval(decision.member.ordinal))
           await this.#commit(node, { change: "decommission", node: decision.member.name });
         return;
       case "setReplicas":
-        // Clear the removal first, so that a new pod is not mistaken for the one that left.
+        // Before scaling up, clear the recorded removal so that the new pod is not mistaken for the one whose node
+        // left.
         if (decision.replicas > set.replicas && !(await lease.noteRemoval(undefined))) return;
         await this.#options.statefulSet.setReplicas(decision.replicas, set);
-        // The same applies to a pod that someone else adds before the next poll.
+        // Clear it after scaling down too, in case someone else adds a pod before the next poll.
         await lease.noteRemoval(undefined);
     }
   }

@@ -13,7 +13,10 @@ import { Lease } from "./kubernetes/lease.js";
 import { StatefulSet } from "./kubernetes/stateful-set.js";
 import { Observer } from "./observation.js";
 
-/** The lease lasts this many polls, but at least `LEASE_MS_MIN`. After that, another instance takes over. */
+/**
+ * The lease lasts this many poll intervals, but at least `LEASE_MS_MIN`. If it is not renewed in that time, another
+ * instance takes over.
+ */
 const POLLS_PER_LEASE = 4;
 const LEASE_MS_MIN = 15_000;
 const INTERVAL_MS_MIN = 1_000;
@@ -72,7 +75,8 @@ async function autoscale(options: AutoscaleOptions, { clock, createLog }: Comman
   if (upAfter < interval || downAfter < upAfter)
     throw new CommandError("--up-after must be at least --interval, and --down-after at least --up-after");
   const connection = Connection.of(options);
-  // Exit now if a file is unusable. Later on, that only fails individual polls.
+  // Load the settings now so that an unusable file fails at startup. After this point, it would only fail individual
+  // polls.
   await connection.settings();
   const api = new ApiClient(apiServer(options.apiServer, process.env));
   const namespace = options.namespace ?? ownNamespace();

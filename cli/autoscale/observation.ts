@@ -97,7 +97,7 @@ async function readingsOf(
 
 /**
  * Picks the node with the newest topology. A Kubernetes Service also routes to nodes that are cut off, have left or
- * have not joined yet, and their topology is stale or missing.
+ * have not joined yet, and those have a stale topology or none.
  */
 function newestOf(readings: Iterable<Reading>): AdminClient | undefined {
   let newest: Reading | undefined;

@@ -8,7 +8,10 @@ import { IamClient, textOf } from "./iam-client.js";
 import { assumeRole, createRole, deleteRole, revokeSessions, showRole } from "./roles.js";
 import { deleteUser, showUser } from "./users.js";
 
-/** The same margin that the AWS console uses. */
+/**
+ * By default, sessions issued up to this long after a revocation are revoked too, to allow for clock skew. The AWS
+ * console uses the same margin.
+ */
 const REVOCATION_MARGIN_MS = 30_000;
 
 /** Adds a subcommand. `run` receives the arguments followed by the options, and returns the text to print. */

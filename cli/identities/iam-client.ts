@@ -55,7 +55,10 @@ export function textOf(xml: string, name: string): string {
   return (contentsOf(xml, name)[0] ?? "").replace(/&[#\w]+;/g, (entity) => ENTITIES[entity] ?? entity);
 }
 
-/** Only works for elements that have no attributes and are not nested in an element of the same name. */
+/**
+ * Returns the contents of every element with this name. Only works for elements that have no attributes and are not
+ * nested in an element of the same name.
+ */
 function contentsOf(xml: string, name: string): string[] {
   return Array.from(xml.matchAll(new RegExp(`<${name}>(.*?)</${name}>`, "gs")), (match) => match[1]!);
 }

@@ -3,7 +3,7 @@ import { CommandError } from "../command-context.js";
 import { credentialLines, deleteWithPolicies, documentOf, readDocument, showPolicies } from "./holders.js";
 import { textOf, type IamClient } from "./iam-client.js";
 
-/** The same policy name that the AWS console uses. */
+/** Name of the inline policy that revokes sessions. The AWS console uses the same name. */
 const REVOCATION_POLICY = "AWSRevokeOlderSessions";
 const DENY_ALL = { Effect: "Deny", Action: "*", Resource: "*" };
 
@@ -37,7 +37,7 @@ export async function showRole(iam: IamClient, RoleName: string): Promise<string
   return `${textOf(xml, "Arn")}\ntrust policy: ${documentOf(xml, "AssumeRolePolicyDocument")}\n${policies}`;
 }
 
-/** `role` is a name or an ARN. */
+/** Assumes a role, given by name or ARN, and returns the temporary credentials as shell `export` lines. */
 export async function assumeRole(iam: IamClient, role: string, options: AssumeOptions): Promise<string> {
   const parameters = {
     RoleArn: role.startsWith("arn:") ? role : `arn:aws:iam::${await accountIdOf(iam)}:role/${role}`,
@@ -59,13 +59,16 @@ export async function revokeSessions(iam: IamClient, role: string, beforeMs: num
   return `revoked the sessions of ${role} issued before ${before}\n`;
 }
 
-/** Revokes sessions first, because removing a Deny policy would otherwise widen their access. */
+/**
+ * Deletes a role and its policies. Its sessions are revoked first, because they would otherwise gain access as Deny
+ * policies are removed.
+ */
 export async function deleteRole(iam: IamClient, role: string): Promise<string> {
   await putRevocation(iam, role, DENY_ALL);
   return await deleteWithPolicies(iam, "Role", role, REVOCATION_POLICY);
 }
 
-/** Uses GetCallerIdentity, which, unlike GetRole, needs no permission. */
+/** Returns the caller's account id. Uses GetCallerIdentity because, unlike GetRole, it requires no permission. */
 async function accountIdOf(iam: IamClient): Promise<string> {
   return textOf(await iam.call("GetCallerIdentity", {}, "sts"), "Account");
 }

@@ -11,7 +11,10 @@ export async function showUser(iam: IamClient, UserName: string): Promise<string
   return text + (await showPolicies(iam, "User", UserName));
 }
 
-/** Deletes the keys first, because removing a Deny policy would otherwise widen their access. */
+/**
+ * Deletes a user. The access keys are deleted first, because they would otherwise gain access as Deny policies are
+ * removed.
+ */
 export async function deleteUser(iam: IamClient, UserName: string): Promise<string> {
   for (const xml of await iam.list("ListAccessKeys", { UserName }))
     await iam.call("DeleteAccessKey", { UserName, AccessKeyId: textOf(xml, "AccessKeyId") });

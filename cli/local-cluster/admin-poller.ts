@@ -1,4 +1,4 @@
-/** Polls the admin port of a node of a local cluster, as its administrator if the cluster is secure. */
+/** Polls a local cluster node's admin port. In a secure cluster, requests are signed as the administrator. */
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { AdminClient, AdminError } from "../admin/admin-client.js";
 import { Connection } from "../connection.js";
@@ -6,7 +6,9 @@ import { LOCAL_HOST, type NodePlan } from "./plan.js";
 
 const TIMEOUT_MS = 2_000;
 
-/** Resolves to undefined while the node cannot serve the route, such as before it listens. */
+/**
+ * Calls an admin route. Resolves to undefined if the node cannot serve it yet, for example because it is not listening.
+ */
 export type AdminPoller = <Name extends "readiness" | "topology">(
   name: Name,
 ) => Promise<RouteOutput<Name> | undefined>;

@@ -35,7 +35,7 @@ export class Child {
       env: { ...MALLOC_ENVIRONMENT, ...process.env },
       stdio: ["pipe", this.log.descriptor, this.log.descriptor],
     });
-    // Nothing is written to this pipe, so an error only means that the process has exited.
+    // Ignore errors on stdin. Nothing is written to it, so an error only means that the process has exited.
     this.#process.stdin!.on("error", () => undefined);
     this.ended = new Promise((resolve) => {
       this.#process.once("error", (error) => this.#end(resolve, error.message));

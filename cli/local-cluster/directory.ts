@@ -1,6 +1,6 @@
 /**
- * The directory of a local cluster. It has one subdirectory per node, and a marker file with the number of nodes and of
- * bootstrap nodes. A directory that contains unrelated files is never modified.
+ * The directory of a local cluster. It has one subdirectory per node, and a marker file that records the total node
+ * count and the bootstrap node count. A directory that contains unrelated files is never modified.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -19,7 +19,7 @@ const markerSchema = z
 
 export interface ClusterSize {
   readonly nodes: number;
-  /** Number of bootstrap nodes. They come first, and the remaining nodes join later. */
+  /** Number of nodes that bootstrap the cluster. These are the lowest-numbered nodes, and the rest join later. */
   readonly initialMembers: number;
 }
 
@@ -30,9 +30,9 @@ export interface ClusterGrowth extends ClusterSize {
 }
 
 /**
- * Returns the size of the cluster to run: the existing one, grown to `nodesAsked` if that is larger, or a new one if
- * the directory is empty. Modifies nothing. Throws StartError if the directory contains unrelated files or a cluster
- * larger than `nodesAsked`.
+ * Returns the size of the cluster to run. An existing cluster keeps its size or grows to `nodesAsked`, and an empty
+ * directory gets a new cluster. Modifies nothing. Throws StartError if the directory contains unrelated files or a
+ * cluster larger than `nodesAsked`.
  */
 export function sizeOfDirectory(path: string, nodesAsked: number | undefined): ClusterGrowth {
   const names = list(path);

@@ -43,7 +43,7 @@ export async function launch(
     host.line(`growing from ${size.nodesBefore} to ${size.nodes} nodes: ${newcomers.join(", ")} will join`);
 
   const cluster = new LocalCluster(command, plans, host);
-  /** Set by the first signal. */
+  /** Resolves to the exit code once the nodes have stopped. Set when the first stop signal arrives. */
   let exitCode: Promise<number> | undefined;
   let askedAtMs = 0;
   host.onStopSignal(() => {

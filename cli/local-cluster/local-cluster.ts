@@ -3,7 +3,10 @@ import { StartError } from "../../core/start-error.js";
 import { Child, type NodeCommand } from "./child.js";
 import { startArguments, type NodePlan } from "./plan.js";
 
-/** Exceeds a node's own maximum shutdown time (the grace period plus cleanup). */
+/**
+ * Nodes are killed if they have not stopped after this long. It is longer than a node's own maximum shutdown time
+ * (grace period plus cleanup).
+ */
 const STOP_TIMEOUT_MS = 45_000;
 const LOG_POLL_MS = 200;
 
@@ -29,8 +32,8 @@ export class LocalCluster {
   }
 
   /**
-   * Starts all nodes and resolves when they are ready. If one exits first or the wait times out, stops all nodes and
-   * rejects with StartError.
+   * Starts all nodes and resolves when they are ready. If a node exits before then or the wait times out, stops all
+   * nodes and rejects with StartError.
    */
   async start(options: { readyTimeoutMs: number; verbose: boolean }): Promise<void> {
     try {
@@ -79,7 +82,7 @@ export class LocalCluster {
       const ready = Promise.all(this.#children.map((child) => child.untilReady(enough.signal)));
       const waitingFor = await Promise.race([failed, ready]);
       if (this.#stopped) throw new StartError("node-ended", "the nodes were stopped before they were ready");
-      // Report an exited node first. Its error is more useful than the fact that the others are waiting for it.
+      // If a node has exited, report its error. That is more useful than reporting that the others are waiting for it.
       if (this.#children.some((child) => !child.running)) await failed;
       const late = waitingFor.findIndex((what) => what !== "");
       if (late >= 0) {

@@ -2,10 +2,10 @@
 import { Command, InvalidArgumentError } from "commander";
 
 export interface LocalClusterOptions {
-  /** If `undefined`, the size recorded in the directory, or else `DEFAULT_NODES`. */
+  /** Number of nodes. Defaults to the size recorded in the data directory, or to `DEFAULT_NODES` for a new cluster. */
   readonly nodes: number | undefined;
   readonly data: string;
-  /** Ports of the first node. Each further node adds one. */
+  /** Ports of the first node. Each subsequent node uses the next higher port. */
   readonly httpPort: number;
   readonly grpcPort: number;
   readonly adminPort: number;

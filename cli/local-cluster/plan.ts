@@ -15,9 +15,12 @@ export interface NodePlan {
   readonly gossipPort: number;
   /** Number of bootstrap nodes, or 0 for a node that joins later. */
   readonly expect: number;
-  /** If absent, the environment determines whether there is a secret. */
+  /** Path of the cluster secret file. If absent, the node takes its secret, if any, from the environment. */
   readonly secretFile?: string | undefined;
-  /** Enables TLS and signature verification, as for a node that listens beyond loopback (D2). */
+  /**
+   * Enables TLS and signature verification, which are otherwise only the default for nodes that listen on a
+   * non-loopback address (D2).
+   */
   readonly isSecure?: boolean | undefined;
   /** Additional flags, which override the others. */
   readonly flags?: readonly string[];

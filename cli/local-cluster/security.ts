@@ -9,14 +9,15 @@ import { ensureSecretFile, SECRET_FILE_NAME } from "../../node/security/secret-f
 import type { LocalClusterOptions } from "./options.js";
 
 export interface LocalSecurity {
-  /** Absent if the secret comes from a command. */
+  /** Path of the secret file. Absent if the secret comes from a command. */
   readonly secretFile: string | undefined;
   /** Lines to print to the terminal. */
   readonly lines: readonly string[];
 }
 
 /**
- * Creates a secret unless one exists or the environment names one. Rejects with StartError if the secret is unusable.
+ * Creates a cluster secret, unless one already exists or is configured in the environment. Rejects with StartError if
+ * the secret is unusable.
  */
 export async function prepareSecurity({ data, secure }: LocalClusterOptions): Promise<LocalSecurity> {
   const lines: string[] = [];

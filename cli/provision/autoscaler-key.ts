@@ -19,7 +19,10 @@ export interface ProvisionedCluster {
   readonly statefulSet: StatefulSet;
 }
 
-/** Resolves to the line to print. Rejects with CommandError, ApiError or AdminError, and is safe to retry. */
+/**
+ * Creates the autoscaler's user and access key and stores the key in a Secret, unless the Secret exists. Resolves to
+ * the line to print. Rejects with CommandError, ApiError or AdminError, and is safe to retry.
+ */
 export async function provisionAutoscalerKey(
   objects: KubernetesObjects,
   cluster: ProvisionedCluster,
@@ -29,7 +32,7 @@ export async function provisionAutoscalerKey(
   const { iam } = cluster;
   const users = await iam.list("ListUsers");
   if (!users.some((xml) => textOf(xml, "UserName") === USER.UserName)) await iam.call("CreateUser", USER);
-  // Any existing keys are left over from a deleted Secret or a failed attempt.
+  // Delete any existing keys. They are left over from a deleted Secret or a failed attempt.
   for (const xml of await iam.list("ListAccessKeys", USER))
     await iam.call("DeleteAccessKey", { ...USER, AccessKeyId: textOf(xml, "AccessKeyId") });
   await iam.call("PutUserPolicy", {
@@ -46,8 +49,9 @@ export async function provisionAutoscalerKey(
 }
 
 /**
- * An autoscaled StatefulSet starts with one pod, so this adds the other bootstrap nodes. The autoscaler cannot do it,
- * because its key cannot be stored until the cluster exists.
+ * Throws CommandError if there is no cluster yet, after scaling the StatefulSet up to the number of bootstrap nodes. An
+ * autoscaled StatefulSet starts with one pod, and the autoscaler cannot add the rest because its key cannot be created
+ * until the cluster exists.
  */
 async function requireBootstrapped({ admin, statefulSet }: ProvisionedCluster): Promise<void> {
   const set = await statefulSet.read();

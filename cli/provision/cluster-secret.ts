@@ -12,8 +12,8 @@ const SECRET = "covey-cluster-secret";
 const KEY = "cluster-secret";
 const AUTHORITIES = "covey-ca";
 /**
- * Only an operator removes this finalizer, never a controller, because volumes and their snapshots may outlive the
- * namespace (K5).
+ * Blocks deletion of the Secret, because volumes and snapshots that need it may outlive the namespace (K5). No
+ * controller removes this finalizer, so an operator has to.
  */
 const FINALIZER = "covey/back-up-before-deleting";
 
@@ -23,7 +23,10 @@ export interface ClusterSecretOptions {
   readonly protect?: true;
 }
 
-/** Resolves to the line to print. Rejects with CommandError, ApiError or StartError, and is safe to retry. */
+/**
+ * Creates the Secret unless it exists, and publishes the CA certificates in a ConfigMap. Resolves to the line to print.
+ * Rejects with CommandError, ApiError or StartError, and is safe to retry.
+ */
 export async function provisionClusterSecret(
   objects: KubernetesObjects,
   options: ClusterSecretOptions,

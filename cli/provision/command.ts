@@ -75,7 +75,10 @@ export function addProvisionCommands(
     });
 }
 
-/** Retries forever, because a Job that gave up would be removed along with its log. */
+/**
+ * Retries `attempt` until it succeeds. There is no limit, because a Job that gave up would be removed along with its
+ * log.
+ */
 async function untilDone(
   attempt: Attempt,
   options: KubernetesOptions,

@@ -25,7 +25,7 @@ export class KubernetesObjects {
     }
   }
 
-  /** Fails with a conflict if the Secret exists. */
+  /** Creates a Secret. Fails with a conflict if it already exists. */
   async createSecret(name: string, stringData: Texts, finalizers: readonly string[] = []): Promise<void> {
     await this.#api.ask("POST", this.#pathOf("Secret"), {
       ...objectOf("Secret", name, finalizers),
@@ -44,7 +44,7 @@ export class KubernetesObjects {
   }
 }
 
-/** Sets no labels or owner, so the object is never pruned. */
+/** Builds a minimal manifest. It has no labels or owner, so the object is never pruned. */
 function objectOf(kind: Kind, name: string, finalizers: readonly string[] = []): object {
   return { apiVersion: "v1", kind, metadata: { name, finalizers } };
 }

@@ -32,7 +32,8 @@ export interface ConsumerOptions {
   /** Called with errors from `handle` and any other errors that are retried. By default they are ignored. */
   readonly onError?: (error: unknown) => void;
   /**
-   * Called once when the stream ends: either it is disabled and all its records are handled, or its table is deleted.
+   * Called once when the stream ends, either because it was disabled and all its records have been handled, or because
+   * its table was deleted.
    */
   readonly onEnd?: () => void;
   /** If there is no checkpoint, read only new changes. By default, reading starts at the oldest record. */
@@ -47,7 +48,7 @@ export interface ConsumerOptions {
 export interface ConsumerStats {
   /** Number of shards this worker is reading. */
   readonly shards: number;
-  /** Records handled since the start. */
+  /** Number of records this worker has handled since it started. */
   readonly records: number;
   /** Lag of this worker's slowest shard, or 0 if it has caught up. */
   readonly behindMs: number;
@@ -179,7 +180,8 @@ export class StreamConsumer {
     for (const [name, shard] of staying.slice(share)) this.#releaseShard(name, shard);
     for (const lease of shards) {
       if (this.#held.size >= share || this.#isStopped) return;
-      // If we own a lease but are not reading its shard, an earlier write with an unknown outcome succeeded.
+      // Skip shards that we are already reading or that another live worker owns. A lease can be ours without a running
+      // reader if an earlier write succeeded but reported an unknown outcome; take that lease again.
       if (this.#held.has(lease.name) || (lease.owner !== this.#workerId && this.#leases.isHeld(lease)))
         continue;
       const taken = await this.#leases.keep(lease);
@@ -190,7 +192,8 @@ export class StreamConsumer {
   }
 
   /**
-   * Whether the stream was deleted. One "not found" is not enough, because a node may not know about a new table yet.
+   * Whether the stream has been deleted. Requires several consecutive "not found" errors, because a node may not know
+   * about a new table yet.
    */
   async #isGone(): Promise<boolean> {
     const { client, streamArn } = this.#options;
@@ -234,8 +237,8 @@ export class StreamConsumer {
   }
 
   /**
-   * Saves a shard's checkpoint. Uses `listed` because its counter is current even if our last write had an unknown
-   * outcome.
+   * Saves a shard's checkpoint, or releases the shard if we no longer own it. Writes against `listed`, the freshly read
+   * lease, whose counter is current even if our last write had an unknown outcome.
    */
   async #keep(name: string, shard: HeldShard, listed: Lease | undefined): Promise<void> {
     if (listed?.owner !== this.#workerId) {
@@ -244,7 +247,7 @@ export class StreamConsumer {
     }
     const { checkpoint } = shard.reader;
     shard.lease = listed;
-    // If the write is rejected, the next listing will show the new owner.
+    // If the write is rejected, the next round will discover the new owner and release the shard.
     if (checkpoint !== listed.checkpoint)
       shard.lease = (await this.#leases.keep(listed, checkpoint)) ?? listed;
     if (checkpoint === SHARD_END) this.#releaseShard(name, shard);

@@ -7,8 +7,8 @@ const POLL_MS = 50;
 const ATTEMPTS_MAX = 5;
 
 /**
- * Creates a table with a string key if it does not exist, and resolves once it is usable. The client does not retry a
- * CreateTable with an unknown outcome, but retrying is safe here because an existing table is as good as a new one.
+ * Creates a table with a string key if it does not exist, and resolves once it is usable. Unlike the client, this
+ * retries a CreateTable whose outcome is unknown. That is safe because "table already exists" counts as success.
  */
 export async function createKeyTable(options: {
   readonly client: Pick<CoveyClient, "createTable" | "describeTable">;

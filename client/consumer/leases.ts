@@ -31,7 +31,7 @@ export interface LeaseTableOptions {
   readonly clock: Clock;
   readonly tableName: string;
   readonly workerId: string;
-  /** A worker loses its leases if its counter stays unchanged for this long. */
+  /** A worker loses its leases if its heartbeat counter stays unchanged for this long. */
   readonly timeoutMs: number;
 }
 
@@ -98,7 +98,7 @@ export class LeaseTable {
     if (this.#presence !== undefined) await this.#remove(this.#presence);
   }
 
-  /** Creates a lease, unowned by default. Resolves to `undefined` if it already exists. */
+  /** Creates a lease, with no owner by default. Resolves to `undefined` if the lease already exists. */
   async add(name: string, owner = ""): Promise<Lease | undefined> {
     const lease = { name, owner, counter: 0, checkpoint: "" };
     const response = await bestEffort(

@@ -69,7 +69,8 @@ export class ShardReader {
         for await (const page of client.followStream(input)) {
           await this.#take(page);
           isTrimmed = false;
-          // Otherwise buffered pages would still be delivered, and could skip a page that the handler failed on.
+          // Stop here once aborted. Otherwise buffered pages would still be delivered, moving the checkpoint past a
+          // page that the handler failed on.
           if (signal.aborted) return;
         }
         if (signal.aborted) return;

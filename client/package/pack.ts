@@ -16,7 +16,7 @@ interface Manifest {
   readonly dependencies: Readonly<Record<string, string>>;
 }
 
-// npm runs scripts in the directory of package.json.
+// Paths are relative to the repository root, which is where npm runs scripts.
 const { version, license, type, engines, dependencies } = JSON.parse(
   readFileSync("package.json", "utf8"),
 ) as Manifest;

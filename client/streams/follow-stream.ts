@@ -44,7 +44,8 @@ export async function* followStream(
         retryMs = RETRY_MS_MIN;
         if (closed.has(page.shardId)) continue;
         yield page;
-        // The caller asked for the next page, so it has finished with this one.
+        // Advance the position only now. By requesting the next page, the caller has shown that it is done with this
+        // one.
         positions.set(page.shardId, page.position);
         if (page.isClosed) closed.add(page.shardId);
       }

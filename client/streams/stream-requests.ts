@@ -113,7 +113,7 @@ export interface FollowedRecords {
   readonly shardId: string;
   /** Empty if there are currently no new records. */
   readonly records: readonly StreamRecord[];
-  /** The position after these records. It does not expire, but the records expire after 24 hours. */
+  /** The position after these records. Positions do not expire, but records are kept for only 24 hours. */
   readonly position: string;
   /** Whether this is the shard's last page. */
   readonly isClosed: boolean;

@@ -1,4 +1,4 @@
-/** The actions in a transaction. Their members mean the same as in single-item requests. */
+/** The actions in a transaction. Their fields have the same meaning as in single-item requests. */
 import type { DeleteItemInput, GetItemInput, PutItemInput, UpdateItemInput } from "../requests.js";
 
 type Action<Input> = Omit<Input, "returnValues" | "returnConsumedCapacity" | "consistentRead">;

@@ -34,7 +34,7 @@ interface Call {
   readonly operation: string;
   /** DynamoDB JSON. */
   readonly input: Json;
-  /** The caller chose the token, and may have used it before. */
+  /** True if the caller supplied the request token and may therefore have used it before. */
   readonly mayBeRepeat?: boolean;
 }
 

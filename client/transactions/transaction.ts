@@ -116,7 +116,8 @@ class Draft {
   add(part: object, kind?: string): void {
     if (this.#isSealed) throw new TypeError("a transaction cannot be changed once commit has been called");
     const { returnValuesOnConditionCheckFailure } = this.#options;
-    // Clone it, because every retry must send the same request even if the caller mutates its objects (T13).
+    // Deep-copy the action, because every retry must send the same request even if the caller mutates its objects
+    // (T13).
     const wire = structuredClone(toWire({ returnValuesOnConditionCheckFailure, ...part }));
     this.#parts.push(kind === undefined ? wire : { [kind]: wire });
   }

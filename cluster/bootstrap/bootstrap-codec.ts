@@ -43,7 +43,9 @@ const cluster = z.object({
   replicationFactor: replicationFactorSchema,
 });
 
-/** `ballot` identifies the round. A reply echoes the request's ballot. */
+/**
+ * The messages between bootstrap nodes. `ballot` identifies the round, and a reply echoes the ballot of its request.
+ */
 const message = z.discriminatedUnion("kind", [
   z.object({
     kind: z.literal("prepare"),
@@ -69,11 +71,11 @@ const message = z.discriminatedUnion("kind", [
 
 /** The bootstrap state that a node must persist. */
 const record = z.object({
-  /** Invariant: never decreases. */
+  /** The highest ballot that this node has promised. Never decreases. */
   promised: ballot,
-  /** Invariant: its ballot is at most `promised`. */
+  /** The last proposal that this node accepted. Its ballot is never higher than `promised`. */
   accepted: z.object({ ballot, cluster }).optional(),
-  /** Invariant: never changes once set. */
+  /** The cluster that was formed. Never changes once set. */
   formed: cluster.optional(),
 });
 

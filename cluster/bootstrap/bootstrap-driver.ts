@@ -1,6 +1,7 @@
 /**
- * Runs the bootstrap state machine (`bootstrap.ts`) against the peer transport and the data directory, to form a
- * cluster or learn that one exists. It keeps replying after the cluster has formed, for nodes that are late.
+ * Connects the bootstrap state machine (`bootstrap.ts`) to the peer transport and the data directory, so that the node
+ * forms a cluster or learns that one exists. After the cluster has formed, it keeps replying to nodes that have not
+ * found out yet.
  */
 import { readFile } from "node:fs/promises";
 import { lookup } from "node:dns/promises";
@@ -69,8 +70,8 @@ export class BootstrapDriver {
   }
 
   /**
-   * Loads the bootstrap record. Rejects with StartError if it is unreadable, because the node may have accepted a
-   * proposal.
+   * Loads the bootstrap record. Rejects with StartError if the record is unreadable, because it may hold a proposal
+   * that this node accepted.
    */
   static async open(options: BootstrapDriverOptions): Promise<BootstrapDriver> {
     return new BootstrapDriver(options, await readRecord(options));
@@ -81,7 +82,8 @@ export class BootstrapDriver {
   }
 
   /**
-   * Explains why this node must not join another cluster while its accepted proposal is pending. Empty if it may join.
+   * The reason this node cannot join another cluster, or "" if it can. Joining is blocked while the node has accepted a
+   * proposal whose cluster has not formed.
    */
   get joinBlocker(): string {
     const { record, writing } = this.#bootstrap.state;
@@ -126,7 +128,7 @@ export class BootstrapDriver {
         case "form":
           if (!this.#announced) this.#options.onFormed(effect.cluster);
           this.#announced = true;
-          // From now on this node only replies to messages.
+          // Stop the timer. From now on this node only replies to messages.
           this.#stopTimer?.();
       }
     }
@@ -162,7 +164,10 @@ export class BootstrapDriver {
     });
   }
 
-  /** Seeds may be host names, but members are known by their advertised addresses, which change when a pod restarts. */
+  /**
+   * Periodically resolves the seeds' host names so that seeds can be matched to members. Members are known by their
+   * advertised addresses, which change when a pod restarts.
+   */
   async #resolveSeeds(): Promise<void> {
     for (const seed of this.#options.seeds) {
       const colon = seed.lastIndexOf(":");

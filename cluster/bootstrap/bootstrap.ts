@@ -45,7 +45,10 @@ export interface BootstrapOptions {
   readonly settings: BootstrapSettings;
   /** Messages are resent after this long without a reply. */
   readonly retryMs: number;
-  /** The second node proposes after this long without seeing a proposal, the third after twice as long, and so on. */
+  /**
+   * Delay between backup proposers. In id order, the second node proposes after this long without seeing a proposal,
+   * the third after twice as long, and so on.
+   */
   readonly takeOverMs: number;
   /** Generates the id for a proposed cluster. */
   readonly newId: () => ClusterId;
@@ -104,7 +107,7 @@ export interface BootstrapState {
   readonly round?: Round | undefined;
   /** The highest ballot round seen in refusals. */
   readonly roundSeen: number;
-  /** When this node became ready or last heard from a round's proposer. */
+  /** When this node became ready or last received a message from a proposer. */
   readonly quietSinceMs?: number | undefined;
   readonly sentAtMs?: number | undefined;
   readonly announced: boolean;
@@ -159,7 +162,7 @@ export class Bootstrap {
     return { kind: "accepted", reason: `waiting for ${record.promised.nodeId} to form the cluster` };
   }
 
-  /** Updates the reachable nodes and the seeds they correspond to. Call it whenever they change. */
+  /** Updates the lists of reachable nodes and seeds. Call it whenever either changes. */
   observe(candidates: readonly Candidate[], seeds: readonly Seed[]): void {
     this.#update({ candidates, seeds });
     if (this.#readiness().kind === "notReady") {
@@ -167,7 +170,7 @@ export class Bootstrap {
     }
   }
 
-  /** Call this at least every `retryMs`. */
+  /** Advances the timers and returns the effects to carry out. Call this at least every `retryMs`. */
   tick(nowMs: number): BootstrapEffect[] {
     const { record, announced, writing } = this.#state;
     if (record.formed !== undefined) {
@@ -194,7 +197,8 @@ export class Bootstrap {
       const question = message.kind === "prepare" || message.kind === "accept" || message.kind === "ask";
       return question ? [send(from, { kind: "formed", ballot: message.ballot, cluster: record.formed })] : [];
     }
-    // Decide only on durable state. The sender will retry.
+    // Drop the message while a write is in flight, so that decisions are based only on durable state. The sender will
+    // retry.
     if (writing !== undefined) return [];
     switch (message.kind) {
       case "prepare":
@@ -211,7 +215,10 @@ export class Bootstrap {
     }
   }
 
-  /** Call this once the record with this sequence number is on disk. */
+  /**
+   * Call this once the record with this sequence number is on disk. Returns the effects that were waiting for the
+   * write.
+   */
   persisted(sequence: number): BootstrapEffect[] {
     const { writing } = this.#state;
     if (writing?.sequence !== sequence) return [];
@@ -232,8 +239,8 @@ export class Bootstrap {
   }
 
   /**
-   * Returns how long this node waits before proposing. The first node does not wait unless another has already started
-   * a round.
+   * Returns how long this node waits before proposing. The node with the lowest id proposes immediately, unless another
+   * node has already started a round.
    */
   #proposalDelayMs(initialMembers: readonly InitialMember[]): number {
     const { self, takeOverMs } = this.#options;
@@ -380,7 +387,7 @@ export class Bootstrap {
     return [];
   }
 
-  /** Handles the news that another node has formed the cluster. Stale replies are ignored (rule 3 above). */
+  /** Handles a `formed` message, which says that the cluster exists. Stale messages are ignored (rule 3 above). */
   #learn({ ballot, cluster }: Extract<BootstrapMessage, { kind: "formed" }>): BootstrapEffect[] {
     const { record, writing } = this.#state;
     if (record.formed !== undefined || writing !== undefined || !sameBallot(ballot, record.promised))

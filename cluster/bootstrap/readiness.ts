@@ -1,7 +1,7 @@
 /**
- * Decides whether the nodes visible to this one may bootstrap a cluster. There must be exactly the expected number,
- * none may belong to a cluster, and their settings must agree. If they are not ready, the reason tells the operator
- * what to do.
+ * Decides whether the nodes that this node can see are ready to bootstrap a cluster. There must be exactly the expected
+ * number, none may already belong to a cluster, and their settings must agree. If they are not ready, the returned
+ * reason tells the operator what to do.
  */
 import type { ClusterId, NodeId } from "../../core/ids.js";
 
@@ -11,9 +11,9 @@ export interface Candidate {
   /** Unlike the id, the name survives a disk wipe. */
   readonly name: string;
   readonly clusterName: string;
-  /** Number of bootstrap nodes that it expects. */
+  /** Number of bootstrap nodes that the node is configured to expect. */
   readonly expect: number;
-  /** The cluster that its data directory belongs to. Absent until the directory is formatted. */
+  /** The cluster that the node's data directory belongs to. Absent until the directory is formatted. */
   readonly clusterId?: ClusterId | undefined;
 }
 

@@ -47,7 +47,7 @@ export type MembershipChange =
   | { readonly kind: "fence"; readonly storeId: StoreId }
   /** Updates members' names or zones atomically, so that two members can swap names. */
   | { readonly kind: "updateMembers"; readonly updates: readonly MemberUpdate[] }
-  /** The factor may exceed the number of members, in which case every member holds every partition. */
+  /** Sets the replication factor. If it exceeds the number of members, every member holds every partition. */
   | { readonly kind: "setReplicationFactor"; readonly replicationFactor: number }
   | { readonly kind: "addVoter"; readonly nodeId: NodeId }
   | { readonly kind: "removeVoter"; readonly nodeId: NodeId };

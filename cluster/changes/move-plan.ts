@@ -79,8 +79,8 @@ export function commitChangesOf({ basedOn, changes, targets }: MovePlan): Topolo
 }
 
 /**
- * Returns the replicas that the new placement should stay close to. A move in progress counts as done if it is still
- * wanted and possible.
+ * Returns the replicas to use as the starting point for the new placement. A move in progress is treated as finished if
+ * it is still heading for the partition's target and none of its new replicas is leaving.
  */
 function basis(
   { replicas, next, target }: PartitionConfiguration,

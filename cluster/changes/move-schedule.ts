@@ -1,7 +1,7 @@
 /**
- * Picks the next step of each move as a pure function of the topology and the nodes' reports. Any node can therefore
- * take over at any time. Two nodes running concurrently request the same steps, and `partition-change.ts` applies each
- * only once.
+ * Picks the next step of each move as a pure function of the topology and the nodes' reports, so any node can take over
+ * scheduling at any time. If two nodes schedule concurrently, they request the same steps, and `partition-change.ts`
+ * applies each only once.
  *
  * To prevent two disjoint majorities (R30), step k+1 starts only when a majority of every voter set in step k has
  * persisted epoch k. Those nodes reject lower epochs, so no quorum from step k-1 can still commit.
@@ -13,8 +13,8 @@ import { sameSet, type PartitionChange } from "./partition-change.js";
 import { sameNodes, takesPart, type PartitionConfiguration, type Topology } from "../../ring/topology.js";
 
 /**
- * Limits on concurrent moves. A move counts toward `total` until it finishes, and toward its nodes' limits only while
- * it is copying.
+ * Limits on concurrent moves. A move counts toward `total` until it finishes, but toward `perSource` and `perTarget`
+ * only while it is copying.
  */
 export interface MoveLimits {
   readonly total: number;
@@ -29,7 +29,10 @@ export interface MoveObservation {
   readonly persisted: ReadonlyMap<NodeId, readonly Epoch[]>;
   /** For each partition, the learners that have a full copy and an up-to-date log in the current epoch. */
   readonly matched: ReadonlyMap<PartitionId, ReadonlySet<NodeId>>;
-  /** For each partition, the epoch in which its leader last committed an OPEN (R3, R30). */
+  /**
+   * For each partition, the latest epoch in which its leader has committed an OPEN, the entry that starts a leader's
+   * ballot (R3, R30).
+   */
   readonly opened: ReadonlyMap<PartitionId, Epoch>;
   readonly reachable: ReadonlySet<NodeId>;
 }
@@ -88,7 +91,8 @@ export function scheduleMoves(
 
 /**
  * Whether a node may delete its copy of a partition. The node must no longer be in the partition's configuration, and a
- * majority of the replicas must have persisted that, so no request is served from the copy (R30).
+ * majority of the replicas must have persisted that configuration, so that no request can still be served from the copy
+ * (R30).
  */
 export function mayDropData(
   partition: PartitionId,

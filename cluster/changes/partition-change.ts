@@ -3,8 +3,8 @@
  * intermediate phase. Each step carries the partition epoch it was based on, so it is applied only once even if two
  * nodes request it.
  *
- * Canceling a joint configuration is as safe as finishing it. Everything committed under it is also on a majority of
- * the old replicas, and the preceding configuration had the same voters.
+ * Canceling a joint configuration is as safe as finishing it. Every entry committed in the joint phase is stored on a
+ * majority of the old replicas, which were also the voters before that phase.
  */
 import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
 import { refused, type Refused } from "./refusal.js";
@@ -23,7 +23,7 @@ export type PartitionChange =
   | ({ readonly kind: "enterJoint" } & Step)
   /** Switches to the new replicas only. */
   | ({ readonly kind: "finishMove" } & Step)
-  /** Reverts to the old replicas, and clears the target if the move was heading there. */
+  /** Reverts to the old replicas. Also clears the partition's target, unless it has changed since the move began. */
   | ({ readonly kind: "cancelMove" } & Step)
   /** Puts the same replicas in the target's order. This changes the preferred leader without moving data. */
   | ({ readonly kind: "reorder" } & Step);

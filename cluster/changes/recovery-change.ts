@@ -23,8 +23,8 @@ export type RecoveryChange =
   /** Makes `nodeId` the system group's only voter. Others are added back one at a time (R29). */
   | { readonly kind: "recoverVoters"; readonly nodeId: NodeId }
   /**
-   * Starts a new history that diverges from the one the lost nodes may know. The epoch jumps to at least `epochMin`,
-   * which is higher than that of any reachable topology from the old history.
+   * Starts a new lineage: a history of topologies that diverges from the one the lost nodes may have. The epoch jumps
+   * to at least `epochMin`, which is higher than any epoch the survivors can have from the old history.
    */
   | {
       readonly kind: "beginLineage";
@@ -47,7 +47,7 @@ export function changeByRecovery(topology: Topology, change: RecoveryChange): To
       return { ...topology, voters: [change.nodeId], votersEpoch: topology.votersEpoch + 1 };
     case "beginLineage": {
       const { id, epochMin, lost } = change;
-      // `applyChanges` adds one to the epoch after the last change.
+      // Store one less than the new epoch, because `applyChanges` increments it after the last change.
       const epoch = Math.max(topology.epoch + 1, epochMin);
       return { ...topology, epoch: epoch - 1, lineage: { id, epoch, lost } };
     }

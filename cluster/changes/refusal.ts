@@ -18,7 +18,7 @@ export type RefusalCode =
   /** The change was based on an older topology or partition configuration. */
   | "stale"
   | "tooFewMembers"
-  /** Too few replicas are reachable to be sure of having a partition's data (R33). */
+  /** Too few of a partition's replicas are reachable to guarantee that they have all its data (R33). */
   | "lostMajority"
   /** A member is unreachable but has not been declared lost (R33). */
   | "unreachableMember"

@@ -22,7 +22,7 @@ import {
 
 export interface MoveTarget {
   readonly partition: PartitionId;
-  /** In preference order. */
+  /** The nodes that should hold the partition, in order of preference. */
   readonly replicas: readonly NodeId[];
 }
 

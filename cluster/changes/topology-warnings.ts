@@ -4,7 +4,7 @@ import { majorityOf } from "../../ring/configuration.js";
 import { memberOf, stayingMembers, type PartitionConfiguration, type Topology } from "../../ring/topology.js";
 import { zoneBounds, zonesOf } from "../../ring/zones.js";
 
-/** The fewest replicas, voters or zones that keep a majority when one of them fails. */
+/** The minimum number of replicas, voters or zones needed to keep a majority when one of them fails. */
 const FAULT_TOLERANT = 3;
 const NAMED_MAX = 10;
 
@@ -48,7 +48,10 @@ function replicaWarnings(topology: Topology): string[] {
   return [`${subject} ${risk} ${remedies.length > 0 ? remedies.join(" ") : moveRemedy(affected)}`];
 }
 
-/** A single-zone cluster gets no warning, since it is not expected to survive a zone failure. */
+/**
+ * Warns about partitions that would lose their majority if one zone failed. A single-zone cluster gets no warning,
+ * since it is not expected to survive a zone failure.
+ */
 function zoneWarnings(topology: Topology): string[] {
   const { sizes } = zonesOf(stayingMembers(topology));
   if (sizes.length < 2) return [];
@@ -85,7 +88,10 @@ function idleWarnings({ members, partitions }: Topology): string[] {
   ];
 }
 
-/** A single-node cluster gets no warning here, because the replica warning already covers it. */
+/**
+ * Warns if the system group has too few voters to survive a failure. A single-node cluster is skipped, because the
+ * replica warning already covers it.
+ */
 function voterWarnings(topology: Topology): string[] {
   if (topology.members.length === 1 || topology.voters.length >= FAULT_TOLERANT) return [];
   const names = topology.voters.map((nodeId) => memberOf(topology, nodeId)!.name).join(" or ");

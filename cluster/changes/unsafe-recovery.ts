@@ -48,15 +48,15 @@ export interface SurvivorState {
   readonly system: CopyState;
   /** The node's copies of the partitions that it belongs to. */
   readonly copies: ReadonlyMap<PartitionId, CopyState>;
-  /** Partitions that the node still has rows for but does not belong to. */
+  /** Partitions for which the node still has data but is no longer a replica. */
   readonly leftovers: readonly PartitionId[];
 }
 
-/** A group that has lost its majority, and the copy that it continues from. */
+/** A group that has lost its majority, and the surviving copy that it will be restored from. */
 export interface RecoveredGroup {
   readonly survivor: NodeId;
   readonly lastIndex: LogIndex;
-  /** No acknowledged write is lost up to this index. */
+  /** Every acknowledged write up to this index is preserved. */
   readonly commitIndex: LogIndex;
   /** The group's former voters that were declared lost. */
   readonly lost: readonly NodeId[];
@@ -78,7 +78,9 @@ export interface RecoveryPlan {
   readonly partitions: readonly RecoveredPartition[];
   /** Partitions with no complete copy left. They lose all their items and restart empty. */
   readonly emptied: readonly { readonly partition: PartitionId; readonly survivor: NodeId }[];
-  /** Partitions with no complete copy left and no node to restart on. They are left unchanged. */
+  /**
+   * Partitions that have no complete copy left and no node on which they could restart empty. They are left unchanged.
+   */
   readonly stuck: readonly PartitionId[];
   /** Changes to apply to the topology at `basedOn`, excluding the one that starts the new lineage. */
   readonly changes: readonly TopologyChange[];
@@ -160,8 +162,8 @@ export function planRecovery(
       .filter((nodeId) => !topology.fenced.includes(memberOf(topology, nodeId)!.storeId))
       .map((nodeId) => ({ kind: "removeDead", nodeId }) as const),
   ];
-  // Do a trial run with the existing copies to find each partition's target. The real changes then use those targets as
-  // learners.
+  // Apply the changes once as a dry run, to find out where each partition will be placed. The real changes then add
+  // those nodes as learners.
   const recovered = applyChanges(
     topology,
     changesWith((partition) => followers.get(partition)!),
@@ -217,7 +219,8 @@ function recoverSystem(
   states: ReadonlyMap<NodeId, SurvivorState>,
   isLost: (nodeId: NodeId) => boolean,
 ): RecoveredGroup | undefined {
-  // Every member follows the log, and a non-voter may have more of it than a voter.
+  // Consider non-voters too. Every member replicates the system group's log, and a non-voter's copy may be ahead of a
+  // voter's.
   const staying = topology.members.filter(({ nodeId, state }) => !isLost(nodeId) && state !== "leaving");
   const [best] = byLog(staying.map(({ nodeId }) => ({ survivor: nodeId, ...states.get(nodeId)!.system })));
   return best && { ...best, lost: topology.voters.filter(isLost) };

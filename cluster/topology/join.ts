@@ -48,7 +48,7 @@ export class Join {
     this.#stopTimer?.();
   }
 
-  /** The reason the node is still waiting, or undefined if there is no cluster to join. */
+  /** The reason this node has not joined yet, or undefined if it has found no cluster to join. */
   get waitingFor(): string | undefined {
     if (this.#options.members().length === 0) return undefined;
     return this.#refusal ?? "waiting for a reply from the cluster to join";

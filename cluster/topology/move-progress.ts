@@ -21,7 +21,7 @@ export class MoveProgress {
   /** Moves that have not finished yet. */
   #left = new Map<PartitionId, Move>();
 
-  /** Call this with every topology, in order. */
+  /** Updates the progress. Call this with every new topology, in order. */
   observe(topology: Topology, bytesOf: (partition: PartitionId) => number, nowMs: number): void {
     const left = new Map<PartitionId, Move>();
     for (const [partition, configuration] of topology.partitions.entries()) {
@@ -47,14 +47,17 @@ export class MoveProgress {
     this.#left = left;
   }
 
-  /** `copiedOf` returns the number of bytes that a partition's learners are known to have received. */
+  /**
+   * Returns the current progress. `copiedOf` gives the number of bytes that a partition's learners are known to have
+   * received.
+   */
   view(nowMs: number, copiedOf: (partition: PartitionId) => number) {
     const moves = [...this.#left].map(([partition, move]) =>
       viewOf(partition, move, { nowMs, copied: copiedOf(partition) }),
     );
     const copied = moves.reduce((sum, { bytesDone }) => sum + bytesDone, 0);
     const bytes = moves.reduce((sum, move) => sum + move.bytes, 0);
-    // A move in progress counts as the fraction copied so far.
+    // Count each move in progress as a fraction, according to how much has been copied.
     const begun = moves.reduce((sum, move) => sum + (move.bytes > 0 ? move.bytesDone / move.bytes : 0), 0);
     const done = this.#done + begun;
     const left = moves.length - begun;
@@ -65,7 +68,10 @@ export class MoveProgress {
       /** Estimated bytes copied and remaining. */
       bytesDone: this.#bytesDone + copied,
       bytesLeft: bytes - copied,
-      /** Estimated from the rate so far. Undefined before any progress and once nothing is left. */
+      /**
+       * Time remaining, estimated from the rate so far. Undefined if there has been no progress yet or nothing is left
+       * to move.
+       */
       msLeft: isKnown ? Math.round(((nowMs - this.#sinceMs) * left) / done) : undefined,
       moves,
     };
@@ -83,8 +89,8 @@ function viewOf(
   return {
     partition,
     /**
-     * `waiting` has not started, `learners` is copying, and `joint` needs both the old and the new replicas for a
-     * quorum.
+     * `waiting`: the move has not started. `learners`: data is being copied. `joint`: a quorum needs majorities of both
+     * the old and the new replicas.
      */
     phase: phase === "stable" ? ("waiting" as const) : phase,
     /** The replicas being removed and added. */
@@ -93,7 +99,7 @@ function viewOf(
     /** Estimated total bytes, and bytes copied so far. */
     bytes,
     bytesDone,
-    /** Estimated from the rate so far. Undefined until something has been copied. */
+    /** Time remaining, estimated from the rate so far. Undefined until something has been copied. */
     msLeft:
       bytesDone === 0 || sinceMs === undefined
         ? undefined

@@ -1,7 +1,8 @@
 /**
- * Executes the committed plan step by step on the node that is on duty. It collects the nodes' reports, gets the
- * allowed steps from `cluster/changes/move-schedule.ts`, and commits them. All durable state is in the topology, so
- * another node can resume at any point, and it is safe for two to run concurrently (R30).
+ * Executes the committed plan step by step. This runs on the node "on duty", normally the system group's leader. It
+ * collects the nodes' reports, gets the allowed steps from `cluster/changes/move-schedule.ts`, and commits them. All
+ * durable state is in the topology, so another node can resume at any point, and it is safe for two nodes to do this
+ * concurrently (R30).
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
@@ -19,7 +20,7 @@ import { nextVoterChange } from "../changes/voters.js";
 import type { TopologyReport } from "./topology-report.js";
 import type { TopologyWriter } from "./topology-writer.js";
 
-/** Poll interval of the node on duty. A report triggers an earlier check. */
+/** How often to check for steps that can be taken. An incoming report triggers an earlier check. */
 const POLL_MS = 250;
 /** Delay between a report and the check, so that reports about the same step are handled together. */
 const SETTLE_MS = 20;
@@ -61,8 +62,8 @@ export class Moves {
   #scheduled = false;
   #running = false;
   /**
-   * True if the last check found nothing pending, which pauses polling. A change triggers the next check, as does each
-   * repeat of this node's own report.
+   * True if the last check found nothing pending, which pauses polling. The next check then runs when something changes
+   * or when this node resends its own report.
    */
   #isAtRest = false;
   #stopped = false;
@@ -82,7 +83,7 @@ export class Moves {
     this.#stopTimer?.();
   }
 
-  /** The reasons why moves are blocked, as of the last check. Empty unless this node is on duty. */
+  /** The reasons why moves are blocked, as of the last check. Empty unless this node is the one executing moves. */
   get waiting(): MoveSchedule["waiting"] {
     return this.#options.onDuty() ? this.#waiting : [];
   }
@@ -121,7 +122,8 @@ export class Moves {
     this.#work()
       .finally(() => (this.#running = false))
       .catch((error: unknown) => {
-        // There is no majority, or the outcome is unknown. The next check will see what happened.
+        // A CoveyError means that there was no majority or the outcome is unknown. Just log it, since the next check
+        // starts from the current topology.
         if (error instanceof CoveyError) this.#options.log({ err: error }, "topology step postponed");
         else this.#options.fail(error);
       });
@@ -135,7 +137,8 @@ export class Moves {
     this.#reports.set(self, report());
     this.#sendDrops();
 
-    // A voter change requires an entry committed under the current ballot, and an idle group has no ballot.
+    // If a voter change is due, wake the system group. The change requires a leader that has committed an entry under
+    // its ballot, and an idle group has no leader.
     if (!leadsSystemGroup() && this.#voterChange(topology(), true) !== undefined) await wakeSystemGroup();
     let taken: readonly TopologyChange[] = [];
     const outcome = await writer.change((newest) => (taken = this.#steps(newest)));
@@ -160,7 +163,7 @@ export class Moves {
     if (voter !== undefined) return [voter];
     const { changes, waiting } = scheduleMoves(topology, this.#observation(topology), this.#options.limits);
     this.#waiting = waiting;
-    // A step that conflicts with an earlier one waits for the next check.
+    // Skip any step that conflicts with an earlier one in this batch. It is reconsidered at the next check.
     const fitting: TopologyChange[] = [];
     for (const change of changes)
       if (applyChanges(topology, [...fitting, change]).kind === "changed") fitting.push(change);

@@ -11,7 +11,10 @@ export function planIdOf({ basedOn, changes, targets }: MovePlan): string {
   return nameOf(basedOn, { changes, targets });
 }
 
-/** The id also covers the potential data loss, because the operator confirms that too. */
+/**
+ * Derives a recovery plan's id. It also covers the potential data loss, because that is part of what the operator
+ * confirms.
+ */
 export function recoveryIdOf(plan: RecoveryPlan): string {
   const { basedOn, system, partitions, emptied, stuck, changes, targets } = plan;
   return nameOf(basedOn, { system, partitions, emptied, stuck, changes, targets });

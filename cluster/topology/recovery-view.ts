@@ -15,7 +15,10 @@ export function recoveryView(plan: RecoveryPlan) {
     survivors: survivors.map(({ nodeId, name }) => ({ nodeId, name })),
     /** Undefined if the system group still has its majority. */
     systemGroup: system,
-    /** Acknowledged writes after `lastIndex` may be lost. None are lost up to `commitIndex`. */
+    /**
+     * The recovered partitions. In each, acknowledged writes up to `commitIndex` are preserved, and those after
+     * `lastIndex` may be lost.
+     */
     partitions,
     emptied: emptied.map(({ partition }) => partition),
     stuck,

@@ -7,10 +7,10 @@
  * commit anything, so the topology is sent directly to every survivor, which persists and activates it. The survivor
  * with the most advanced system group log then leads the group alone and records the topology.
  *
- * Two operators must not be able to create different topologies with the same epoch. A survivor therefore only accepts
- * a topology from the last attempt it reported its state to, and an attempt needs the state of every survivor. A later
- * attempt then either invalidates the earlier one's topology or sees it. This promise is held in memory only, so a
- * restart cancels the attempt it was made to.
+ * Two operators must not be able to create different topologies with the same epoch. To prevent this, each attempt
+ * needs the state of every survivor, and a survivor accepts a topology only from the attempt that most recently asked
+ * for its state. A later attempt therefore either sees the earlier attempt's topology or stops it from being installed.
+ * A survivor keeps the attempt's id in memory only, so restarting it cancels that attempt.
  */
 import { randomUUID } from "node:crypto";
 import type { Clock } from "../../core/clock.js";
@@ -68,7 +68,7 @@ interface Attempt {
 
 export class Recovery {
   readonly #options: RecoveryDriverOptions;
-  /** Id of the last attempt, by any node, that this node reported its state to. */
+  /** Id of the attempt that most recently asked for this node's state, whichever node started it. */
   #promisedTo = "";
   #attempt: Attempt | undefined;
 
@@ -83,8 +83,9 @@ export class Recovery {
   }
 
   /**
-   * Plans the recovery again and carries it out, unless `check` refuses the plan. Throws CoveyError if the topology is
-   * active but the system group is not available yet. The group becomes available once its survivor is reachable.
+   * Plans the recovery again and carries it out, unless `check` refuses the plan. Throws CoveyError if the new topology
+   * is active but the system group is not available yet. The group becomes available once the survivor chosen to lead
+   * it is reachable.
    */
   async commit(
     lost: readonly string[],
@@ -174,7 +175,9 @@ export class Recovery {
     return plan.kind === "refused" ? plan : { plan, attempt, base: newestOf(attempt.states)! };
   }
 
-  /** Sends the topology to every survivor. Resolves to undefined unless one of them refuses it. */
+  /**
+   * Sends the topology to every survivor. Resolves to a refusal if any of them rejects it, and otherwise to undefined.
+   */
   async #install(
     attempt: Attempt,
     topology: Topology,
@@ -188,7 +191,8 @@ export class Recovery {
     for (const { nodeId, name } of others) {
       const refusal = attempt.replies.get(nodeId);
       if (refusal === undefined) {
-        // The node will notice the newer epoch and catch up, like any node that was offline.
+        // A missing reply is not an error. The node will notice the newer epoch and catch up, like any node that was
+        // offline.
         this.#options.log(
           { peer: nodeId, peerName: name },
           "survivor has not confirmed the unsafe recovery yet",
@@ -200,7 +204,7 @@ export class Recovery {
     return undefined;
   }
 
-  /** Resolves to "" once the topology is active on this node, or to the reason it was refused. */
+  /** Activates a recovery's topology on this node. Resolves to "" on success, or to the reason for refusing it. */
   async #take(id: string, topology: Topology): Promise<string> {
     const { topology: driver } = this.#options;
     if (this.#promisedTo !== id) return "another recovery started or the node restarted in the meantime";

@@ -67,12 +67,12 @@ export class TopologyAdmin {
       onDuty: onDuty ?? "",
       /** Partitions that have moved off this node but whose data it has not deleted yet. */
       leftovers,
-      /** Why moves are blocked, with node ids replaced by names. Only the node on duty knows this. */
+      /** Why moves are blocked, with node ids replaced by names. Only the node that executes moves reports this. */
       waiting: moves.waiting.map(({ partition, reason }) => ({
         partition,
         reason: topology.members.reduce((text, { nodeId, name }) => text.replaceAll(nodeId, name), reason),
       })),
-      /** Groups in which this node cannot reach a majority. They refuse requests (R33). */
+      /** Groups in which this node cannot reach a majority. Requests to these groups fail (R33). */
       lostMajority: {
         systemGroup: without.includes(topology.partitionCount),
         partitions: without.filter((partition) => partition < topology.partitionCount),
@@ -100,9 +100,9 @@ export class TopologyAdmin {
   }
 
   /**
-   * Commits the plan that `plan` returned, if it is still current. Throws CoveyError ServiceUnavailable if the system
-   * group has no majority, or InternalServerError if the outcome is unknown. Retrying is safe, because it is refused as
-   * stale if the first attempt succeeded.
+   * Commits a plan previously returned by `plan`, if it is still current. Throws CoveyError ServiceUnavailable if the
+   * system group has no majority, or InternalServerError if the outcome is unknown. Retrying is safe: if the first
+   * attempt succeeded, the retry is refused as stale.
    */
   async commit(request: TopologyRequest, basis: Basis): Promise<ChangeOutcome> {
     const bytesOf = await this.#driver.estimateSizes();
@@ -121,8 +121,9 @@ export class TopologyAdmin {
   }
 
   /**
-   * Rolls back moves in progress and keeps completed ones. Leaving members are recommissioned where their stores still
-   * allow it. Does nothing if there is nothing to cancel. Throws CoveyError like `commit`.
+   * Rolls back moves in progress and keeps completed ones. Leaving members are recommissioned, unless their store is
+   * fenced or a node with the same name has replaced them. Does nothing if there is nothing to cancel. Throws the same
+   * errors as `commit`.
    */
   async cancel(): Promise<ChangeOutcome> {
     await this.#driver.writer.refresh();

@@ -1,8 +1,8 @@
 /**
  * Holds a node's current topology. It accepts newer topologies from any source, since they are already committed,
  * persists each one before anything acts on it, and then reconfigures replication. Topologies are applied one at a
- * time, and superseded ones are skipped. Skipping is safe because a later topology also rejects all older epochs (R29,
- * R30).
+ * time, and superseded ones are skipped. Skipping is safe because a node with the later topology rejects all older
+ * epochs anyway (R29, R30).
  */
 import type { Epoch, NodeId } from "../../core/ids.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
@@ -56,7 +56,7 @@ export class TopologyApplier {
     return storeTopology(this.#options.store, this.#topology);
   }
 
-  /** Queues a committed topology to be applied. It is ignored unless it is newer. */
+  /** Queues a committed topology to be applied. Ignores it unless it is newer than every topology offered so far. */
   offer(topology: Topology): void {
     if (topology.clusterId !== this.#topology.clusterId || topology.epoch <= this.#newestEpoch) return;
     const waiting = this.#offered !== undefined;

@@ -1,10 +1,9 @@
 /**
  * Manages the topology on a cluster member. It follows updates from the system group and from peers, reports this
- * node's progress, handles join requests, deletes partitions that have moved away, and executes moves while this node
- * is on duty.
+ * node's progress, handles join requests, and deletes partitions that have moved away.
  *
- * The node on duty is the system group's leader, or the first reachable voter if there is no leader. Reports go to all
- * voters, so the next node on duty already has them.
+ * The node that is "on duty" also executes moves. This is the system group's leader, or the first reachable voter if
+ * there is no leader. Reports go to all voters, so whichever voter takes over already has them.
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
@@ -43,7 +42,7 @@ const REPORT_MS = 100;
 const REPEAT_MS = 2_000;
 /** Maximum number of queued join requests. Further nodes have to retry. */
 const ADMISSIONS_MAX = 100;
-/** Minimum interval between epoch messages to the same peer. */
+/** Minimum interval between messages sent to the same peer about an epoch mismatch. */
 const ASK_MS = 100;
 
 export interface TopologyDriverOptions {
@@ -58,7 +57,9 @@ export interface TopologyDriverOptions {
   readonly topology: Topology;
   readonly joining: Omit<JoinContext, "bytesOf">;
   readonly runningAs: RunningAs;
-  /** Extra changes to write to the system group with the first record of a lineage (R33). */
+  /**
+   * Extra changes to commit to the system group along with the first topology recorded after an unsafe recovery (R33).
+   */
   readonly lineageChanges?: () => readonly SystemChange[];
   /** Called when a newer topology becomes active on this node. */
   readonly onChange: (topology: Topology, before: Topology) => void;
@@ -82,8 +83,8 @@ export class TopologyDriver {
   /** Serializes admissions, so that none is planned on a topology that is about to change. */
   #admissions: Promise<void> = Promise.resolve();
   /**
-   * Nodes with a queued join request. Prevents duplicates, since a node retries every second however slow the system
-   * group is.
+   * Nodes whose join request is queued. Used to drop duplicates, because a node retries every second even when the
+   * system group is slow.
    */
   readonly #awaitingAdmission = new Set<NodeId>();
 
@@ -151,7 +152,7 @@ export class TopologyDriver {
     return this.#options.systemGroup.version;
   }
 
-  /** Partitions that this node still has rows for but does not belong to. */
+  /** Partitions for which this node still has data but is no longer a replica. */
   get leftovers(): readonly PartitionId[] {
     return this.#leftovers;
   }
@@ -171,8 +172,9 @@ export class TopologyDriver {
   }
 
   /**
-   * Returns the groups in which this node cannot reach a majority, including the system group under its partition
-   * number. Empty once this node has left the cluster, since the others are healthy and just no longer talk to it.
+   * Returns the groups in which this node cannot reach a majority. The system group is listed under its partition
+   * number. Returns an empty list once this node has left the cluster, because the other nodes are then unreachable by
+   * design, not because they have failed.
    */
   withoutMajority(): PartitionId[] {
     const { replication } = this.#options;
@@ -219,7 +221,10 @@ export class TopologyDriver {
     };
   }
 
-  /** Resolves once the current topology is on disk. */
+  /**
+   * Starts following topology updates, sending reports and executing moves. Resolves once the current topology is on
+   * disk.
+   */
   async start(): Promise<void> {
     const { systemGroup } = this.#options;
     await this.#applier.start();
@@ -247,7 +252,8 @@ export class TopologyDriver {
     const message = decodeTopologyMessage(bytes);
     if (message.kind === "join") return this.#admit(from, message.clusterName, message.member);
     if (memberOf(this.topology, from) !== undefined) return this.#handleMessage(from, message);
-    // The sender was removed but does not know it yet. Send it our topology, and never accept one from a non-member.
+    // The sender is not a member, for example because it was removed and does not know yet. Reply with our topology,
+    // and never accept a topology from it.
     if (message.kind !== "document") this.#send(from, { kind: "document", topology: this.topology });
   }
 
@@ -316,7 +322,10 @@ export class TopologyDriver {
     return reportOf(this.topology, this.#options.replication, this.#leftovers);
   }
 
-  /** Returns whether the report is likely to change again soon. */
+  /**
+   * Sends this node's report to the voters if it has changed or is due to be resent. Returns whether it is likely to
+   * change again soon.
+   */
   #sendReport(nowMs: number): boolean {
     const { self, transport } = this.#options;
     const report = this.#report();
@@ -341,7 +350,7 @@ export class TopologyDriver {
     return this.#applier.run(async () => {
       for (const { partition, epoch } of partitions) {
         const known = this.topology.partitions[partition];
-        // Skip a drop that was based on a different configuration. It will be reissued if it still applies.
+        // Skip a drop request that was based on a different epoch. It will be sent again if it still applies.
         if (known?.epoch !== epoch || takesPart(known, self) || !this.#leftovers.includes(partition))
           continue;
         await replication.dropData(partition);

@@ -1,6 +1,6 @@
 /**
  * A node's progress report, with everything that the move scheduler needs (R30). Each report replaces the previous one.
- * Once true, its contents stay true, except for `copied`, which is only for display.
+ * A reported fact never becomes false later, except for `copied`, which is only for display.
  */
 import { z } from "zod";
 import type { PartitionId } from "../../core/ids.js";
@@ -22,9 +22,9 @@ export const reportSchema = z.object({
   partitions: list(epochSchema, 0, partitionsMax),
   /** Learners that have a full copy and are following the log, according to their partition's leader. */
   matched: list(step.extend({ nodeIds: list(nameSchema, 0, replicationFactor) }), 0, partitionsMax),
-  /** Moving partitions for which this node has committed an OPEN in the given epoch. */
+  /** Moving partitions for which this node, as leader, has committed an OPEN entry in the given epoch. */
   opened: stepsSchema,
-  /** Bytes received so far in this node's transfers as a learner. */
+  /** Bytes that this node has received so far for each partition it is copying as a learner. */
   copied: list(z.object({ partition: partitionIdSchema, bytes: z.int().min(0) }), 0, partitionsMax),
   /** True if the node has a full copy of the system group and can therefore vote in it. */
   followsSystemGroup: z.boolean(),
@@ -35,7 +35,8 @@ export const reportSchema = z.object({
 export type TopologyReport = z.infer<typeof reportSchema>;
 
 /**
- * A learner within this many log entries counts as caught up, so a joint configuration will not have to wait for it.
+ * A learner counts as caught up when it is at most this many log entries behind, which is close enough not to stall
+ * commits in the joint phase.
  */
 const LAG_MAX = 256;
 

@@ -6,7 +6,7 @@ import { refused, type Refused } from "../changes/refusal.js";
 import type { MemberDescription, Topology, TopologyMember } from "../../ring/topology.js";
 import { pendingUpdates, type RunningAs } from "./member-updates.js";
 
-/** A node is identified by its id, or by its name if that is unambiguous. */
+/** An operator's request to change the topology. Nodes are identified by id, or by name if the name is unambiguous. */
 export type TopologyRequest =
   /** Moves partitions so that every member has its share. */
   | { readonly change: "rebalance" }
@@ -65,7 +65,8 @@ function changesOf(
   { isDead, newcomers, runningAs }: TopologyRequestContext,
 ): readonly MembershipChange[] | Refused {
   if (request.change === "rebalance") return [];
-  // Repeating either of the next two requests plans any moves that are still missing.
+  // For the next two request types, a change that is already in effect is not an error. Repeating the request just
+  // plans any moves that are still needed.
   if (request.change === "setReplicationFactor") {
     const { replicationFactor } = request;
     return replicationFactor === topology.replicationFactor

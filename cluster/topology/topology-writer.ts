@@ -27,7 +27,9 @@ export interface TopologyWriterOptions {
   readonly systemGroup: SystemGroup;
   /** Returns the newest topology that this node has seen from any source. */
   readonly known: () => Topology;
-  /** Extra changes to write to the system group with the first record of a lineage (R33). */
+  /**
+   * Extra changes to commit to the system group along with the first topology recorded after an unsafe recovery (R33).
+   */
   readonly lineageChanges: () => readonly SystemChange[];
 }
 
@@ -39,8 +41,9 @@ export class TopologyWriter {
   }
 
   /**
-   * Commits the changes from `decide` as one new topology, or writes nothing if there are none. If the first topology
-   * of a lineage was created outside the system group, it is recorded even when there are no changes.
+   * Commits the changes from `decide` as one new topology, or writes nothing if there are none. The exception is a
+   * topology that an unsafe recovery installed directly on the nodes, bypassing the system group. That topology is
+   * written to the group even if there are no changes.
    *
    * Throws CoveyError ServiceUnavailable if the system group is unreachable, or InternalServerError if the outcome is
    * unknown. Retrying is safe, because a change that was already applied is refused.
@@ -64,8 +67,8 @@ export class TopologyWriter {
   }
 
   /**
-   * Waits until this node has every change committed before the call. Without this, a decision to change nothing could
-   * be based on a stale topology, since no write validates it. Throws CoveyError.
+   * Waits until this node has every change committed before the call. Use it before a `change` that may turn out to be
+   * a no-op, since a no-op skips the compare-and-set that would catch a stale topology. Throws CoveyError.
    */
   async refresh(): Promise<void> {
     await this.#options.systemGroup.refresh();
@@ -80,7 +83,10 @@ export class TopologyWriter {
     throw new CoveyError("ServiceUnavailable", "this node's copy of the system group is behind; try again");
   }
 
-  /** Returns undefined if this node's copy of the system group is behind the newest topology it has seen. */
+  /**
+   * Returns the topology recorded in this node's copy of the system group, or undefined if the node has already seen a
+   * newer one.
+   */
   #find(): Found | undefined {
     const record = this.#options.systemGroup.get(TOPOLOGY_RECORD);
     const known = this.#options.known();
@@ -93,8 +99,9 @@ export class TopologyWriter {
   }
 
   /**
-   * Handles the first topology of a lineage, which was created outside the system group. Our copy was just refreshed,
-   * so an older record means that nothing has been written since, and the known topology is the newest (R33).
+   * Returns the known topology if an unsafe recovery installed it directly and the system group has not recorded it yet
+   * (R33). Call this only right after a refresh. If the group's record is still older at that point, nothing has been
+   * written since the recovery, so the known topology is the newest.
    */
   #beginningOfLineage(): Found | undefined {
     const known = this.#options.known();

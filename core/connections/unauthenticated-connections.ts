@@ -1,10 +1,10 @@
 /**
  * Tracks the unauthenticated connections to one port (W5, W6). They may use spare capacity, but are evicted when the
- * port runs out of connection slots or they use too much memory. Eviction picks the address that uses the most and
- * closes its oldest connection.
+ * port runs out of connection slots or they use too much memory. Eviction picks the remote address that uses the most
+ * slots or memory and closes its oldest connection.
  *
- * Principals cannot take all the slots either. When they exceed their share, the principal with the most connections
- * has its oldest one treated as unauthenticated again.
+ * Authenticated principals cannot take all the slots either. When together they exceed `PRINCIPALS_SHARE`, the
+ * principal with the most connections has its oldest connection treated as unauthenticated again.
  */
 import { UsageTracker } from "./usage-tracker.js";
 

@@ -15,7 +15,7 @@ export const TAG_BYTES = 16;
 export const AEAD_BYTES = NONCE_BYTES + TAG_BYTES;
 
 const KEY_BYTES = 32;
-/** Part of the data format. */
+/** Plaintexts of this size or larger use AES-256-GCM. The threshold is part of the data format. */
 const AES_BYTES_MIN = 8 * 1024;
 const AES_IV_BYTES = 12;
 
@@ -23,15 +23,15 @@ export class Aead {
   readonly #chachaKey: Uint8Array;
   readonly #aesRootKey: Uint8Array;
 
-  /** `key` has 32 bytes. */
+  /** `key` must be 32 bytes long. */
   constructor(key: Uint8Array) {
     this.#chachaKey = deriveKey(key, "xchacha20-poly1305");
     this.#aesRootKey = deriveKey(key, "aes-256-gcm");
   }
 
   /**
-   * `nonce` has 24 bytes and must never repeat under one key. The result opens only with the same `associatedData`. It
-   * begins with `room` uninitialized bytes, which the caller must fill.
+   * Encrypts and authenticates `plain`. `nonce` must be 24 bytes long and never be reused with the same key. Decrypting
+   * requires the same `associatedData`. The result begins with `room` uninitialized bytes, which the caller must fill.
    */
   seal(plain: Uint8Array, associatedData: Uint8Array, nonce: Uint8Array, room: number): Buffer {
     const sealed = Buffer.allocUnsafe(room + AEAD_BYTES + plain.length);
@@ -81,7 +81,7 @@ export class Aead {
         this.#chachaKey,
       );
     } catch {
-      return undefined; // All lengths are valid here, so the tag was wrong.
+      return undefined; // The lengths are known to be valid, so the only possible failure is a bad authentication tag.
     }
     return plain;
   }
@@ -93,7 +93,7 @@ export class Aead {
     try {
       decipher.final();
     } catch {
-      return undefined; // `final` throws only for a wrong tag.
+      return undefined; // `final` throws only if the authentication tag does not match.
     }
     return plain;
   }

@@ -1,4 +1,7 @@
-/** The part of sodium-native 5 that Covey uses. `@types/sodium-native` describes version 2. Outputs come first. */
+/**
+ * Types for the parts of sodium-native 5 that Covey uses, because `@types/sodium-native` only covers version 2. Each
+ * function takes its output buffer as the first argument.
+ */
 declare module "sodium-native" {
   const sodium: {
     randombytes_buf(output: Uint8Array): void;
@@ -20,7 +23,7 @@ declare module "sodium-native" {
       nonce: Uint8Array,
       key: Uint8Array,
     ): number;
-    /** Throws if the tag is wrong. */
+    /** Throws if the authentication tag does not match. */
     crypto_aead_xchacha20poly1305_ietf_decrypt(
       plain: Uint8Array,
       unused: null,

@@ -5,7 +5,9 @@
 import { base64Problem } from "./base64.js";
 import { serializationError, type CoveyError } from "../errors.js";
 
-/** Deeper values are rejected by the nesting limit anyway, so checking them would only use up stack. */
+/**
+ * Shape checking stops at this depth to avoid a stack overflow. Deeper values are rejected by the nesting limit anyway.
+ */
 const DEPTH_MAX = 64;
 
 const STRUCTURE = "Start of structure or map found where not expected";
@@ -16,8 +18,8 @@ const FALSE_WORDS = new Set(["FALSE", "0", "NO"]);
 type JsonObject = Record<string, unknown>;
 
 /**
- * Requires a JSON map: an item, a key, the content of an `M` value, or a request parameter whose values have type
- * `javaType`.
+ * Returns `value` as a JSON map, or throws SerializationException. Used for items, keys, `M` values, and request
+ * parameters whose values have type `javaType`.
  */
 export function requireMap(value: unknown, javaType = ATTRIBUTE_VALUE): JsonObject {
   if (typeof value !== "object") throw serializationError("Unexpected field type");
@@ -114,7 +116,10 @@ function checkContentShape(type: string, content: unknown, depth: number): void 
   }
 }
 
-/** Allows `null`, because a null set member is a validation error rather than a serialization error. */
+/**
+ * Checks the JSON type of a set member. `null` passes, because DynamoDB reports a null member as a validation error
+ * rather than a serialization error.
+ */
 function requireElement(element: unknown, require: (element: unknown) => unknown): void {
   if (element !== null) require(element);
 }

@@ -3,9 +3,7 @@
  * Binaries stay in this text form everywhere, and two canonical texts are equal exactly when their bytes are equal.
  */
 const PADDING = 0x3d;
-/**
- * With one padding character, the last 2 bits of the data are unused and must be zero. With two, the last 4 bits are.
- */
+/** Matches canonical base64. Unused trailing bits must be zero: 2 bits before a single `=`, and 4 bits before `==`. */
 const VALID = /^[A-Za-z0-9+/]*(?:[AQgw]==|[AEIMQUYcgkosw048]=)?$/;
 
 /** Maps a character code to its 6-bit value plus one. Padding maps to 0. */

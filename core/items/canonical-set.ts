@@ -34,7 +34,8 @@ function isAscending(members: readonly string[], compare: (a: string, b: string)
 }
 
 /**
- * DynamoDB's message lists the members before the first duplicate in sorted order, and then the rest in request order.
+ * Creates the error for a set with duplicates. As in DynamoDB's message, the members before the first duplicate are
+ * listed in sorted order, and the rest in request order.
  */
 function duplicates(type: SetType, members: readonly string[]): Error {
   const seen = new Set<string>();

@@ -21,7 +21,7 @@ export const UNDERFLOW =
   "Number underflow. Attempting to store a number with magnitude smaller than supported range";
 const TOO_PRECISE = "Attempting to store more than 38 significant digits in a Number";
 
-/** Integers of up to 15 digits add exactly as JavaScript integers. */
+/** Integers of up to this many digits can be added exactly as JavaScript numbers. */
 const SMALL_INTEGER_LENGTH = 15;
 /**
  * DynamoDB parses exponents as 64-bit integers. Text with a larger exponent is rejected as non-numeric, whatever its

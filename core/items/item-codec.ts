@@ -110,7 +110,10 @@ function normalizeItem(input: unknown): number {
   }
 }
 
-/** A wrong JSON type anywhere in the input takes precedence over a validation error, even one found earlier. */
+/**
+ * Returns `error`, unless it is a validation error and the input also contains a wrong JSON type. In that case
+ * `checkShape` throws a SerializationException, which takes precedence.
+ */
 function afterShapeCheck(error: unknown, checkShape: () => void): unknown {
   if (error instanceof CoveyError && error.code === "ValidationException") checkShape();
   return error;

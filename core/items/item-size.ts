@@ -1,6 +1,6 @@
 /**
- * Computes sizes as DynamoDB does, in bytes with names and strings in UTF-8, regardless of how Covey stores the item.
- * Limits, capacity units and the 1 MB page size all use this measure.
+ * Computes item sizes as DynamoDB does, regardless of how Covey stores the item. Sizes are in bytes, with names and
+ * strings measured as UTF-8. Limits, capacity units and the 1 MB page size all use this measure.
  */
 import type { AttributeValue, Item } from "./attribute-value.js";
 import { base64Size } from "./base64.js";
@@ -9,9 +9,9 @@ import { numberSize } from "./decimal.js";
 /** The maximum item size. Callers check it, because each write path has its own error message. */
 export const ITEM_BYTES_MAX = 409_600;
 
-/** Bytes that a list or map adds to the size of its content. */
+/** Fixed overhead of a list or map, in bytes. */
 export const DOCUMENT_OVERHEAD = 3;
-/** Bytes that each element of a list or map adds to the size of its value and name. */
+/** Overhead per list or map element, in bytes. */
 export const ELEMENT_OVERHEAD = 1;
 
 export function itemSize(item: Item): number {

@@ -1,6 +1,6 @@
 /** Describes the structure of the storage keys in a partition, for use by the row cache. */
 export interface KeyLayout {
-  /** First bytes of the keys to cache. Writes to other keys bypass the cache. */
+  /** Record kinds to cache, identified by the first byte of the key. Writes to other keys bypass the cache. */
   readonly kinds: readonly number[];
   /**
    * Returns the length of the prefix that identifies the key's collection, or 0 if the key is in no collection. The
@@ -18,7 +18,7 @@ export function isInOneCollection(
   if (length === 0) return false;
   const shared = sharedLength(gte, lt);
   if (shared >= length) return true;
-  // Otherwise the range must end at the first key after the prefix.
+  // If `lt` does not share the collection's prefix, it must be the first key after that collection.
   for (let i = shared + 1; i < length; i++) if (gte[i] !== 0xff) return false;
   return lt.length === shared + 1 && lt[shared] === gte[shared]! + 1;
 }

@@ -11,8 +11,9 @@ const FIRST_SURROGATE = 0xd800;
 const AFTER_SURROGATES = 0xe000;
 
 /**
- * Whether two canonical values have the same type and are equal. When comparing many values with one `b`, pass the same
- * initially empty `sizes` each time, to cache the sizes of the maps in `b`. Throws if `work` is exhausted.
+ * Whether two canonical values have the same type and are equal. When comparing many values against the same `b`, pass
+ * one shared `sizes` map, initially empty, to cache the member counts of the maps in `b`. Throws if the `work` budget
+ * runs out.
  */
 export function sameValue(
   a: AttributeValue,
@@ -91,11 +92,11 @@ function sameList(
   return a.length === b.length && a.every((element, index) => sameValue(element, b[index]!, work, sizes));
 }
 
-/** The members must be canonical and unique. */
+/** Whether two sets have the same members, in any order. The members must be canonical and unique. */
 function sameSet(a: readonly string[], b: readonly string[], work?: WorkBudget): boolean {
   if (a.length !== b.length) return false;
   work?.spend(a.reduce((units, member) => units + Cost.value + member.length * Cost.equalCharacter, 0));
-  // These three lines are enough for sorted sets, and stored sets are always sorted.
+  // Fast path: the first mismatch decides the result if both sets are sorted, as stored sets always are.
   const differs = a.findIndex((member, i) => member !== b[i]);
   if (differs < 0) return true;
   if (!b.includes(a[differs]!, differs) || !a.includes(b[differs]!, differs)) return false;

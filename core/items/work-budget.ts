@@ -59,7 +59,8 @@ export class TransactionBudget {
   }
 
   /**
-   * Call this before parsing an item whose DynamoDB size is `size`. Estimates the number of values by counting commas.
+   * Charges the cost of parsing an item whose DynamoDB size is `size`. Call it before parsing. The number of values is
+   * estimated by counting commas.
    */
   spendOnParsing(json: Uint8Array, size: number): void {
     this.spend(json.length);
@@ -88,7 +89,9 @@ export class WorkBudget {
     this.#max = REQUEST_WORK_MAX / sharedBy + WORK_PER_ITEM_BYTE * itemBytes;
   }
 
-  /** Call this before doing the work. Throws WorkExceededError. */
+  /**
+   * Charges `units` to the budget. Call it before doing the work. Throws WorkExceededError if the budget is exceeded.
+   */
   spend(units: number): void {
     this.spent += units;
     if (this.spent > this.#max) {

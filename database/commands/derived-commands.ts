@@ -24,8 +24,8 @@ export interface AdoptCommand {
 }
 
 /**
- * `page` is the next page of a backfill, and the partition records the progress. `lastPage` is the final page. `repair`
- * rebuilds the rows of arbitrary items.
+ * Why a backfill command is sent. `page` and `lastPage` carry the next and the final page of a backfill, and the
+ * partition records its progress. `repair` rebuilds the rows of arbitrary items.
  */
 const PURPOSES = ["page", "lastPage", "repair"] as const;
 

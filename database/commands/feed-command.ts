@@ -24,7 +24,7 @@ export interface FedChange {
 export interface FeedCommand {
   readonly kind: "feed";
   readonly source: PartitionId;
-  /** With this command, the target has all of its changes from the source up to this position. */
+  /** Once this command is applied, the target has every change that the source made for it up to this position. */
   readonly upTo: Position;
   /** Oldest first. Changes after `upTo` belong to a single entry that continues in the next command. */
   readonly changes: readonly FedChange[];

@@ -28,8 +28,8 @@ interface ItemCommand {
   readonly failsWithItem: boolean;
   readonly clauses: Clauses;
   /**
-   * Number of writes in the batch or transaction that share one work budget (2 to 127). Absent if this write has its
-   * own budget.
+   * Number of writes (2 to 127) that share one work budget because they are in the same batch or transaction. Absent if
+   * this write has its own budget.
    */
   readonly sharedBy?: number;
 }

@@ -40,7 +40,7 @@ export interface PageRequest {
   readonly reverse: boolean;
   /** Maximum rows to evaluate, counted before filtering; 0 means no limit. */
   readonly limit: number;
-  /** Evaluation stops after the row that reaches this many bytes. */
+  /** Evaluation stops after the row that brings the page to this many bytes. */
   readonly bytesMax: number;
   /** Evaluation stops once the filter has used this much work. Defaults to a full request's budget. */
   readonly workMax?: number;

@@ -10,7 +10,7 @@ import { WriteCode } from "./codes.js";
 export interface ResealCommand {
   readonly kind: "reseal";
   readonly tableId: number;
-  /** The leader must seal with this key or a newer one. */
+  /** Id of the oldest key that the leader may use to reseal the rows. */
   readonly keyId: number;
   readonly keys: readonly Uint8Array[];
 }

@@ -3,7 +3,7 @@
  *
  *     code, table id, stream id, up to (12 bytes), newest (6 bytes), 1 for the whole stream or 0
  *
- * The result is 1 if they were deleted, or 0 if it is too early.
+ * The result is 1 if the records were deleted, or 0 if it is too early to delete them.
  */
 import { ByteWriter, type ByteReader } from "../../core/byte-writer.js";
 import { decodePoint, encodePoint, POINT_BYTES, type StreamPoint } from "../records/stream-record.js";

@@ -14,7 +14,7 @@ export const STORED_ITEM_BYTES_MAX = 4 * MEBIBYTE;
 /** Headroom for keys, locks and other small parts of an entry that the limits below do not count. */
 const RESERVE_BYTES = MEBIBYTE;
 
-/** A multi-item read stops after the item that reaches this limit. */
+/** A multi-item read stops after the item that brings the result to this size. */
 export const READ_BYTES_MAX = 16 * MEBIBYTE;
 
 /** Limit for the values stored by a single-item write. The entry also holds the result, which may include an item. */
@@ -23,8 +23,14 @@ export const WRITE_BYTES_MAX = 24 * MEBIBYTE;
 /** Limit for the keys and values that a transaction writes to one partition. */
 export const TRANSACTION_ENTRY_BYTES_MAX = 16 * MEBIBYTE;
 
-/** Limit for a transaction's old and new items in one partition. The prepare stores all the new items in one row. */
+/**
+ * Limit on the combined size of a transaction's old and new items in one partition. The prepare stores all the new
+ * items in one row.
+ */
 export const TRANSACTION_ITEMS_BYTES_MAX = 12 * MEBIBYTE;
 
-/** Limit for how much of a committed transaction one entry applies. The entry also stores the items not yet applied. */
+/**
+ * Maximum bytes of a committed transaction that one log entry applies. Leaves room for the items not yet applied, which
+ * the entry also stores.
+ */
 export const FINISH_BYTES_MAX = PAYLOAD_BYTES_MAX - TRANSACTION_ITEMS_BYTES_MAX - RESERVE_BYTES;

@@ -29,7 +29,7 @@ export interface StreamPageRequest extends StreamRequest {
 
 export interface StreamTimeRequest extends StreamRequest {
   readonly kind: "streamTime";
-  /** Milliseconds since the epoch, or `undefined` for the point after the last record. */
+  /** The time to seek to, in milliseconds since the epoch. `undefined` seeks to just after the last record. */
   readonly timeMs: number | undefined;
 }
 
@@ -45,7 +45,7 @@ export interface StreamPage {
   readonly isFed: boolean;
   /** Records before this point have been deleted. */
   readonly trimmedTo: StreamPoint;
-  /** Whether the replica had no more records. */
+  /** True if the page reaches the end of the records that this replica has. */
   readonly isAtEnd: boolean;
   readonly records: readonly StreamPageRecord[];
 }
@@ -57,7 +57,7 @@ export interface StreamSeekResult {
 
 const PAGE = 0;
 const TIME = 1;
-/** A time later than any record's. */
+/** Wire value for an undefined `timeMs`. It is later than any record's timestamp. */
 const TIME_END = 2 ** 48 - 1;
 const NO_BYTES = new Uint8Array(0);
 

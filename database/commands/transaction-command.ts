@@ -71,7 +71,7 @@ export interface DecideCommand extends ForToken {
 export interface FinishCommand extends ForToken {
   readonly step: "finish";
   readonly attempt: Attempt;
-  /** Log index of the prepare that was committed, or 0 if none was. */
+  /** Log index of the prepare to apply, or 0 to discard the prepare. */
   readonly index: LogIndex;
   /** Keys of the items prepared in this partition. Empty if the items only need unlocking. */
   readonly keys: readonly Uint8Array[];

@@ -44,7 +44,7 @@ export type TransactionResult =
   | { readonly kind: "refused"; readonly reasons: Uint8Array }
   /** The attempt will never be committed. */
   | { readonly kind: "canceled" }
-  /** The attempt can no longer be prepared (T9). */
+  /** The decider has canceled this attempt or a later one from the same node, so it refuses the prepare (T9). */
   | { readonly kind: "fenced"; readonly fence: Fence }
   /** The token belongs to another request (T13). */
   | { readonly kind: "mismatch" }

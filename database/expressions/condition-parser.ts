@@ -5,9 +5,9 @@
  *     predicate  =  operand comparator operand | operand BETWEEN operand AND operand
  *                |  operand IN "(" operand { "," operand } ")" | function "(" … ")"
  *
- * NOT binds tighter than AND, and AND tighter than OR. A parenthesis can open either a condition or an operand, and the
- * parser cannot know which until it closes. So one rule parses both, and the caller checks that it got a condition
- * where it needs one.
+ * NOT binds tighter than AND, and AND tighter than OR. Parentheses can enclose either a condition or an operand, and
+ * the parser cannot tell which until it reaches the closing one. A single rule therefore parses both, and callers that
+ * need a condition check the result.
  */
 import { Parser } from "./parser.js";
 import type { ConditionExpression, ConditionKind, ConditionNode, OperandNode } from "./syntax.js";
@@ -124,7 +124,10 @@ function parseIn(parser: Parser, operand: OperandNode): ConditionNode {
   return { kind: "in", operand, candidates };
 }
 
-/** The only function whose result can be compared is size. */
+/**
+ * Records an error for any function call among the operands except `size`, the only function whose result can be
+ * compared.
+ */
 function checkUses(parser: Parser, operands: readonly OperandNode[]): void {
   for (const operand of operands) {
     if (operand.kind === "call" && operand.name !== "size") parser.noteMisuse(operand.name);

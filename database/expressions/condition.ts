@@ -1,6 +1,6 @@
 /**
- * Bound conditions and their evaluation. Expressions and legacy parameters bind to the same form, so they share one
- * evaluator.
+ * Evaluates bound conditions, meaning conditions whose aliases have been resolved. Expressions and legacy parameters
+ * are converted to the same form, so they share one evaluator.
  */
 import type { AttributeType, AttributeValue, Item } from "../../core/items/attribute-value.js";
 import { typeOf } from "../../core/items/attribute-value.js";
@@ -101,7 +101,7 @@ function read(operand: BoundOperand, item: Item, work: WorkBudget): AttributeVal
   }
 }
 
-/** A missing value is unordered and is not equal to anything, even another missing value. */
+/** Compares two values. If either or both are missing, only `<>` is true. */
 function compare(
   comparator: Comparator,
   left: AttributeValue | undefined,

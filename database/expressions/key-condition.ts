@@ -38,8 +38,8 @@ export interface KeyCondition {
 }
 
 /**
- * Conditions keyed by attribute name. `undefined` marks an operator that no index can serve, which only the legacy
- * parameter can express.
+ * Conditions keyed by attribute name. The value is `undefined` if the operator cannot be used in a key lookup, which
+ * can only happen with the legacy `KeyConditions` parameter.
  */
 export type KeyTerms = ReadonlyMap<string, SortCondition | undefined>;
 
@@ -145,7 +145,7 @@ function collect(condition: Condition, terms: Map<string, SortCondition>): void 
     case "or":
       throw validationError(`${INVALID_OPERATOR}OR`);
     case "not":
-      // attribute_not_exists is bound as NOT attribute_exists.
+      // The binder rewrites attribute_not_exists as NOT attribute_exists, so report that case under its original name.
       throw validationError(
         `${INVALID_OPERATOR}${condition.condition.kind === "exists" ? "attribute_not_exists" : "NOT"}`,
       );

@@ -8,7 +8,7 @@ import { parseProjectionText } from "./projection-parser.js";
 import type { ConditionExpression, ConditionKind, ProjectionExpression, UpdateExpression } from "./syntax.js";
 import { parseUpdateText } from "./update-parser.js";
 
-/** An expression is at most 4 KB, and its tree is a small multiple of that. */
+/** Maximum entries per cache. An expression is at most 4 KB, and its syntax tree is only a few times larger. */
 const CAPACITY = 1000;
 
 /** An LRU cache that relies on Map's insertion order. */

@@ -19,7 +19,7 @@ export const EXPRESSION_BYTES_MAX = 4096;
 export const OPERATORS_MAX = 300;
 /**
  * Maximum depth of nested parentheses. Every non-redundant pair needs an operator, so no valid expression reaches this
- * limit. It only stops an invalid one from overflowing the stack.
+ * limit. The limit only keeps invalid expressions from overflowing the stack.
  */
 const NESTING_MAX = OPERATORS_MAX + 50;
 const LIST_INDEX_MAX = 2 ** 31 - 1;

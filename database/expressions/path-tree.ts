@@ -1,6 +1,6 @@
 /**
- * A tree of non-overlapping paths, which lets us traverse an item once for any number of paths. A node either ends a
- * path and holds its action, or has children that are all names or all list indexes.
+ * A tree of non-overlapping paths, which lets us traverse an item once for any number of paths. A leaf marks the end of
+ * a path and holds its action. The children of any other node are either all names or all list indexes.
  */
 import {
   attributeOf,
@@ -15,7 +15,7 @@ import type { ExpressionKind } from "./syntax.js";
 
 export interface PathTree<T> {
   readonly children: Map<string | number, PathTree<T>>;
-  /** Set only on a node that ends a path. */
+  /** Set only on the last node of a path. */
   leaf?: T;
 }
 

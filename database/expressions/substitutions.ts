@@ -54,7 +54,7 @@ export class Substitutions {
     return new Substitutions(names, values, { trusted: true });
   }
 
-  /** Returns the attribute name for `alias`. Throws ValidationException if it is undefined. */
+  /** Returns the attribute name for `alias`. Throws ValidationException if the alias is not defined. */
   name(alias: string, kind: ExpressionKind): string {
     if (this.names === undefined || !Object.hasOwn(this.names, alias)) {
       throw invalidExpression(
@@ -66,7 +66,7 @@ export class Substitutions {
     return this.names[alias]!;
   }
 
-  /** Returns the value for `alias`. Throws ValidationException if it is undefined. */
+  /** Returns the value for `alias`. Throws ValidationException if the alias is not defined. */
   value(alias: string, kind: ExpressionKind): AttributeValue {
     const value = this.find(alias);
     if (value === undefined) throw undefinedValue(alias, kind);

@@ -22,7 +22,7 @@ const KIND = "UpdateExpression";
 const SORTS = ["operand", "function"] as const;
 const FUNCTION_OPERANDS = 2;
 
-/** The set types that ADD and DELETE accept, followed by DynamoDB's names for the other types. */
+/** The set types that ADD and DELETE accept. */
 const SET_TYPES: readonly AttributeType[] = ["SS", "NS", "BS"];
 const LONG_TYPE_NAMES: Readonly<Partial<Record<AttributeType, string>>> = {
   S: "STRING",
@@ -121,7 +121,10 @@ class UpdateBinder {
     return bindPath(node, this.#substitutions, KIND);
   }
 
-  /** Returns the value for an alias. If it is undefined, returns a placeholder and reports the error later. */
+  /**
+   * Returns the value for an alias. If the alias is not defined, returns a placeholder so that the error can be
+   * reported later.
+   */
   #literal(node: ValueNode): AttributeValue {
     const value = this.#substitutions.find(node.alias);
     if (value !== undefined) return value;

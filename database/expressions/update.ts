@@ -1,8 +1,7 @@
 /**
- * Bound updates and how they are applied to an item. Every action is first evaluated against the old item, and the
- * changes are then applied to a copy that shares unchanged values. List indexes refer to the old list: elements are
- * replaced in place, then removed elements are dropped, and finally elements set past the end are appended in index
- * order.
+ * Applies bound updates to an item. Every action is first evaluated against the old item, and the changes are then
+ * applied to a copy that shares unchanged values. List indexes refer to the old list: elements are replaced in place,
+ * then removed elements are dropped, and finally elements set past the end are appended in index order.
  */
 import {
   attributeOf,
@@ -54,7 +53,10 @@ export interface BoundUpdate {
 }
 
 export interface Updated {
-  /** `undefined` if the item did not exist and the update only removes data, which does not create an item. */
+  /**
+   * The updated item. Undefined if the item did not exist and the update only removes data, because such an update does
+   * not create an item.
+   */
   readonly item: Item | undefined;
   /** The attributes for ReturnValues UPDATED_OLD and UPDATED_NEW, or `undefined` if there are none. */
   updatedOld(): Item | undefined;
@@ -70,8 +72,8 @@ type Change =
 const DROP: Change = { kind: "drop" };
 const KEEP: Change = { kind: "keep" };
 /**
- * Among this many leading actions, only those that can copy from the item are size-checked. Most updates have no more
- * actions than this, and the caller checks the final item's size anyway.
+ * Number of leading actions that skip the running size check, unless they can copy data from the item. Most updates
+ * have no more actions than this, and the caller checks the final item's size anyway.
  */
 const UNMEASURED_ACTIONS = 8;
 
@@ -255,7 +257,10 @@ function changedMap(node: PathTree<Change>, map: Item): Item {
   return dropped === undefined ? copy : without(copy, dropped);
 }
 
-/** Builds a new object, because deleting a property makes an object permanently slow. */
+/**
+ * Returns a copy of `map` without the dropped attributes. Avoids `delete`, which permanently slows down property access
+ * on an object.
+ */
 function without(map: Item, dropped: ReadonlySet<string>): Item {
   const rest: MutableItem = {};
   for (const name in map) if (!dropped.has(name)) setAttribute(rest, name, map[name]!);

@@ -2,10 +2,10 @@
  * Deletes expired items. Every 10 s, one replica of each partition reads the expiry index rows that are due and sends a
  * command for each item. The leader then rechecks that the item has expired (X15, X16).
  *
- * Expiry must keep up with writes but is not urgent, so it pauses for as long as its commands took and slows down when
- * the cluster is busy. Partitions run independently and share one concurrency limit. A partition that accepts no
- * commands, for example because it has no majority, is skipped until the next poll. So is a table whose expiries the
- * partition rejects, for example because its indexes are lagging.
+ * Expiry must keep up with writes but is not urgent. After each batch the job pauses for as long as the batch took, so
+ * it slows down when the cluster is busy. Partitions run independently and share one concurrency limit. A partition
+ * that accepts no commands, for example because it has no majority, is skipped until the next poll. A table is skipped
+ * likewise if the partition rejects its deletions, for example because its indexes are lagging.
  */
 import { CoveyError, type ErrorCode } from "../../core/errors.js";
 import { forEachBounded } from "../../core/for-each-bounded.js";
@@ -45,7 +45,7 @@ export class Expirer implements Job {
   readonly owner = "firstReplica";
   readonly pollMs = 10_000;
   readonly jitter = false;
-  /** The partitions share ITEM_CONCURRENCY instead. */
+  /** Tasks are not limited, because `ITEM_CONCURRENCY` already limits the commands in flight across partitions. */
   readonly concurrency = Infinity;
   readonly retry = "nextPoll";
   readonly #context: JobContext;
@@ -109,7 +109,10 @@ export class Expirer implements Job {
     return { ...due, range: { gte: keyAfter(keys.at(-1)!), lt: due.range.lt } };
   }
 
-  /** Reads from one partition at a time, because a burst of scans would delay client reads. */
+  /**
+   * Reads the next batch of due keys. Reads are serialized across partitions, because a burst of scans would delay
+   * client reads.
+   */
   #read({
     replica,
     range,
@@ -138,7 +141,7 @@ export class Expirer implements Job {
     if (result.kind !== "refused") return "done";
     if (!EXPECTED_REFUSALS.has(result.code))
       attempt.deferFailure(new CoveyError(result.code, result.message));
-    // If a transaction has locked the item, continue with the others. The next poll finds it again.
+    // A locked item must not hold up the rest of the table, so report it as done. The next poll finds it again.
     return result.code === "TransactionConflictException" ? "done" : "refused";
   }
 }

@@ -27,7 +27,7 @@ export class Jobs {
   readonly keyRotation: KeyRotation;
   readonly #context: JobContext;
   readonly #runners = new Map<Job, JobRunner>();
-  /** Runners of the jobs that only an operator starts. */
+  /** Runners for jobs that run only when an operator requests them. */
   readonly #onDemand: TaskRunner[] = [];
 
   constructor(options: JobsOptions) {
@@ -58,7 +58,7 @@ export class Jobs {
     return this.#all().map(({ stats }) => stats);
   }
 
-  /** `job` is one of this object's fields. */
+  /** Returns the runner for `job`, which must be one of this object's jobs. */
   runnerOf<T extends Task>(job: Job<T>): JobRunner<T> {
     return this.#runners.get(job) as JobRunner<T>;
   }

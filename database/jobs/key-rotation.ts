@@ -16,13 +16,13 @@ import type { TableDefinition } from "../tables/table-definition.js";
 import type { Attempt, JobContext } from "./runner/job.js";
 import type { TaskRunner } from "./runner/task-runner.js";
 
-/** Limited because every key is stored in the table's record. */
+/** Maximum keys per table. There is a limit because every key is stored in the table's record. */
 const KEYS_MAX = 256;
 const SPREAD_POLL_MS = 100;
 const SPREAD_POLLS_MAX = 100;
-/** A page's rows are read together, and each can be up to 400 KB. */
+/** Kept small, because a page's rows are read together and each can be up to 400 KB. */
 const KEYS_PER_PAGE = 32;
-/** In storage key order. */
+/** The kinds of rows to reseal, in storage key order. */
 const RESEALED_KINDS = [RecordKind.item, RecordKind.localIndex, RecordKind.globalIndex];
 
 export interface KeyRotationOptions extends Pick<JobContext, "tables" | "partitions" | "clock"> {
@@ -30,7 +30,8 @@ export interface KeyRotationOptions extends Pick<JobContext, "tables" | "partiti
   /** Returns 32 random bytes. */
   readonly newKey: () => Uint8Array;
   /**
-   * Returns the names of the members, reachable or not, that are not known to have this version of the system group.
+   * Returns the names of the members, reachable or not, that have not confirmed having this version of the system
+   * group.
    */
   readonly membersBehind: (version: number) => readonly string[];
 }
@@ -38,7 +39,7 @@ export interface KeyRotationOptions extends Pick<JobContext, "tables" | "partiti
 export interface KeyState {
   /** Id of the key that seals new rows. */
   readonly keyId: number;
-  /** Number of other keys that the table still has. */
+  /** Number of keys in the table's keyring besides the current one. */
   readonly otherKeys: number;
 }
 
@@ -51,7 +52,7 @@ export interface ResealCursor {
 export interface ResealStep extends KeyState {
   readonly resealed: number;
   readonly unreadable: number;
-  /** Undefined once the whole table is done. */
+  /** Where to resume, or undefined once the whole table is done. */
   readonly next: ResealCursor | undefined;
 }
 
@@ -65,7 +66,7 @@ export class KeyRotation implements WrappedKeys {
     this.#runner = runner;
   }
 
-  /** Skips tables that are being deleted, because deletion needs no keys. */
+  /** Returns the wrapped keys of all tables, except those being deleted, since deletion needs no keys. */
   wrappedKeys(): Uint8Array[] {
     const tables = this.#options.tables.all().filter(({ deletedAtMs }) => deletedAtMs === undefined);
     return tables.flatMap(({ keyring }) => keyring?.wrappedKeys() ?? []);
@@ -84,8 +85,8 @@ export class KeyRotation implements WrappedKeys {
   }
 
   /**
-   * Reseals items and index rows for about `durationMs`, and at least one page. Starts at the beginning if there is no
-   * cursor.
+   * Reseals items and index rows for about `durationMs`, processing at least one page. Resumes at `from`, or starts at
+   * the beginning of the table if it is undefined.
    */
   async reseal(name: string, from: ResealCursor | undefined, durationMs: number): Promise<ResealStep> {
     return await this.#runner.run(`reseal table ${name}`, () => this.#reseal(name, from, durationMs));
@@ -154,7 +155,10 @@ export class KeyRotation implements WrappedKeys {
     return { ...step, next: undefined };
   }
 
-  /** Returns the next page of keys. It stays within the table even if the cursor points elsewhere. */
+  /**
+   * Returns the next page of keys after the cursor. Only this table's keys are returned, even if the cursor points
+   * outside the table.
+   */
   async #nextKeys(tableId: number, { partition, after }: ResealCursor): Promise<readonly Uint8Array[]> {
     const isPast = (key: Uint8Array): boolean => after !== undefined && compareBytes(after, key) >= 0;
     for (const kind of RESEALED_KINDS) {

@@ -46,7 +46,7 @@ export class StreamRemover implements Job<StreamTask> {
       isWhole: true,
     });
     for (let partition = 0; partition < partitions.partitionCount; partition++) {
-      // It is too early for this partition. The next poll tries again.
+      // Stop if the partition says that it is too early to delete the records. The next poll tries again.
       if (!isRetainDone(await partitions.write(partition, command, {}))) return;
     }
     await tables.change(table.name, ({ table: current }) => {

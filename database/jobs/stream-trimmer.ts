@@ -1,6 +1,6 @@
 /**
- * Deletes stream records that are older than 24 hours. This node's clock only decides when to ask; the partition decides
- * whether they are old enough (see replica/retain-write.ts).
+ * Deletes stream records that are older than 24 hours. This node's clock only determines when a deletion is requested;
+ * the partition itself checks that the records are old enough (see replica/retain-write.ts).
  */
 import type { LocalPartition } from "../../replication/local-partitions.js";
 import { encodeRetain } from "../commands/retain-command.js";
@@ -22,7 +22,7 @@ interface OldRecords {
 export class StreamTrimmer implements Job {
   readonly name = "stream-trim";
   readonly owner = "leader";
-  /** A poll reads one row for each stream and partition. */
+  /** Infrequent, because each poll reads a row for every stream in every partition. */
   readonly pollMs = 10 * 60_000;
   readonly concurrency = 1;
   readonly retry = "nextPoll";
@@ -56,7 +56,7 @@ export class StreamTrimmer implements Job {
         kind: "retain",
         tableId,
         streamId,
-        // A consumer that has read the newest deleted record misses nothing.
+        // Trim to just after the newest deleted record, so that a consumer that has already read it sees no gap.
         upTo: pointAfter(newest.point),
         newestMs: newest.timeMs,
         isWhole: false,
@@ -65,7 +65,7 @@ export class StreamTrimmer implements Job {
     }
   }
 
-  /** The streams that have records older than `ageMs`; none if the replica cannot be read. */
+  /** Returns the streams that have records older than `ageMs`, or an empty list if the replica cannot be read. */
   async #olderThan(ageMs: number, replica: LocalPartition): Promise<readonly OldRecords[]> {
     const { tables, clock } = this.#context;
     const found: OldRecords[] = [];

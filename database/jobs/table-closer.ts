@@ -1,7 +1,8 @@
 /**
- * Closes deleted tables in every partition. All partitions are contacted concurrently, since the log entries are small
- * and share disk syncs. While a partition's entry is in flight, further tables are batched into the next one, so
- * deleting a hundred tables together costs little more than deleting one.
+ * Closes deleted tables in every partition, which makes the partitions reject further requests for them. All partitions
+ * are contacted concurrently, since the log entries are small and share disk syncs. While a partition's entry is in
+ * flight, further tables are batched into the next one, so deleting a hundred tables together costs little more than
+ * deleting one.
  */
 import { ByteReader } from "../../core/byte-writer.js";
 import type { Partitions } from "../../replication/partitions.js";

@@ -13,7 +13,7 @@ import { tableTask, type Job, type JobContext, type TableTask } from "./runner/j
 import { TableCloser } from "./table-closer.js";
 
 const PARTITION_CONCURRENCY = 8;
-/** Time after the deletion at which other nodes take over the sweep. */
+/** How long after a table's deletion other nodes take over its sweep. */
 const TAKE_OVER_MS = 30_000;
 
 export class TableSweeper implements Job<TableTask> {
@@ -42,7 +42,7 @@ export class TableSweeper implements Job<TableTask> {
   async run({ tableId }: TableTask): Promise<void> {
     const { partitions, tables } = this.#context;
     const table = tables.byId(tableId);
-    // Another node may have finished it. After an unsafe recovery, the deletion may also have been lost.
+    // Nothing to do if another node has finished the sweep, or if an unsafe recovery has undone the deletion.
     if (table?.deletedAtMs === undefined) return;
     const withRows = await this.#closer.close(table.id);
     const ranges = rangesOfTable(table.id, table.derived !== undefined);

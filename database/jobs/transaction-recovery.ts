@@ -1,6 +1,6 @@
 /**
- * Releases the locks of slow or dead coordinators. A prepare is settled and finished if it is still pending after a
- * second, or if its coordinator is unreachable (T8).
+ * Releases the locks of slow or dead coordinators. If a prepare is still pending after a second, or its coordinator is
+ * unreachable, this job gets the outcome from the decider and then applies or drops the prepare (T8).
  *
  * The partition's leader does this first. The other replicas follow a little later, because the dead coordinator may
  * also have been the leader, and a partition only gets a new leader when it receives a request.
@@ -26,7 +26,10 @@ export class TransactionRecovery implements Job<PrepareTask> {
   readonly owner = "leader";
   readonly pollMs = 500;
   readonly jitter = false;
-  /** Unlimited, so that a decider without a majority does not keep the items of other transactions locked. */
+  /**
+   * Unlimited, so that tasks stuck on a decider that has lost its majority do not delay unlocking the items of other
+   * transactions.
+   */
   readonly concurrency = Infinity;
   readonly retry = "nextPoll";
   readonly #options: TransactionRecoveryOptions;

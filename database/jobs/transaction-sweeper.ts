@@ -18,13 +18,15 @@ import {
 import { ParticipantClient } from "../transactions/participant-client.js";
 import { partitionTask, type Attempt, type Job, type JobContext, type Task } from "./runner/job.js";
 
-/** Clients may reuse a token for ten minutes; the rest is a margin for requests in flight. */
+/**
+ * How long a token is remembered. Clients may reuse one for ten minutes; the rest is a margin for requests in flight.
+ */
 const TOKEN_MS = 15 * 60_000;
 /** Kept small, because one row can hold all of a transaction's new items. */
 const ROWS_PER_READ = 16;
 /** Each entry costs a replication round, so batches must be large enough to keep up with many clients. */
 const ROWS_PER_ENTRY = 256;
-/** Decisions checked concurrently. Each check contacts up to 99 partitions. */
+/** Maximum number of decisions checked concurrently. Each check contacts up to 99 partitions. */
 const DECISION_CONCURRENCY = 64;
 
 export class TransactionSweeper implements Job {
@@ -63,8 +65,8 @@ export class TransactionSweeper implements Job {
   }
 
   /**
-   * Deletes the decisions among these records, each only after all its partitions have finished (T10). Throws
-   * CoveyError.
+   * Deletes the commit decisions in `rows`. Each is deleted only after every partition in its transaction has applied
+   * its changes (T10). Throws CoveyError.
    */
   async forgetDecisions(
     partition: PartitionId,
@@ -82,7 +84,7 @@ export class TransactionSweeper implements Job {
           await this.#participants.finishAll(partition, { token, attempt }, places, {});
         finished.push(row);
       } catch (error) {
-        // A decision that cannot be finished now does not delay the others.
+        // Report the error later, so that one transaction that cannot be finished does not hold up the others.
         deferFailure(error);
       }
     });

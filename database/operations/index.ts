@@ -81,8 +81,8 @@ export function operationNamed(name: string | undefined): Operation | undefined 
 }
 
 /**
- * Returns the effect of a request, or undefined for an unknown operation. `input` is the parsed JSON and need not be
- * valid. If it is missing, a request that might write counts as a write.
+ * Returns a request's effect, such as read or write, or undefined for an unknown operation. `input` is the parsed JSON
+ * and need not be valid. Without `input`, any operation that might write counts as a write.
  */
 export function effectOf(name: string | undefined, input: unknown): Effect | undefined {
   const effect = operationNamed(name)?.effect;

@@ -31,7 +31,7 @@ export type Tables = Pick<
 >;
 
 export interface OperationPermission extends Permission {
-  /** True if this node does not know the resource. It may have just been created through another node. */
+  /** True if the resource is not in this node's catalog, possibly because it was just created through another node. */
   readonly isMissing?: boolean;
 }
 
@@ -46,7 +46,10 @@ export interface Services {
   readonly transactions: Pick<Transactions, "write" | "items">;
   readonly meter: TableMeter;
   readonly clock: Clock;
-  /** Time slice for steps that parse or traverse whole items, since one request may have many of them. */
+  /**
+   * Runs CPU-heavy steps, such as parsing or traversing whole items, in time slices. A single request may have many
+   * such steps.
+   */
   readonly slice: TimeSlice;
   /** Returns a random UUID string. */
   readonly newUuid: () => string;
@@ -62,7 +65,10 @@ export interface Services {
  */
 export interface Operation<Request = unknown> extends OperationTraits {
   readonly shape: StructureShape;
-  /** The response comes from the catalog, so the catalog is refreshed first (F5). Default false. */
+  /**
+   * Set if the response is built from the catalog, which is then refreshed before the operation runs (F5). Default
+   * false.
+   */
   readonly describesCatalog?: boolean;
   /** Validates the parsed JSON body before the shape check. */
   readonly checkFirst?: (input: unknown) => void;

@@ -36,7 +36,7 @@ export function tableNameOfArn(
 export function checkArnScope(nameOrArn: string, operation: Operation["name"], { config }: Services): void {
   if (!nameOrArn.startsWith("arn:")) return;
   const name = tableNameOf(nameOrArn);
-  // The operation itself rejects an ARN that does not name a table.
+  // Accept this cluster's own ARNs. Also skip ARNs that do not name a table, which the operation itself will reject.
   if (name === nameOrArn || nameOrArn.startsWith(tableArn(config, ""))) return;
   if (nameOrArn.split(":")[4] === config.accountId)
     throw validationError(

@@ -1,6 +1,6 @@
 /**
- * A node's catalog may be stale, so an error that may depend on it is not final until the catalog has been refreshed
- * (F3).
+ * Detects errors that may have been caused by a stale catalog. Such an error is not final until this node has refreshed
+ * its catalog (F3).
  */
 import { CoveyError, errorForRetriedWrite, type ErrorCode } from "../../core/errors.js";
 import type { RequestContext } from "../database.js";
@@ -12,7 +12,8 @@ const CATALOG_ERRORS: ReadonlySet<ErrorCode> = new Set([
   "TableNotFoundException",
   // Validation depends on key schemas and indexes.
   "ValidationException",
-  // Commands contain the table id, so a retry will not match an attempt that used another table with the same name.
+  // Commands include the table id. If the table was re-created, a node with a stale catalog builds a different command,
+  // so a retry does not match the original attempt.
   "IdempotentParameterMismatchException",
 ]);
 const CATALOG_REASONS: ReadonlySet<string> = new Set(["ResourceNotFound", "ValidationError"]);

@@ -16,7 +16,8 @@ export interface OperationTraits {
   /** The AWS API that the operation belongs to. */
   readonly api: "DynamoDB" | "DynamoDBStreams";
   /**
-   * A function if the effect depends on the request. It may return `read` only if the request cannot change anything.
+   * The operation's effect, or a function that computes it from the request. The function may return `read` only if the
+   * request cannot change anything.
    */
   readonly effect: Effect | ((input: RawInput) => "read" | "write");
   /** Bytes to reserve for the result while the request runs, or 0 if the result has at most one item. */

@@ -51,7 +51,10 @@ export class ExpressionWriter {
     return text;
   }
 
-  /** `power` is the precedence of the enclosing operator. */
+  /**
+   * Returns the expression text for a condition, adding parentheses where needed. `power` is the precedence of the
+   * enclosing operator.
+   */
   condition(node: ConditionNode, power = 0): string {
     switch (node.kind) {
       case "and":
@@ -69,7 +72,9 @@ export class ExpressionWriter {
     }
   }
 
-  /** Groups the actions by section, because each section may appear only once. */
+  /**
+   * Returns the text of an update expression. Groups the actions by section, because each section may appear only once.
+   */
   update(actions: readonly ActionNode[]): string {
     return Object.entries(SECTIONS)
       .map(([kind, section]) => [section, actions.filter((action) => action.kind === kind)] as const)

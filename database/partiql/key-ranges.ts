@@ -19,7 +19,10 @@ import { mistypedKey } from "./named-item.js";
 
 /** Maximum range reads per statement, as in DynamoDB. */
 const RANGES_MAX = 50;
-/** Maximum sort key comparisons, counted once per partition key. Enough for 50 full keys joined by OR. */
+/**
+ * Limit on the number of sort key comparisons multiplied by the number of partition keys. Enough for 50 full keys
+ * joined by OR.
+ */
 const SORT_TERMS_MAX = RANGES_MAX * RANGES_MAX;
 
 interface KeySchema {
@@ -48,8 +51,8 @@ export function keyRangesOf(
 ): KeyRanges | undefined {
   const schema = keySchemaOf(table, index);
   const { partition, sort } = schema;
-  // With two conditions on the sort key, DynamoDB skips the partition key's type check, and a wrong type just matches
-  // nothing.
+  // Match a DynamoDB quirk: if there are two or more conditions on the sort key, a partition key value of the wrong
+  // type matches nothing instead of causing an error.
   const onSortKey = conditions.filter((one) => sort !== undefined && sortConditionOf(one, sort.name));
   const isMistyped = (one: Condition): boolean | undefined =>
     equalities(one, partition.name)?.every((value) => value[partition.type] === undefined);
@@ -64,7 +67,7 @@ export function keyRangesOf(
   const partitionKeys = [...values]
     .map((text) => valueOf(partition, text))
     .sort((a, b) => compareValues(a, b)!);
-  // DynamoDB checks for overlaps only if each branch has at most one sort key condition, and that condition is a range.
+  // DynamoDB rejects overlaps only if each OR branch has at most one sort key condition, and that condition is a range.
   const allowsOverlaps = sort !== undefined && conditionsPerBranch(all, sort.name) > 1;
   let rangeCount = 0;
   const partitions = partitionKeys.map((key) => {
@@ -218,11 +221,14 @@ interface Selection {
   readonly ranges: readonly KeyRange[];
   /** True if two OR branches or two IN values select the same key. */
   readonly overlaps: boolean;
-  /** False for a non-key filter, whose branches never count as overlapping. */
+  /**
+   * False if the condition does not involve a key attribute. OR branches of such a condition never count as
+   * overlapping.
+   */
   readonly usesKeys: boolean;
 }
 
-/** The rows of one partition key. */
+/** Evaluates conditions to key ranges within a single partition key. */
 class Collection {
   readonly all: QueryRange;
   readonly #table: TableDefinition;
@@ -280,7 +286,7 @@ function nonEmpty(ranges: readonly KeyRange[]): readonly KeyRange[] {
   return ranges.filter(({ gte, lt }) => compareBytes(gte, lt) < 0);
 }
 
-/** Both lists must be sorted and non-overlapping. */
+/** Returns the ranges covered by both lists. Each list must be sorted and non-overlapping. */
 function intersection(a: readonly KeyRange[], b: readonly KeyRange[]): readonly KeyRange[] {
   const later = (x: Uint8Array, y: Uint8Array): Uint8Array => (compareBytes(x, y) < 0 ? y : x);
   const common: KeyRange[] = [];

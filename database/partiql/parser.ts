@@ -28,8 +28,8 @@ import { StatementReader } from "./statement-reader.js";
 import { parseWhere } from "./where-parser.js";
 
 /**
- * Kept small because a statement can be 8 KB, and applications that inline their values fill the cache without ever
- * hitting it.
+ * Size of the statement cache. Kept small because a statement can be 8 KB, and applications that inline their values
+ * fill the cache without ever getting a hit.
  */
 const CACHED_STATEMENTS = 200;
 

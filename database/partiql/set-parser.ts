@@ -1,6 +1,6 @@
 /**
- * Parses SET assignments. PartiQL adds or removes set members by assigning `SET_ADD` or `SET_DELETE` of a set back to
- * itself; these become the ADD and DELETE actions of an update expression.
+ * Parses SET assignments. In PartiQL, `s = SET_ADD(s, …)` and `s = SET_DELETE(s, …)` add and remove set members. They
+ * become the ADD and DELETE actions of an update expression.
  *
  *     assignment  =  path "=" ( operand [ ( "+" | "-" ) operand ] | SET_ADD "(" path "," value ")" | SET_DELETE … )
  *     operand     =  path | value | ( LIST_APPEND | IF_NOT_EXISTS ) "(" operand, … ")"

@@ -160,7 +160,10 @@ export class StatementReader {
     return kind === "string" || kind === "number" || kind === "parameter";
   }
 
-  /** `level` is the nesting depth: 1 for an attribute value, 0 for a whole item. */
+  /**
+   * Parses a value, appends it to `values`, and returns a node that refers to it. `level` is the nesting depth: 1 for
+   * an attribute value, 0 for a whole item.
+   */
   value(level = 1): ValueNode {
     this.values.push(this.#template(level));
     return { kind: "value", alias: `:${this.values.length - 1}` };

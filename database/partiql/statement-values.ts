@@ -36,7 +36,8 @@ export function valuesOf(
     for (const attribute of attributes) checkNumbers(attribute, "root");
   }
   const made = Object.fromEntries(values.map((template, i) => [`:${i}`, valueOf(template, parameters)]));
-  // An inserted item is validated later as a whole, because it may nest one level deeper than an attribute value.
+  // Skip validation for INSERT. Its item is validated later as a whole, because an item may nest one level deeper than
+  // an attribute value.
   return statement.kind === "insert" ? made : new Substitutions(undefined, made).values!;
 }
 

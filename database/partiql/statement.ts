@@ -10,7 +10,7 @@ import type { ActionNode, ConditionNode, PathNode, ValueNode } from "../expressi
 /** A value as written in the statement, before parameters are substituted. */
 export type ValueTemplate =
   | { readonly kind: "scalar"; readonly value: AttributeValue }
-  /** A question mark; `index` counts them from 0. */
+  /** A `?` placeholder. `index` is its zero-based position among the placeholders. */
   | { readonly kind: "parameter"; readonly index: number }
   | { readonly kind: "list"; readonly elements: readonly ValueTemplate[] }
   | { readonly kind: "map"; readonly entries: readonly (readonly [name: string, value: ValueTemplate])[] }
@@ -23,7 +23,7 @@ export interface OrderTerm {
 
 export interface SelectStatement {
   readonly kind: "select";
-  /** Undefined selects all attributes. */
+  /** Undefined for `SELECT *`. */
   readonly paths: readonly PathNode[] | undefined;
   readonly table: string;
   readonly index: string | undefined;

@@ -35,7 +35,7 @@ const TYPES: Readonly<Record<string, string>> = {
   TUPLE: "M",
 };
 
-/** Stops a malicious statement from overflowing the stack. */
+/** Maximum depth of nested parentheses. Stops a malicious statement from overflowing the stack. */
 const PARENTHESES_MAX = 300;
 
 /** Parses the condition of a WHERE clause. Throws ValidationException. */
@@ -180,7 +180,10 @@ class WhereParser implements PredicateGrammar {
     );
   }
 
-  /** The only function whose result can be compared is size. */
+  /**
+   * Returns `node` as an operand. Throws if it is a condition or a call to any function except `size`, the only one
+   * whose result can be compared.
+   */
   #comparable(node: Node): OperandNode {
     if (node.kind === "call" && node.name !== "size") throw misused(node);
     if (node.kind === "path" || node.kind === "value" || node.kind === "call") return node;

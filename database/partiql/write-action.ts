@@ -21,7 +21,7 @@ interface Action extends Substituted {
   readonly ReturnValuesOnConditionCheckFailure?: string;
 }
 
-/** Has exactly one member, as in `TransactItems`. A failed Put condition means that the item already exists. */
+/** One element of `TransactItems`. If a Put's condition fails, the item already exists. */
 export type WriteAction =
   | { readonly Put: Action & { readonly Item: Item } }
   | { readonly Update: Action & { readonly Key: Item; readonly UpdateExpression: string } }
@@ -118,7 +118,10 @@ function writtenItem(
   return named;
 }
 
-/** SET_ADD accepts only sets, whereas ADD in an update expression also accepts numbers. */
+/**
+ * Rejects SET_ADD and SET_DELETE operands that are not sets. This needs its own check because ADD in an update
+ * expression also accepts numbers.
+ */
 function requireSetOperands(actions: readonly ActionNode[], values: StatementValues): void {
   for (const action of actions) {
     if (action.kind !== "add" && action.kind !== "delete") continue;

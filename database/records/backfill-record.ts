@@ -2,7 +2,7 @@
  * Backfill progress of an index in one partition.
  *
  *     in progress  0, key of the last item backfilled
- *     complete     1, position of the last `fill` entry
+ *     complete     1, position of the last `backfill` entry
  */
 import { decodePosition, encodePosition, type Position } from "../../core/position.js";
 
@@ -12,7 +12,7 @@ const COMPLETE = 1;
 export interface BackfillProgress {
   /** Key of the last item backfilled. Undefined if the backfill has not started or is complete. */
   readonly lastKey?: Uint8Array;
-  /** Position of the last `fill` entry, set once the backfill is complete. */
+  /** Position of the last `backfill` entry, set once the backfill is complete. */
   readonly completeAt?: Position;
 }
 

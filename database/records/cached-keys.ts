@@ -11,8 +11,8 @@ const PARTITION_KEY_AT: Readonly<Record<number, number>> = {
 const LENGTH_BYTES = 2;
 
 /**
- * A collection is the set of rows that one Query can read. `meta` rows are cached because every write reads the
- * statistics.
+ * Tells the cache which kinds of rows to keep and how to group them into collections (the rows that one Query can
+ * read). `meta` rows are cached because every write reads the table's statistics.
  */
 export const CACHED_KEYS: KeyLayout = {
   kinds: [RecordKind.item, RecordKind.localIndex, RecordKind.globalIndex, RecordKind.meta],

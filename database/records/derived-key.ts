@@ -120,8 +120,8 @@ export function rangeOfDerived(
 }
 
 /**
- * Returns the key ranges to delete when a table is dropped. They exclude the record that marks the table closed, and
- * outbox rows, which are still fed and then ignored by their targets.
+ * Returns the key ranges to delete when a table is dropped. They exclude the record that marks the table as closed.
+ * They also exclude outbox rows, which are delivered as usual and ignored by their targets.
  */
 export function rangesOfTable(tableId: number, hasDerivedData: boolean): readonly KeyRange[] {
   const items = [RecordKind.item, RecordKind.localIndex].map((kind) => rangeOfKind(kind, tableId));
@@ -197,7 +197,7 @@ export function rangeOfStream(
   };
 }
 
-/** Returns the point of a stream row's record, and the row's part number. */
+/** Decodes a stream row's key into the record's point and the row's part number. */
 export function partOfStreamKey(key: Uint8Array): { readonly point: StreamPoint; readonly part: number } {
   return { point: decodePoint(key.subarray(POINT_AT)), part: key[POINT_AT + POINT_BYTES]! };
 }

@@ -26,7 +26,10 @@ export interface RowSource {
   readonly indexId?: number | undefined;
 }
 
-/** The rows of a table or index that share one partition key, in the form returned by `storedPartitionKey`. */
+/**
+ * The rows of a table or index that share one partition key. The token and key are in the form returned by
+ * `storedPartitionKey`.
+ */
 export interface Collection extends RowSource {
   readonly token: number;
   readonly partitionKey: Uint8Array;

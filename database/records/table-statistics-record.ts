@@ -44,8 +44,8 @@ export function isClosedTable(record: Uint8Array | undefined): boolean {
 }
 
 /**
- * Throws ResourceNotFoundException if the table is closed. Read `record` after the table's rows. A table is closed
- * before its rows are deleted, so if it is still open at that point, the read did not miss any (F2).
+ * Throws ResourceNotFoundException if the table is closed. Callers must read `record` after the table's rows. A table
+ * is closed before its rows are deleted, so if it is still open at that point, no rows were missed (F2).
  */
 export function refuseClosedTable(record: Uint8Array | undefined): void {
   if (isClosedTable(record))

@@ -18,15 +18,18 @@ const Row = { record: 1, refusal: 2, fence: 3, claim: 4 } as const;
 /** Uniquely identifies one attempt by a coordinator to run a transaction. */
 export interface Attempt {
   readonly nodeId: NodeId;
-  /** Together with `number`, orders a node's attempts for fencing. A series may be reused after a restart. */
+  /**
+   * Together with `number`, orders a node's attempts so that they can be compared with a `Fence`. A series may be
+   * reused after a restart.
+   */
   readonly series: number;
   /** A counter that starts at a different value on each restart of the node (R38). */
   readonly number: number;
 }
 
 /**
- * A node's highest attempt that the decider has canceled. The decider refuses to prepare any attempt up to and
- * including it (T9).
+ * The highest attempt from one node that the decider has canceled. The decider refuses to prepare that attempt or any
+ * lower one from the same node (T9).
  */
 export type Fence = Omit<Attempt, "nodeId">;
 
@@ -64,7 +67,7 @@ export interface CommittedRecord {
   readonly kind: "committed";
   /** Hash of the request (T13). */
   readonly hash: Uint8Array;
-  /** Agreed time of the decision, in milliseconds since the epoch. */
+  /** Time of the decision in milliseconds since the epoch, as agreed by a majority of clocks (X16). */
   readonly timeMs: number;
   /** `undefined` for a single-partition transaction, which needs no prepare (T1). */
   readonly attempt: Attempt | undefined;

@@ -27,7 +27,10 @@ import { globalIndexRow, outboxRows } from "./global-indexes.js";
 import type { IndexedItem, IndexRow } from "./index-row.js";
 import type { OutboxBound } from "./outbox-bound.js";
 
-/** Limit on the items read plus the rows built. The entry ends with the item that reaches it. */
+/**
+ * Per-entry limit on the combined size of the items read and the rows built. The item that reaches the limit is the
+ * last one included.
+ */
 const ENTRY_BYTES_MAX = 256 * 1024;
 const NO_BYTES = new Uint8Array(0);
 

@@ -16,19 +16,19 @@ import { feedGlobalIndex } from "./global-indexes.js";
 import type { IndexedItem } from "./index-row.js";
 
 const NO_BYTES = new Uint8Array(0);
-/** Expiry keys store the time in 5 bytes. */
+/** Exclusive upper bound on expiry times, which are stored in 5 bytes of the key. */
 const SECONDS_END = 2 ** 40;
 
 export interface ItemChange {
   readonly table: TableDefinition;
   readonly itemKey: Uint8Array;
   readonly position: Position;
-  /** The item's number among those that the log entry changes. */
+  /** Index of this item among the items that the log entry changes. */
   readonly number: number;
   /** `undefined` if the item did not exist. */
   readonly before: IndexedItem | undefined;
   readonly after: IndexedItem | undefined;
-  /** In milliseconds since the epoch. */
+  /** Time of the change, in milliseconds since the epoch. */
   readonly agreedMs: number;
   /** True if the change is a TTL deletion. */
   readonly byService: boolean;

@@ -14,11 +14,14 @@ import type { TableDefinition } from "../tables/table-definition.js";
 
 export interface AdoptedDerivedData {
   readonly fed: LiveDerivedData;
-  /** Set if this entry must also adopt the list from the leader's catalog. */
+  /**
+   * The list of indexes and streams from the leader's catalog, if this write must also store it in the partition's
+   * record. Undefined if the record stays as it is.
+   */
   readonly adopts: DerivedList | undefined;
 }
 
-/** Returns the list that a partition would adopt for this table definition. */
+/** Returns the list of live indexes and streams that a partition stores when it adopts this table definition. */
 export function derivedListOf(table: TableDefinition): DerivedList {
   const derived = derivedDataOf(table);
   const { revision, lastId } = derived;
@@ -30,9 +33,11 @@ export function derivedListOf(table: TableDefinition): DerivedList {
  * this node's catalog is older than the partition's record and so may be missing some. `record` is the table's
  * statistics record; the table must not be closed.
  *
- * A partition adopts the leader's list with its first entry for the table. It does so again if the catalog shows that
- * it had adopted a newer list, which an unsafe recovery has since rolled back. Otherwise a stream would miss every
- * write until the repair.
+ * In two cases the write also adopts the leader's list, meaning that it copies the list from the catalog into the
+ * record:
+ * - This is the partition's first write to the table.
+ * - An unsafe recovery has rolled the record back to before the revision that, according to the catalog, all partitions
+ *   had adopted. Without this, a stream would miss every write until the repair runs.
  */
 export function adoptedDerivedData(
   record: Uint8Array | undefined,
@@ -63,7 +68,7 @@ export function adoptedDerivedData(
 
 const OPEN = new WeakMap<DerivedData, LiveDerivedData>();
 
-/** Cached, because every write to the table calls it. */
+/** Cached version of `liveDerivedData`, which every write to the table needs. */
 function openOf(derived: DerivedData): LiveDerivedData {
   let open = OPEN.get(derived);
   if (open === undefined) OPEN.set(derived, (open = liveDerivedData(derived)));

@@ -7,8 +7,8 @@ import { MEBIBYTE } from "../../replication/message-limits.js";
 import { STORED_ITEM_BYTES_MAX, WRITE_BYTES_MAX } from "../commands/size-limits.js";
 
 /**
- * Throws ValidationException if the item or the entry is too large. The first effect must be the item itself. Its value
- * counts once, because the log stores it once however many effects share it.
+ * Throws ValidationException if the item or the entry is too large. The first effect must be the item itself. The
+ * item's bytes are counted only once, because the log stores a single copy even if several effects share them.
  */
 export function checkEntrySize(effects: readonly Effect[]): void {
   const first = effects[0]?.value;

@@ -1,7 +1,7 @@
 /**
- * Applies global index changes fed by another partition (X5). One entry writes both the rows and the source position
- * applied so far. Changes at or below that position are skipped, so a late duplicate of an old run cannot restore an
- * old row. The result is the new position, up to which the source can delete its outbox rows (X6).
+ * Applies global index changes sent by another partition (X5). A single log entry writes the rows and records how far
+ * the source's changes have been applied. Changes at or below that position are skipped, so a late duplicate cannot
+ * restore an old row. The result is the new position, up to which the source can delete its outbox rows (X6).
  */
 import { compareBytes, bytesToMapKey } from "../../core/bytes.js";
 import { comparePositions, decodePosition, encodePosition, POSITION_NONE } from "../../core/position.js";
@@ -19,7 +19,7 @@ import {
 } from "../records/table-statistics-record.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 
-/** A run's changes to one index, oldest first. */
+/** The changes that a feed command makes to one index, oldest first. */
 interface IndexChanges {
   readonly tableId: number;
   readonly indexId: number;
@@ -92,7 +92,8 @@ class FeedWrite {
     const { source, upTo, changes } = this.#command;
     const record = this.#get(fedKey(source));
     const fed = record === undefined ? POSITION_NONE : decodePosition(record);
-    // A command that ends inside an entry has changes after `upTo`.
+    // Check the changes as well as `upTo`, because a command that ends partway through a log entry has changes after
+    // `upTo`.
     const isOld =
       comparePositions(upTo, fed) <= 0 &&
       !changes.some(({ position }) => comparePositions(position, fed) > 0);
@@ -110,8 +111,8 @@ class FeedWrite {
   }
 
   /**
-   * Rows are ignored if their table is deleted, or if this partition has not adopted their index or has dropped it
-   * (X2).
+   * Whether to apply the changes to this index. Returns false if the table is deleted, or if this partition has not
+   * adopted the index or has dropped it (X2). Returns "tooEarly" if this node does not know the table yet.
    */
   #isAdopted({ tableId, indexId }: IndexChanges): boolean | "tooEarly" {
     const record = this.#get(statisticsKey(tableId));

@@ -40,7 +40,8 @@ export async function readStoredItems(
   if (isHeld) return NO_BYTES;
   const stored =
     request.keys.length === 1 ? [await view.get(request.keys[0]!)] : await view.getMany(request.keys);
-  // If every item was found, the table has not been swept, so no new table can have its name yet (F2).
+  // Check for a deleted table only if an item is missing. If all were found, the table has not been swept, so no new
+  // table can have its name yet (F2).
   if (stored.includes(undefined)) refuseClosedTable(await view.get(tableRecordKey(request.keys)));
   const shown = new ItemProjector(stored, request, tables, slice);
   return encodeFoundItems(shown.now() ?? (await shown.later()));
@@ -62,7 +63,7 @@ export function readCachedItems(
   return stored && new ItemProjector(stored, request, tables, slice).now();
 }
 
-/** All keys in a request belong to the same table. */
+/** Returns the key of the table's statistics record. All keys in a request belong to the same table. */
 function tableRecordKey(itemKeys: readonly Uint8Array[]): Uint8Array {
   return statisticsKey(tableIdOfItemKey(itemKeys[0]!));
 }
@@ -117,7 +118,7 @@ export async function readTransactionRow(
   return encodePrepared({ ...record, items: record.items.map(({ key }) => ({ key, change: undefined })) });
 }
 
-/** Opens and projects the items of a read, stopping after the item that reaches READ_BYTES_MAX. */
+/** Decrypts and projects the items of a read, stopping after the item that brings the result to READ_BYTES_MAX. */
 class ItemProjector {
   readonly #items: (FoundItem | undefined)[] = [];
   readonly #stored: readonly (Uint8Array | undefined)[];

@@ -59,13 +59,13 @@ export function keysOfItemWrite(itemKey: Uint8Array, table: TableDefinition): re
 
 /** A write's role in its log entry. */
 export interface WriteRole {
-  /** The item's number among those that the log entry changes. */
+  /** Index of this item among the items that the log entry changes. */
   readonly number: number;
   /** True if only the condition is evaluated. */
   readonly isCheck: boolean;
   /** True if the write belongs to a committed transaction, so it has passed all checks and must not fail. */
   readonly isDecided: boolean;
-  /** Shared with the other writes in the entry. */
+  /** Work budget shared with the other writes in the log entry. */
   readonly budget?: TransactionBudget | undefined;
 }
 
@@ -97,14 +97,16 @@ export function evaluateItemWrite(
   } catch (error) {
     if (!(error instanceof CoveyError)) throw error;
     if (mustWait(error, part)) return { kind: "tooEarly" };
-    // A client's expression can fail against the stored item, for example on operand types, sizes or paths.
+    // Turn the error into a refusal. A valid expression can still fail on the stored item, for example because of
+    // operand types, sizes or paths.
     return refusal(error.code, error.message, error.details);
   }
 }
 
 /**
- * Whether to wait instead of refusing. Any write waits for an encryption key that this node lacks. A decided write also
- * waits for a corrupt row to be repaired, because refusing it would break its transaction (E8).
+ * Whether the write should wait instead of being refused. Every write waits if this node lacks the encryption key. A
+ * write from a committed transaction also waits for a corrupt row to be repaired, because refusing it would leave the
+ * transaction partly applied (E8).
  */
 function mustWait({ code }: CoveyError, { isDecided }: WriteRole): boolean {
   return code === "ServiceUnavailable" || (isDecided && code === "InternalServerError");
@@ -316,7 +318,8 @@ class ItemWrite {
   #putItem({ size, json }: Extract<ItemWriteCommand, { kind: "put" }>, isDecided: boolean): NewItem {
     let decoded: Item | undefined;
     const item = (): Item => (decoded ??= decodeItem(json));
-    // The coordinator may not have checked the index keys, if its catalog is stale or the write is a retry.
+    // Check the index keys here, because the coordinator may have skipped them if its catalog was stale or the write is
+    // a retry.
     if (!isDecided && derivedDataOf(this.#table).globalIndexes.length > 0)
       checkIndexKeys(this.#table, item());
     return { size, json, item };
@@ -336,7 +339,7 @@ class ItemWrite {
     return { size, json: encodeItem(item), item: () => item, updated };
   }
 
-  /** Returns no effects if the item is unchanged. */
+  /** Returns the effect that stores or deletes the item, or no effects if the item is unchanged. */
   #itemEffects(made: NewItem | undefined): Effect[] {
     const key = this.#command.key;
     if (made === undefined) return this.#stored === undefined ? [] : [{ key }];
@@ -375,7 +378,7 @@ class ItemWrite {
     }
   }
 
-  /** The condition and the update share one budget. */
+  /** Returns the work budget that the condition and the update share, creating it on first use. */
   #work(): WorkBudget {
     return (this.#budget ??= new WorkBudget(this.#stored?.length, this.#command.sharedBy, this.#transaction));
   }

@@ -12,13 +12,13 @@ import { derivedDataOf } from "../tables/derived-data.js";
 import { tableArn } from "../tables/table-description.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 
-/** Low-priority work, such as a backfill, pauses at this fullness. */
+/** Low-priority work, such as a backfill, pauses once the outbox is this full. */
 const HALF_FULL = 0.5;
 
 export interface OutboxPressure {
   /**
-   * Returns how full the outbox of an item's partition is, where 1 is full. This is the greater of its overall fullness
-   * and its fullness for the index row's partition.
+   * Returns how full the outbox of the item's partition is, where 1 means full. Uses whichever is closer to its limit:
+   * the total backlog, or the backlog for the index row's partition.
    */
   fullness(itemToken: number, rowToken: number): number;
 }
@@ -53,7 +53,10 @@ export class OutboxBound {
     return this.#fullAt(HALF_FULL, itemKey, effects) !== undefined;
   }
 
-  /** Returns the key of the first index row whose outbox fullness has reached `bound`, if any. */
+  /**
+   * Returns the key of the first index row in `effects` for which the outbox is at least `bound` full, or undefined if
+   * there is none.
+   */
   #fullAt(bound: number, itemKey: Uint8Array, effects: readonly Effect[]): Uint8Array | undefined {
     const { token } = addressOfItemKey(itemKey);
     for (const { key } of effects) {

@@ -79,7 +79,7 @@ function refuseDeletedSource({ gte }: PageRequest, record: Uint8Array | undefine
   if (gte[0] !== RecordKind.globalIndex) return;
   const list = readDerivedList(record);
   const id = indexOfGlobalIndexKey(gte);
-  // A higher id belongs to a new index that this replica has not adopted yet.
+  // An id above `lastId` has not been deleted: it belongs to a new index that this replica has not adopted yet.
   if (list !== undefined && id <= list.lastId && !list.numbers.includes(id))
     throw validationError("The table does not have the specified index");
 }
@@ -132,8 +132,9 @@ class PageBuilder implements Page {
   }
 
   /**
-   * Adds the rows read for `next` and their items. An item is undefined if it was deleted after its index entry was
-   * read. If the time slice runs out, returns the position to pass as `from` in the next call.
+   * Adds a batch of rows, read from the range `next`, to the page. `items[i]` is the item for `rows[i]`, or undefined
+   * if the item was deleted after its index entry was read. If the time slice runs out, returns the position to pass as
+   * `from` in the next call.
    */
   addBatch(rows: readonly Row[], items: readonly (Row | undefined)[], from = 0): number | undefined {
     const { gte, lt, limit } = this.next!;
@@ -168,7 +169,10 @@ class PageBuilder implements Page {
     return limit === 0 ? bounded : Math.min(limit - this.scannedCount, BATCH_ROWS_MAX);
   }
 
-  /** If a row exceeds the work budget, the page ends before it. The read fails only if that is the page's first row. */
+  /**
+   * Like `#add`, but if the row exceeds the work budget, ends the page just before it. Throws only if that row is the
+   * first in the page.
+   */
   #addWithinBudget(row: Row, item: Row | undefined): boolean {
     const { scannedCount, bytes, fetchedBytes } = this;
     try {

@@ -17,7 +17,10 @@ export interface PreparedEntry {
   readonly draft: Draft;
   readonly context: WriteContext;
   readonly tables: TableLookup;
-  /** Limit on the keys and values that the entry applies. The entry's first step may exceed it. */
+  /**
+   * Limit on the total size of the keys and values that the entry writes. The first change is applied even if it
+   * exceeds the limit.
+   */
   readonly bytesMax: number;
   /** Evaluates a write that must not fail. `number` is the item's position in the transaction. */
   readonly evaluate: (write: ItemWriteCommand, number: number) => Evaluation;
@@ -80,7 +83,7 @@ function indexRowWrite(
   { draft, context, tables }: PreparedEntry,
 ): Evaluation {
   const tableId = tableIdOfItemKey(key);
-  // The table was still unknown when the rows were loaded.
+  // Retry later if this node did not know the table when the rows were loaded.
   if (tables.byId(tableId) !== undefined && !draft.isLoaded(statisticsKey(tableId)))
     return { kind: "tooEarly" };
   const command = {
@@ -94,7 +97,10 @@ function indexRowWrite(
   return backfill.evaluate({ ...context, values: backfill.keys.map((row) => draft.get(row)) });
 }
 
-/** An empty value in the outbox deletes a row. */
+/**
+ * Whether the effect is an outbox row that writes an index row. An outbox row with an empty value deletes the index row
+ * instead.
+ */
 function isNewIndexRow({ key, value }: Effect): boolean {
   return key[0] === RecordKind.outbox && value !== undefined && value.length > 0;
 }

@@ -1,6 +1,7 @@
 /**
- * Deletes old stream records and records the trim point, so that a reader who asks for a deleted record finds out
- * instead of silently skipping it. Age is judged here, using the time that a majority of replicas has reached (X16).
+ * Deletes old stream records and stores the trim point, so that a reader asking for a deleted record is told so instead
+ * of silently skipping it. A record's age is measured against a timestamp that a majority of clocks have passed (X16),
+ * not against the sender's clock.
  */
 import type { Effect, Evaluation, WriteCommand } from "../../replication/machine.js";
 import { RETAIN_DONE, RETAIN_TOO_EARLY, type RetainCommand } from "../commands/retain-command.js";
@@ -22,7 +23,7 @@ export function retainWrite(command: RetainCommand): WriteCommand {
     keys: [statisticsKey(tableId), trimmed],
     evaluate: (context) => {
       const [table, before] = context.values;
-      // There are no records, or they will be deleted with the table.
+      // Nothing to do if the table has no rows in this partition, or is closed and will be swept anyway.
       if (table === undefined || isClosedTable(table)) return DONE;
       if (isWhole && readDerivedList(table)?.numbers.includes(streamId) === true) return TOO_EARLY;
       if (!isWhole && before !== undefined && comparePoints(upTo, decodePoint(before)) <= 0) return DONE;

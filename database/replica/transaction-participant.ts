@@ -1,6 +1,7 @@
 /**
- * Evaluates transaction commands on a partition's leader. Each command writes at most one entry. Commands may arrive
- * late or more than once, so log indexes and attempts are used to detect stale ones. See T1 to T17 in docs/protocol.md.
+ * Evaluates transaction commands on a partition's leader. Each command writes at most one log entry. Commands may
+ * arrive late or more than once, so stale ones are detected by their log index and attempt id. See T1 to T17 in
+ * docs/protocol.md.
  */
 import { bytesToMapKey } from "../../core/bytes.js";
 import { TransactionBudget } from "../../core/items/work-budget.js";
@@ -128,21 +129,24 @@ export function participantWrite(command: TransactionCommand, inputs: Participan
   }
 }
 
-/** For an unknown or deleted table, only the item's row and the statistics record are loaded. */
+/**
+ * Returns the keys of the rows needed to write an item. If the table is not in the catalog, these are just the item and
+ * the statistics record.
+ */
 function rowsOfItem(key: Uint8Array, tables: TableLookup): readonly Uint8Array[] {
   const id = tableIdOfItemKey(key);
   const table = tables.byId(id);
   return table === undefined ? [key, statisticsKey(id)] : keysOfItemWrite(key, table);
 }
 
-/** The first request to claim a token owns it (T13). */
+/** Returns a command that claims a token for a request. The first request to claim a token owns it (T13). */
 function claimWrite({ token, hash, tableIds }: ClaimCommand): WriteCommand {
   const key = claimKey(token);
   return {
     keys: [key, ...tableIds.map(statisticsKey)],
     evaluate: ({ values: [claim, ...tables], agreedMs }) => {
-      // Do not claim the token, because the request may be retried with a different hash on a new table of the same
-      // name (F4).
+      // If a table has been deleted, leave the token unclaimed. A retry against a re-created table of the same name may
+      // hash differently and would be rejected as a mismatch (F4).
       if (tables.some(isClosedTable)) return resultOnly({ kind: "finished" });
       if (claim !== undefined) {
         const isSame = Buffer.compare(decodeDated(claim).content, hash) === 0;
@@ -205,15 +209,16 @@ class TransactionWrite {
       const fence = this.#fenceOf(attempt);
       if (fence && isFenced(attempt, fence)) return resultOnly({ kind: "fenced", fence });
     }
-    // All attempts of a request use the same decider, and only the decider stores a decision. Anything else means that
-    // another request is using this token.
+    // Detect another request using the same token. All attempts of a request use the same decider, and only the decider
+    // stores the commit, so a commit stored here or a different decider cannot be ours.
     const isOther = record?.kind === "committed" || (record !== undefined && record.decider !== decider);
     if (isOther) return resultOnly({ kind: "mismatch" });
     if (record?.kind === "prepared" && !sameAttempt(record.attempt, attempt))
       return resultOnly({ kind: "inProgress", attempt: record.attempt });
     const results = this.#evaluate(actions, record?.kind === "prepared");
     if (results === undefined) return TOO_EARLY;
-    // This attempt is already prepared, so its items have not changed.
+    // This is a duplicate prepare, so grant it again. The items have been locked since the original and cannot have
+    // changed.
     if (record?.kind === "prepared")
       return resultOnly({ kind: "evaluated", isGranted: true, index: record.index, results });
     if (!results.every(isPositive)) return refused(results);
@@ -250,8 +255,8 @@ class TransactionWrite {
     if (timeMs === undefined) return TOO_EARLY;
     const left = this.#apply(record, FINISH_BYTES_MAX);
     if (left === "tooEarly") return TOO_EARLY;
-    // The changes do not fit in one entry, so cancel while still undecided. The cancellation must be logged, or a late
-    // duplicate of this command could still commit.
+    // If the changes do not fit in one entry, cancel the attempt instead of committing it. The cancellation must be
+    // logged, or a late duplicate of this command could still commit.
     if (left !== "done") return this.#cancel(attempt, record);
     const committed: CommittedRecord = { kind: "committed", hash, timeMs, attempt, places };
     this.#draft.add([
@@ -261,7 +266,10 @@ class TransactionWrite {
     return logged(this.#draft.effects, committed);
   }
 
-  /** Applies the committed prepare or drops any other, then releases the locks (T6, T17). */
+  /**
+   * Applies the prepare if it is the one that was committed, and otherwise discards it. Releases the locks once all
+   * changes are applied (T6, T17).
+   */
   finish({ attempt, index }: FinishCommand): Evaluation {
     const record = this.#record;
     if (record?.kind !== "prepared" || !sameAttempt(record.attempt, attempt))
@@ -301,7 +309,10 @@ class TransactionWrite {
     return this.#draft.get(statisticsKey(tableIdOfItemKey(itemKey)));
   }
 
-  /** Drops the attempt's prepare, if any, and fences the attempt (T9). Discards the draft. */
+  /**
+   * Drops the attempt's prepare, if any, and raises the fence so that the attempt cannot be prepared again (T9).
+   * Changes in the draft are discarded.
+   */
   #cancel(attempt: Attempt, prepared: PreparedRecord | undefined): Evaluation {
     const effects = prepared === undefined ? [] : [...this.#dropped(prepared)];
     if (!isFenced(attempt, this.#fenceOf(attempt)))
@@ -323,7 +334,8 @@ class TransactionWrite {
   #evaluate(actions: readonly TransactionAction[], isHeldByUs = false): readonly Uint8Array[] | undefined {
     const results: Uint8Array[] = [];
     const oldBytes = this.#itemBytes(actions);
-    // A single action has the same limit as a plain write, and a prepare that was already granted must not fail now.
+    // Skip the transaction budget for a single action, which has the same limit as a plain write, and for a prepare
+    // that was already granted, which must not fail now.
     const budget = actions.length === 1 || isHeldByUs ? undefined : new TransactionBudget();
     for (const [number, { isCheck, write }] of actions.entries()) {
       if (!isHeldByUs && this.#context.lockOf(write.key) !== undefined) {
@@ -362,7 +374,7 @@ class TransactionWrite {
     if (table === "unknown") return TOO_EARLY;
     if (table === "dropped") return tableNotFound(this.#tableRecordOf(write.key));
     const keys = keysOfItemWrite(write.key, table);
-    // This node did not know the table when the rows were loaded.
+    // Retry later if some rows were not loaded, which happens when this node did not know the table at the time.
     if (!keys.every((key) => this.#draft.isLoaded(key))) return TOO_EARLY;
     const values = keys.map((key) => this.#draft.get(key));
     const context = { ...this.#context, values };
@@ -409,7 +421,7 @@ function isPositive(result: Uint8Array): boolean {
   return decodeWriteResult(result).kind === "written";
 }
 
-/** Above this total size, the items are omitted from failed-condition results. */
+/** If the results are larger than this in total, items are omitted from the failed-condition results. */
 const REASONS_BYTES_MAX = BATCH_BYTES_MAX;
 
 /**

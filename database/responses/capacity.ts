@@ -92,8 +92,8 @@ export function withReadWriteUnits(capacity: ConsumedCapacity, kind: "Read" | "W
 }
 
 /**
- * Keys the units by index name. Skips any global index that the written partition knows about but this node's catalog
- * does not have yet.
+ * Returns the units keyed by index name, or `undefined` if there are none. Skips a global index that the write updated
+ * but that is not in this node's catalog yet.
  */
 function namedUnits(
   indexes: readonly TableIndex[],
@@ -113,7 +113,7 @@ export function mergeIndexUnits(lists: readonly (readonly IndexUnits[])[]): read
   return [...sums].map(([indexId, units]) => ({ indexId, units }));
 }
 
-/** Sums the consumed capacity of several requests per table. */
+/** Sums the capacity consumed by several requests, returning one total per table. */
 export function mergeCapacities(
   capacities: readonly (ConsumedCapacity | undefined)[],
 ): readonly ConsumedCapacity[] {

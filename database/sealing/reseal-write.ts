@@ -12,7 +12,7 @@ import type { TableLookup } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { openItem, sealItem } from "./sealed-item.js";
 
-/** The entry ends with the row that reaches this limit. */
+/** Size limit for one log entry. The row that reaches the limit is the last one included. */
 const ENTRY_BYTES_MAX = 1024 * 1024;
 
 export function resealWrite(command: ResealCommand, tables: TableLookup): WriteCommand {

@@ -34,7 +34,8 @@ export function openItem({ keyring }: TableDefinition, rowKey: Uint8Array, store
 
 /**
  * Returns the JSON of any table or index row. Set `remembers` to cache the plaintext of a row that is likely to be read
- * again. Also throws ResourceNotFoundException if the keys were deleted with the table.
+ * again. In addition to the `TableKeyring` errors, throws ResourceNotFoundException if the table and its keys have been
+ * deleted.
  */
 export function jsonOfRow(
   tables: TableLookup,

@@ -35,7 +35,7 @@ export function openResult(
     return encodeWriteResult({ ...result, attributes: open(result.attributes) });
   } catch (cause) {
     if (!(cause instanceof CoveyError)) throw cause;
-    // The write did happen, and ServiceUnavailable would imply that it did not (R10).
+    // Report an unknown outcome. The write succeeded, and ServiceUnavailable would imply that it had no effect (R10).
     throw new CoveyError(
       "InternalServerError",
       `the result of the write cannot be decrypted: ${cause.message}`,

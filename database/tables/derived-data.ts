@@ -10,12 +10,15 @@ import type { OnDemandThroughput, ProjectionType, Throughput } from "./index-set
 /** Lower ids are reserved for local indexes, so an id identifies an index of either kind. */
 export const FIRST_DERIVED_ID = 16;
 const LAST_DERIVED_ID = 0xffff;
-/** More ids than a table could have assigned in the entries lost by an unsafe recovery. */
+/**
+ * Number of ids to skip after an unsafe recovery. It exceeds the number that a table could have assigned in the lost
+ * log entries.
+ */
 const DERIVED_IDS_SKIPPED = 100;
 
 /**
- * In `building`, partitions adopt the index and then backfill it from the existing items. In `closing`, partitions drop
- * it and then delete its rows. See jobs/indexes/schema-changer.ts.
+ * An index's lifecycle state. While it is `building`, partitions adopt the index and then backfill it from the existing
+ * items. While it is `closing`, they stop maintaining it and then delete its rows. See jobs/indexes/schema-changer.ts.
  */
 export type IndexState = "building" | "active" | "closing";
 
@@ -65,7 +68,7 @@ export interface DerivedData {
   readonly lastId: number;
   /** The revision that every partition has adopted. Absent means the first revision. */
   readonly adopted?: number;
-  /** Topology epoch of the last unsafe recovery that has been repaired, if any. */
+  /** Topology epoch of the last unsafe recovery after which the derived data was repaired, if any. */
   readonly repaired?: Epoch;
   /** When the indexes were last checked against the items, if ever. */
   readonly repairedAtMs?: number;

@@ -28,9 +28,9 @@ import {
 import { UnfitItemError } from "./unfit-item.js";
 
 /**
- * Returns the table definition that the coordinator validates a write against. For a retry it omits the global indexes,
- * because an earlier attempt may have succeeded before they were added. The partition knows whether it did, so it
- * checks those keys itself (R11).
+ * Returns the table definition that the coordinator validates a write against. For a retry, global indexes are left
+ * out, because an earlier attempt may have succeeded before they were added. The partition knows whether that attempt
+ * succeeded, so it checks the index keys itself (R11).
  */
 export function checkedTable(
   table: TableDefinition,

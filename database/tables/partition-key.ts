@@ -10,7 +10,7 @@ import type { TableDefinition } from "./table-definition.js";
 /** The token bits that select one of up to 1,024 partitions. Clients compute these bits too. */
 const PARTITION_BITS = 0xffc00000;
 const CACHED_BYTES_MAX = 64;
-/** About 400 bytes each. */
+/** Maximum number of cached keys. Each takes about 400 bytes. */
 const CACHED_KEYS_MAX = 16_384;
 
 interface StoredPartitionKey {
@@ -25,8 +25,9 @@ interface StoredPartitionKey {
 const recentKeys = new Map<string, { readonly lookup: LookupKey; readonly stored: StoredPartitionKey }>();
 
 /**
- * Returns the token and stored form of a partition key. In an encrypted table, the token's remaining bits come from the
- * sealed key, so they cannot confirm a guess but still spread rows evenly over Scan segments.
+ * Returns the token and stored form of a partition key. In an encrypted table, the token bits outside `PARTITION_BITS`
+ * come from the sealed key. They still spread rows evenly over Scan segments, but an attacker cannot use them to
+ * confirm a guessed key.
  */
 export function storedPartitionKey({ keyring }: TableDefinition, plain: Uint8Array): StoredPartitionKey {
   const token = tokenOf(plain);
@@ -39,8 +40,8 @@ export function storedPartitionKey({ keyring }: TableDefinition, plain: Uint8Arr
 }
 
 /**
- * Cached `storedPartitionKey` for a single-attribute key, whose encoding is `plain`. The caller must not modify the
- * result's bytes.
+ * Cached version of `storedPartitionKey` for a single-attribute key. `plain` is the encoding of `value`. The caller
+ * must not modify the returned bytes.
  */
 export function cachedPartitionKey(
   table: TableDefinition,

@@ -107,7 +107,10 @@ function rowsOf(
   return { prefix, token: stored.token };
 }
 
-/** `terminated` is true if the attribute is not the last component of these rows' keys. */
+/**
+ * Returns the range of keys under `prefix` whose next sort attribute satisfies `condition`. `terminated` is true if
+ * that attribute is stored with a terminator because more key components follow it.
+ */
 function rangeIn(
   prefix: Uint8Array,
   attribute: KeyAttribute | undefined,

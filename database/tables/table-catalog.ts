@@ -26,9 +26,15 @@ const TABLE_PREFIX = "table/";
 const TABLE_ID_KEY = "table-id";
 /** A change fails after conflicting this many times in a row with other changes to the same table. */
 const ATTEMPTS_MAX = 16;
-/** More tables than could have been created in the entries lost by an unsafe recovery. */
+/**
+ * Number of table ids to skip after an unsafe recovery. It exceeds the number of tables that the lost log entries could
+ * have created.
+ */
 const TABLE_IDS_SKIPPED = 10_000;
-/** More revisions than one table could have had in those lost entries. */
+/**
+ * Number of revisions to skip after an unsafe recovery. It exceeds the number of changes that the lost entries could
+ * have made to one table.
+ */
 const REVISIONS_SKIPPED = 10_000;
 
 export type TableStatus = "CREATING" | "UPDATING" | "ACTIVE" | "DELETING";
@@ -51,14 +57,18 @@ export interface Sealing {
 /** The part of the catalog that the state machine uses. */
 export interface TableLookup {
   byId(id: number): TableDefinition | undefined;
-  /** Returns false if this node's copy is too old to know whether the table ever existed. */
+  /**
+   * Whether this table id has been assigned, even if the table has since been deleted. False if this node's catalog is
+   * too old to know.
+   */
   hasIssued(id: number): boolean;
 }
 
 /**
- * Returns the changes that skip ahead in ids and revisions after the system group's log has lost entries. Reusing an id
- * would give a new table or index the rows of a lost one. Revisions are raised because a partition that adopted a lost
- * revision would otherwise wait for the catalog to reach it; this way it adopts the newer one.
+ * Returns the changes that advance the id counters and table revisions after the system group's log has lost entries.
+ * Ids are skipped because reusing one would give a new table or index the rows of a lost one. Revisions are skipped
+ * because a partition that adopted a lost revision would otherwise wait for the catalog to catch up, instead of
+ * adopting the current list.
  */
 export function skipLostNumbers(group: Pick<SystemGroup, "get" | "list">): SystemChange[] {
   const lastId = group.get(TABLE_ID_KEY);
@@ -104,7 +114,7 @@ export class TableCatalog implements TableLookup {
     });
   }
 
-  /** Increases whenever a table is added, changed or removed in this copy. */
+  /** Increases whenever a table is added, changed or removed in this node's catalog. */
   get generation(): number {
     return this.#generation;
   }
@@ -126,10 +136,11 @@ export class TableCatalog implements TableLookup {
   }
 
   /**
-   * Returns the table for an item request. Throws ResourceNotFoundException.
+   * Returns the table for an item request. Throws ResourceNotFoundException if it is missing or deleted.
    *
-   * This deliberately does not require every member to have the definition. A returning member briefly lacks the latest
-   * definitions, and that must not make live tables disappear. A leader that lacks the definition reports this itself.
+   * This deliberately does not require every member to have the definition. A member that rejoins briefly lacks the
+   * latest definitions, and that must not make live tables disappear. If the partition's leader lacks the definition,
+   * the leader reports that itself.
    */
   usable(name: string): TableDefinition {
     const entry = this.#byName.get(name);
@@ -158,9 +169,9 @@ export class TableCatalog implements TableLookup {
   }
 
   /**
-   * Returns the sorted table names, including tables that are being deleted. A node that is new, lost its store or
-   * restarted during a transfer first waits for its copy of the catalog. Other nodes may miss the latest changes, but
-   * do not need a majority.
+   * Returns the sorted table names, including tables that are being deleted. If this node has no catalog yet (it is
+   * new, lost its store or restarted during a transfer), waits for one first. Otherwise it uses the local copy, which
+   * may be slightly stale but is available without a majority.
    */
   async names(): Promise<readonly string[]> {
     if (this.#group.version === 0) await this.refresh();
@@ -268,7 +279,10 @@ export class TableCatalog implements TableLookup {
     });
   }
 
-  /** Marks a table's first indexes or streams as repaired, since earlier recoveries cannot have affected them. */
+  /**
+   * Marks a table's derived data as repaired when it is first added, since earlier unsafe recoveries cannot have
+   * affected it.
+   */
   #markRepaired<T extends TableProperties>(table: T): T {
     const repaired = this.#lastRecovery();
     if (table.derived === undefined || repaired === 0) return table;
@@ -286,8 +300,9 @@ export class TableCatalog implements TableLookup {
   }
 
   /**
-   * Retries `once` while it conflicts with concurrent changes to the same table. The catalog is refreshed before every
-   * call, because the system group detects stale writes but not a stale decision to reject or do nothing.
+   * Calls `once`, retrying while it conflicts with concurrent changes to the same table. The catalog is refreshed
+   * before every call. The system group rejects a write based on stale data, but cannot catch a stale read that leads
+   * `once` to throw or do nothing.
    */
   async #attempt<T>(name: string, once: () => Promise<T | undefined>): Promise<T> {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
@@ -301,8 +316,8 @@ export class TableCatalog implements TableLookup {
   #load(key: string): void {
     if (key === TABLE_ID_KEY) {
       const record = this.#group.get(key);
-      // Ignore a counter that is newer than this copy, because it counts tables that the copy lacks. It is reloaded
-      // when they arrive.
+      // Ignore the id counter if it is newer than the rest of this node's catalog, because it counts tables that have
+      // not arrived yet. It is reloaded when they do.
       if (record !== undefined && record.version <= this.#group.version) this.#lastId = countOf(record.value);
     } else if (key.startsWith(TABLE_PREFIX)) {
       this.#loadTable(key.slice(TABLE_PREFIX.length), key);
@@ -312,8 +327,8 @@ export class TableCatalog implements TableLookup {
   #loadTable(name: string, key: string): void {
     const record = this.#group.get(key);
     const known = this.#byName.get(name);
-    // Compare the bytes too, because after a conflict (R40) a transfer can bring a different table with the same
-    // version or id.
+    // Skip the reload only if both the version and the bytes match. After a conflict (R40), a transfer can bring a
+    // different table with the same version or id.
     const isSameVersion = known !== undefined && known.version === record?.version;
     if (isSameVersion && compareBytes(this.#encoded.get(known)!, record.value) === 0) return;
     this.#generation++;

@@ -75,7 +75,10 @@ export function describeTable(
   };
 }
 
-/** A table or index keeps reporting its old throughput until the change has reached all members. */
+/**
+ * Returns the throughput to report for a table or index. The old value is shown until an update has reached all
+ * members.
+ */
 function shownThroughput(
   table: TableProperties,
   { replacedThroughput: replaced, throughput }: Pick<TableProperties, "replacedThroughput" | "throughput">,
@@ -94,7 +97,7 @@ function describeOnDemandThroughput(throughput: OnDemandThroughput | undefined):
   };
 }
 
-/** Warm throughput equals the provisioned throughput, or a new table's default for on-demand tables. */
+/** Describes the warm throughput, which is the provisioned throughput or, for an on-demand table, a fixed default. */
 function describeWarmThroughput({ billingMode }: TableProperties, throughput: Throughput): object {
   const isOnDemand = billingMode === "PAY_PER_REQUEST";
   return {
@@ -118,7 +121,7 @@ function describeThroughput(throughput: Throughput): object {
   };
 }
 
-/** Only tables that are or were on-demand report a billing mode. */
+/** Describes the billing mode, which is reported only if the table is or was on-demand. */
 function describeBilling(table: TableProperties): object {
   if (table.onDemandSinceMs === undefined) return {};
   return {
@@ -129,7 +132,7 @@ function describeBilling(table: TableProperties): object {
   };
 }
 
-/** A disabled stream is still reported as the latest. */
+/** Describes the table's latest stream. A disabled stream keeps its label and ARN but has no StreamSpecification. */
 function describeStream(config: DatabaseConfig, table: TableProperties): object {
   const stream = latestStream(table);
   if (stream === undefined) return {};

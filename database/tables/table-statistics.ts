@@ -68,8 +68,8 @@ export class TableStatistics {
   }
 
   /**
-   * Ignores read failures. The stats are only an estimate, and DescribeTable must not fail because a partition is
-   * unreachable.
+   * Reads one partition's stats, or returns an empty list if the read fails. The stats are only an estimate, and
+   * DescribeTable must not fail because a partition is unreachable.
    */
   async #share(partition: number, request: Uint8Array): Promise<readonly ItemStats[]> {
     try {

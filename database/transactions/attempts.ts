@@ -1,14 +1,14 @@
 /**
- * Generates ids for a coordinator's attempts. Safety only requires that ids are never reused, which the boot id
- * guarantees (R38). Progress also requires ids above the node's fences (T9). The boot count serves as a first guess,
- * and deciders correct it if it is too low.
+ * Generates ids for a coordinator's transaction attempts. For safety, ids must never be reused, which the boot id
+ * guarantees (R38). To make progress, they must also be above any fence that a decider holds for this node (T9). The
+ * series therefore starts at the boot count, and is raised if a decider reports a higher fence.
  */
 import { bootIdOf, firstIdOf, type NodeId } from "../../core/ids.js";
 import { isFenced, type Attempt, type Fence } from "../records/transaction-record.js";
 
 export interface CoordinatorStart {
   readonly nodeId: NodeId;
-  /** Random hex digits, unique to this start (R38). */
+  /** Random hex digits, different each time the node starts (R38). */
   readonly startId: string;
   /** Increases with each start, unless the data directory was restored from an older copy. */
   readonly bootCount: number;
@@ -27,7 +27,7 @@ export class Attempts {
     return attempt;
   }
 
-  /** Moves future attempts above a fence, which may have been left by an earlier start of this node. */
+  /** Ensures that future attempts are above `fence`, which may date from before this node restarted. */
   skipPast(fence: Fence): void {
     if (isFenced(this.#next, fence)) this.#next = { ...this.#next, series: fence.series + 1 };
   }

@@ -1,6 +1,6 @@
 /**
- * Transaction-aware strong reads, of single items (T14) and of several items as a snapshot (T15). They take no locks
- * and never wait for one.
+ * Strong reads that take transactions into account, either item by item (T14) or as a snapshot of several items (T15).
+ * They take no locks and never wait for one.
  */
 import { CoveyError } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
@@ -20,8 +20,8 @@ export interface ItemsRead {
 }
 
 /**
- * Either the items or, if no snapshot could be read, whether each item was stable. Both are indexed by read, then by
- * key.
+ * The items, if a consistent snapshot was read. Otherwise `steady` shows which items stayed unlocked and unchanged.
+ * Both are indexed by read, then by key.
  */
 export type SnapshotResult =
   | { readonly items: readonly (readonly (FoundItem | undefined)[])[] }
@@ -40,8 +40,9 @@ export class ItemReader {
   }
 
   /**
-   * Returns the current value of each item, even if it is locked. The result has at least the first item, and at most
-   * as many as fit in one reply. If `showsItems` is false, only sizes are returned. Throws CoveyError.
+   * Returns the current value of each item, even if it is locked. If the items do not all fit in one reply, returns
+   * only the leading ones, but always at least one. If `showsItems` is false, only sizes are returned. Throws
+   * CoveyError.
    */
   async read(
     { partition, keys, clauses }: ItemsRead,
@@ -76,8 +77,8 @@ export class ItemReader {
   }
 
   /**
-   * Reads a consistent snapshot of the items, in the order of `reads`, which have one key each. If their DynamoDB sizes
-   * add up to more than `sizeMax`, only the sizes are fetched. Throws CoveyError.
+   * Reads a consistent snapshot of the items. Each read must have exactly one key, and results are in the order of
+   * `reads`. If the items' DynamoDB sizes add up to more than `sizeMax`, only the sizes are fetched. Throws CoveyError.
    */
   async readSnapshot(
     reads: readonly ItemsRead[],
@@ -116,8 +117,8 @@ export class ItemReader {
     before: Lock | undefined,
     options: CallOptions,
   ): Promise<{ readonly lock: Lock | undefined } | undefined> {
-    // The same lock is still held and the decider had no decision between the two reads, so the transaction had not
-    // committed before the first.
+    // The value is valid if the same lock is still held. The decider had no commit between our two reads, so the
+    // transaction had not committed when the first read ran.
     if (before !== undefined && before.index === lock.index && sameAttempt(before.attempt, lock.attempt))
       return undefined;
     const { token, attempt, decider } = lock;

@@ -88,8 +88,8 @@ export class ParticipantClient {
   }
 
   /**
-   * Finishes or drops a prepare for a caller that does not have the original request. The item keys are read from the
-   * partition, unless it has already finished.
+   * Applies or drops a prepare when the caller does not have the original request, by reading the item keys from the
+   * partition's record. Does nothing if the attempt is no longer prepared there.
    */
   async finishFromRecord(
     partition: PartitionId,

@@ -82,8 +82,9 @@ export class TransactionCoordinator {
   }
 
   /**
-   * Runs the transaction. Throws CoveyError if it failed for a reason other than its actions, or if the outcome is
-   * unknown (R10). A two-phase transaction waits for `claim` before going beyond its prepares (T13).
+   * Runs the transaction. Throws CoveyError if the outcome is unknown (R10), or if the transaction failed for any
+   * reason other than a rejected action. A two-phase transaction waits for `claim` after preparing and before
+   * committing (T13).
    */
   async run(claim?: Promise<void>): Promise<TransactionOutcome> {
     if (this.#parts.length === 1) return await this.#runSinglePartition();
@@ -224,12 +225,13 @@ export class TransactionCoordinator {
       return await this.#refuse(results, attempt);
     const failed = results.find((result) => result.kind === "failed");
     if (failed !== undefined) throw this.#notDone(failed.error);
-    return undefined; // The attempt was fenced, or another node settled it.
+    return undefined; // The decider refused the attempt as too old, or another node canceled it, so make a new attempt.
   }
 
   /**
-   * Reports a refusal. An earlier attempt may have committed or may still be in flight, so the refusal is first
-   * recorded at the decider, which either blocks that attempt or returns its commit (T11, T12).
+   * Returns the outcome for a transaction with a rejected action. If this is a retry or the decider did not reply, an
+   * earlier attempt may have committed or may still be in flight. In that case the refusal is first recorded at the
+   * decider, which either blocks that attempt or reports its commit (T11, T12).
    */
   async #refuse(
     replies: readonly PrepareResult[],
@@ -267,8 +269,9 @@ export class TransactionCoordinator {
   }
 
   /**
-   * Handles another attempt that is in progress with the same token. If this request is a retry, the client has
-   * abandoned that attempt, so it is settled.
+   * Handles another attempt that is in progress with the same token. Throws TransactionInProgressException unless this
+   * request is a retry. On a retry the client has abandoned the other attempt, so it is canceled unless it has already
+   * committed.
    */
   async #settleOtherAttempt(attempt: Attempt): Promise<TransactionOutcome | undefined> {
     if (this.#context.retry !== true) throw inProgress();
@@ -302,8 +305,8 @@ export class TransactionCoordinator {
   }
 
   /**
-   * Builds the error for an attempt that was never decided and so had no effect. On a retry, an earlier attempt's
-   * outcome is still unknown (R11).
+   * Builds the error for an attempt that was never decided and so had no effect. On a retry, the error reports an
+   * unknown outcome, because an earlier attempt may have committed (R11).
    */
   #notDone(error: CoveyError): CoveyError {
     const code = error.outcome === "none" ? error.code : "ServiceUnavailable";

@@ -1,4 +1,7 @@
-/** Coordinates the transactions of this node's clients. jobs/transaction-recovery.ts finishes abandoned ones. */
+/**
+ * Coordinates the client transactions that this node receives. Abandoned ones are cleaned up by
+ * jobs/transaction-recovery.ts.
+ */
 import { createHash } from "node:crypto";
 import type { PartitionId } from "../../core/ids.js";
 import { partitionOfToken, tokenOf } from "../../core/token.js";
@@ -21,7 +24,7 @@ import {
 
 export interface TransactionsOptions {
   readonly partitions: Partitions;
-  /** Identifies this start of the node, so that attempt ids are never reused (T9). */
+  /** Identifies this node and its current run, so that attempt ids are not reused after a restart (T9). */
   readonly coordinator: CoordinatorStart;
   /** Returns a random UUID string. */
   readonly newUuid: () => string;
@@ -42,7 +45,7 @@ export class Transactions {
     this.items = new ItemReader(partitions, this.#participants);
   }
 
-  /** Stops the background tasks and waits for pending work to finish. */
+  /** Waits for the token claims that are still in flight. */
   async stop(): Promise<void> {
     await Promise.allSettled(this.#background);
   }
@@ -57,8 +60,8 @@ export class Transactions {
     context: RequestContext,
   ): Promise<TransactionOutcome> {
     const operationId = context.operationId || this.#options.newUuid();
-    // A generated token cannot collide with a client's, which is at most 36 characters after a scope that has no
-    // spaces.
+    // Generate a token if the client sent none. It cannot collide with a client's token, which is a scope without
+    // spaces followed by at most 36 characters.
     const token =
       clientToken === undefined
         ? `operation without a token of its client: ${operationId}`
@@ -82,12 +85,12 @@ export class Transactions {
       this.#inBackground(claim);
       return await transaction.run(claim);
     }
-    // A single-entry transaction cannot be rolled back, so check the claim first. Reading it is faster than waiting to
-    // write it.
+    // A single-partition transaction cannot be rolled back, so check who owns the token first. Reading the claim is
+    // faster than waiting for it to be written.
     if (await this.#isClaimed({ token, hash, decider: actions[0]!.partition }, context))
       return await transaction.run();
     const claim = this.#claim({ token, hash, tableIds }, context).catch((error: unknown) => {
-      // The entry is already in flight, so its outcome is the result even if the claim fails.
+      // Ignore a failed claim. The transaction is already in flight, so the client must get its outcome.
       if (!(error instanceof CoveyError)) throw error;
     });
     const [outcome] = await Promise.all([transaction.run(), claim]);
@@ -112,7 +115,8 @@ export class Transactions {
       });
     if (known.length === 0) return false;
     if (Buffer.compare(known, hash) === 0) return true;
-    // This request may have committed without winning the claim, and the decider's record takes precedence (T11).
+    // Another request owns the token, but this one may have committed anyway. If the decider has a commit record, that
+    // takes precedence (T11).
     if ((await this.#participants.readRecord(decider, token, options))?.kind === "committed") return true;
     throw mismatch();
   }

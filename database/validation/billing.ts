@@ -24,7 +24,7 @@ export interface IndexThroughput {
 const NO_LIMIT = -1;
 const UNITS_MAX = 1_000_000_000_000;
 
-/** Throws ValidationException when the mode and the throughput contradict each other. */
+/** Throws ValidationException if the throughput is inconsistent with the billing mode or exceeds the maximum. */
 export function checkBilling(mode: BillingMode, throughput: ProvisionedThroughput | undefined): void {
   if (mode === "PAY_PER_REQUEST") {
     if (throughput === undefined) return;

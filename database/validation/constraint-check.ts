@@ -26,7 +26,10 @@ export function checkConstraints(shape: StructureShape, input: Readonly<Record<s
 
 class ConstraintCheck {
   readonly violations: Violation[] = [];
-  /** Table operations measure table names in UTF-16 code units. All other operations count code points. */
+  /**
+   * True if table names are measured in UTF-16 code units, as they are in table operations. All other operations count
+   * code points.
+   */
   readonly #countsUnits: boolean;
 
   constructor(request: StructureShape) {

@@ -35,7 +35,7 @@ export interface GlobalIndexSpec extends IndexSpec {
 }
 
 const LOCAL_KEYS_MAX = 2;
-/** Maximum partition attributes, and maximum sort attributes, in a global index key. */
+/** A global index key can have up to this many partition attributes, and the same number of sort attributes. */
 const GLOBAL_KEYS_MAX = 4;
 const PROJECTED_ATTRIBUTES_MAX = 100;
 export const GLOBAL_INDEXES_MAX = 20;

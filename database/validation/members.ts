@@ -48,7 +48,7 @@ export const EXPECTED: Shape = {
   }),
 };
 
-/** QueryFilter, ScanFilter and KeyConditions. */
+/** The shape of QueryFilter, ScanFilter and KeyConditions. */
 export const CONDITIONS: Shape = {
   kind: "map",
   javaType: `${MODEL}.Condition`,

@@ -1,4 +1,4 @@
-/** BatchWriteItem and PartiQL report invalid values with DynamoDB's older messages. */
+/** Converts errors about invalid values to DynamoDB's older wording, which BatchWriteItem and PartiQL still use. */
 import { CoveyError, validationError } from "../../core/errors.js";
 import { NOT_NUMERIC, UNDERFLOW, type NumberRangeError } from "../../core/items/decimal.js";
 
@@ -10,8 +10,8 @@ export function hasHugeExponent(number: string): boolean {
 }
 
 /**
- * Returns the error for an out-of-range PartiQL parameter. DynamoDB stores the exponent in 32 bits, so the largest one
- * wraps around to an underflow.
+ * Returns the error for an out-of-range PartiQL parameter. DynamoDB stores the exponent in 32 bits, so the maximum
+ * exponent wraps around and is reported as an underflow.
  */
 export function parameterRangeError(error: NumberRangeError): CoveyError {
   if (hasHugeExponent(error.text)) return validationError(`${NOT_NUMERIC}: ${error.text}`);
@@ -26,7 +26,7 @@ export function olderMessage(message: string): string {
     );
 }
 
-/** Runs `check` and rewrites any ValidationException with the older message. */
+/** Runs `check` and converts any ValidationException to the older wording. */
 export function withOlderMessages<T>(check: () => T): T {
   try {
     return check();

@@ -35,7 +35,7 @@ export function refuseKeyUpdates(table: TableDefinition, paths: readonly Path[] 
   }
 }
 
-/** Validates the index key types and values that are known from the update alone, before it runs. */
+/** Validates the values that an update assigns to index key attributes, as far as possible without reading the item. */
 export function checkGivenIndexKeys(table: TableDefinition, update: BoundUpdate | undefined): void {
   if (update === undefined) return;
   for (const key of checkedIndexKeys(table)) {

@@ -48,7 +48,7 @@ export interface ExpressionParameters {
 }
 
 export interface RequestClauses extends BoundClauses {
-  /** The form that is sent to the replica. */
+  /** The clauses in the form that is sent to the replica. */
   readonly clauses: Clauses;
   readonly keyCondition?: BoundCondition | undefined;
 }

@@ -63,7 +63,10 @@ export interface MapShape extends Member {
   readonly values?: { readonly lengthMin: number; readonly lengthMax: number };
 }
 
-/** Selects the stages in which DynamoDB reports an operation's constraint violations; see violations.ts. */
+/**
+ * Identifies a group of operations whose constraint violations DynamoDB checks in the same order and reports in the
+ * same style; see violations.ts.
+ */
 export type Steps = "read" | "write" | "update" | "batchWrite" | "streams";
 
 export interface StructureShape extends Member {
@@ -87,7 +90,7 @@ export interface ValueShape extends Member {
 /** A DynamoDB member that Covey does not implement. Requests that include it are rejected. */
 export interface UnsupportedShape extends Member {
   readonly kind: "unsupported";
-  /** Plural feature name for the error message. */
+  /** The feature's name for the error message. Must be plural, because it is followed by "are not supported". */
   readonly feature: string;
 }
 

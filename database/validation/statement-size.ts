@@ -1,6 +1,6 @@
 /**
- * The data that an update expression sets must not exceed the item size limit, even if `if_not_exists` keeps it out of
- * the item. The size includes the target names and every supplied value, counted once per use.
+ * Limits the data that an update expression sets to the maximum item size, even if `if_not_exists` means that some of
+ * it is never written. The size includes the target names and every supplied value, counted once per use.
  */
 import { ITEM_BYTES_MAX, utf8Size, valueSize } from "../../core/items/item-size.js";
 import type { BoundUpdate, UpdateValue } from "../expressions/expressions.js";

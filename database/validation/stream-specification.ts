@@ -44,7 +44,7 @@ export function withFirstStream(
   };
 }
 
-/** Throws ValidationException unless the view type is given exactly when the stream is being enabled. */
+/** Throws ValidationException if the view type is missing when enabling a stream, or present when disabling one. */
 export function checkStreamChange(specification: StreamSpecification | undefined): void {
   if (specification === undefined) return;
   const { StreamEnabled: isEnabled, StreamViewType: view } = specification;

@@ -19,13 +19,15 @@ const INTEGER_MAX: Readonly<Record<IntegerShape["javaType"], number>> = {
 };
 
 /**
- * Members read by code that all operations share. They are cleared if the shape does not list them, because DynamoDB
- * ignores unknown members.
+ * Matches the members that are read by code shared between operations. If an operation's shape does not list one of
+ * them, it is cleared, because DynamoDB ignores unknown members.
  */
 const SHARED_MEMBER =
   /Expression|Filter$|^(Expected|ConditionalOperator|AttributeUpdates|AttributesToGet|KeyConditions)$/;
 
-/** DynamoDB words its errors differently for structure members than for list or map elements. */
+/**
+ * Where a value appears. DynamoDB words type errors differently for structure members than for list or map elements.
+ */
 type Place = "member" | "element";
 
 /** Checks all types except attribute values, which are checked during parsing or by `checkAttributeTypes`. */

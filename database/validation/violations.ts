@@ -30,8 +30,8 @@ const ENUMS: readonly string[] = [
   "ReturnValuesOnConditionCheckFailure",
 ];
 /**
- * UpdateItem reports only the first violation in this order. Those in `UNCOUNTED` have no "1 validation error detected"
- * prefix.
+ * UpdateItem reports only one violation, chosen in this order. Violations of the members in `UNCOUNTED` omit the "1
+ * validation error detected" prefix.
  */
 const UPDATE_ENUMS: readonly string[] = [
   "ReturnValues",
@@ -73,8 +73,8 @@ export function violationError(
 }
 
 /**
- * Runs the checks between a write's shape check and its table lookup. DynamoDB counts these errors as violations too,
- * so they get the "1 validation error detected" prefix.
+ * Runs `check` and prefixes any ValidationException with "1 validation error detected". DynamoDB uses this prefix for
+ * the write checks that run after the shape check and before the table lookup.
  */
 export function withViolationPrefix<T>(check: () => T): T {
   try {
@@ -124,7 +124,7 @@ function newSentenceOf(violation: Violation): string {
   return memberOf(violation) === "ReturnValues" ? RETURN_VALUES : sentenceOf(violation);
 }
 
-/** Stream operations omit the value from their messages. */
+/** Formats a violation for a stream operation. These messages omit the value. */
 function streamsSentenceOf({ path, constraint }: Violation): string {
   return `Value at '${namesIn(path)}' failed to satisfy constraint: ${constraint}`;
 }

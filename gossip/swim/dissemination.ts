@@ -3,10 +3,10 @@
  * has been sent λ·log n times. By then every member has received it with high probability, and full state sync covers
  * the rest.
  *
- * An update is not sent to the same member twice until it has been sent to all of them. This rule is our own addition.
- * Without it, a node that replies to a burst of pings after a pause uses up all its retransmissions on the two or three
- * senders, and its refutation reaches some members too late. In a small cluster, the rule means that every member gets
- * the update directly.
+ * No member is sent the same update twice until every member has been sent it once. This rule is our own addition.
+ * Without it, a node that replies to a burst of pings after a pause would spend all its retransmissions on the two or
+ * three senders, and its refutation would reach some members too late. In a small cluster, the rule means that every
+ * member gets the update directly.
  *
  * A newer update about a member replaces the older one, so the queue holds at most one update per member.
  *
@@ -22,7 +22,10 @@ interface QueuedUpdate {
   readonly about: NodeId;
   readonly claim: Uint8Array;
   sent: number;
-  /** Holds at most `sent` members, so it stays small even in a large cluster. */
+  /**
+   * Members that this update has been sent to. There are at most `sent` of them, so the set stays small even in a large
+   * cluster.
+   */
   readonly sentTo: Set<NodeId>;
 }
 

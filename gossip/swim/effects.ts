@@ -17,8 +17,8 @@ import {
 } from "../wire/packet.js";
 
 /**
- * Packets are plaintext here, and the driver seals them. Effects are executed in order, and none has to wait for a disk
- * write.
+ * An action for the driver to perform. Packets are plaintext at this point, and the driver encrypts them. Effects are
+ * executed in order, and none has to wait for a disk write.
  */
 export type SwimEffect =
   | { readonly kind: "datagram"; readonly to: Address; readonly bytes: Uint8Array }
@@ -48,7 +48,7 @@ export interface RequestTarget extends Address {
   readonly nodeId?: NodeId;
 }
 
-/** The destination of a packet. The node id determines which updates it has not been sent yet. */
+/** The destination of a packet. The node id is used to skip updates that this member has already been sent. */
 export interface Recipient extends Address {
   readonly nodeId: NodeId;
 }
@@ -79,7 +79,10 @@ export class Effects {
     this.#memberCount = count;
   }
 
-  /** Sends `message` with the claim `first`, if it fits, and as many pending updates as there is room for. */
+  /**
+   * Sends `message` as a datagram. The claim `first` is attached if it fits, and the remaining space is filled with
+   * pending updates.
+   */
   datagram(to: Recipient, message: Message, first?: Uint8Array): void {
     const claims = this.#claims(to, message, first);
     this.#effects.push({ kind: "datagram", to, bytes: encodePacket(this.#header, message, claims) });

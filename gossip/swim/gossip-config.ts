@@ -1,6 +1,7 @@
 /**
- * Gossip settings. The defaults are memberlist's LAN values, except for suspicion. That is tuned so that every node in
- * a cluster of 3 to 10 detects a crash within 8 seconds, while a 3-second pause gets no node declared dead.
+ * Gossip settings. The defaults are memberlist's LAN values, except for the suspicion settings. Those are tuned so that
+ * every node in a cluster of 3 to 10 detects a crash within 8 seconds, while a node that pauses for 3 seconds is not
+ * declared dead.
  */
 export interface GossipConfig {
   /**
@@ -22,7 +23,7 @@ export interface GossipConfig {
   readonly gossipIntervalMs: number;
   /** Number of members contacted in each gossip round. Default 3. */
   readonly gossipFanout: number;
-  /** How long a dead member keeps receiving gossip, so that it can refute its death. Default 30,000. */
+  /** How long to keep gossiping to a member that was declared dead, so that it can refute the claim. Default 30,000. */
   readonly gossipToDeadMs: number;
   /** Each node sends an update `retransmitMultiplier × ceil(log10(n + 1))` times. Default 4. */
   readonly retransmitMultiplier: number;
@@ -37,8 +38,9 @@ export interface GossipConfig {
   /** Whether packets to a suspect carry the suspicion as their first claim (Lifeguard §IV-C). Default on. */
   readonly tellSuspect: boolean;
   /**
-   * Whether a few members probe a suspect out of turn when they learn of the suspicion. This is not in the papers. It
-   * makes the confirmations or the refutation arrive within two probe intervals instead of a whole round. Default on.
+   * Whether a few members probe a suspect ahead of schedule when they learn of the suspicion. The suspicion is then
+   * confirmed or refuted within two probe intervals instead of a whole round. This is our own addition to SWIM and
+   * Lifeguard. Default on.
    */
   readonly confirmEarly: boolean;
   /**
@@ -87,7 +89,7 @@ export const GOSSIP_DEFAULTS: GossipConfig = Object.freeze({
   membersMax: 1_024,
 });
 
-/** All other numeric settings must be positive. */
+/** Numeric settings that may be zero. All others must be positive. */
 const MAY_BE_ZERO: ReadonlySet<string> = new Set([
   "indirectProbes",
   "gossipToDeadMs",

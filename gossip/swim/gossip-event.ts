@@ -54,8 +54,8 @@ export interface StoreFencedEvent {
   /** The refused node or, if this node was refused, the node that refused it. */
   readonly nodeId: NodeId;
   /**
-   * Whether the refusal came from a seed, which the operator trusts. Any other refusal counts only if its sender
-   * belongs to the cluster.
+   * Whether the refusal came from a seed, which the operator trusts. A refusal from any other node should be acted on
+   * only if that node belongs to the cluster.
    */
   readonly bySeed: boolean;
   readonly name: string;
@@ -73,12 +73,18 @@ export interface IdentityConflictEvent {
   /** True if the other process started first or has newer data, in which case this node must stop. */
   readonly refusedSelf: boolean;
   readonly nodeId: NodeId;
-  /** Boot count of the other process, or of a run of this node that is newer than our data directory. */
+  /**
+   * Boot count in the conflicting record. It comes from the other process, or from a run of this node that is more
+   * recent than our data directory.
+   */
   readonly bootCount: number;
   readonly address: Address;
 }
 
-/** Packets from an address are unreadable, because they use another keyring or version or are not gossip at all. */
+/**
+ * Packets from an address could not be read, because they use a different keyring or protocol version, or are not
+ * gossip packets at all.
+ */
 export interface PacketRefusedEvent {
   readonly kind: "packetRefused";
   readonly reason: string;

@@ -58,9 +58,10 @@ export class Identity {
   }
 
   /**
-   * Decides how to handle a verified claim about this node. Yielding shuts the node down, so it yields only to replies
-   * to its own requests. It checks an unsolicited claim by asking the sender, and a reply from a member or seed by
-   * asking the other process directly. `isKnown` is true once another node of the cluster has replied to this one.
+   * Decides how to handle an authentic claim about this node. Yielding (giving up the node id) shuts the node down, so
+   * it is triggered only by replies to our own requests. An unsolicited claim is first verified by syncing with its
+   * sender, and a secondhand claim from a member or seed by syncing with the other process directly. `isKnown` is true
+   * once another node in the cluster has replied to us.
    */
   evaluateClaim(
     claim: Claim,
@@ -70,8 +71,8 @@ export class Identity {
     const { record, state } = claim;
     const isReply = reporter.asked !== undefined;
     if (!this.#isBehind(claim, isKnown)) {
-      // An earlier run that is still alive has not learned of this one yet. If we contact it, its reply will supersede
-      // our record.
+      // If a reply shows an earlier run at another address, that run may still be alive and unaware of us. Sync with
+      // it: if it is running, its reply will supersede our record.
       const { bootCount, incarnation } = this.#record;
       const isPast = record.bootCount < bootCount && record.incarnation < incarnation;
       return isReply && isPast && this.#isElsewhere(record) && state !== "left"
@@ -79,19 +80,23 @@ export class Identity {
         : "defend";
     }
     if (!isReply) return "askTeller";
-    // That run continued from our data or from newer data, so we yield regardless of its address.
+    // If we have not joined yet and the other run's boot count is at least ours, its data is at least as new as ours,
+    // so yield regardless of its address.
     const isLater = !isKnown && record.bootCount >= this.#record.bootCount;
     const isThere = reporter.host === record.host && reporter.port === record.port;
     return isLater || isThere ? "yield" : "syncWithDuplicate";
   }
 
-  /** Refutes the claim if necessary. Called for claims that this node does not yield to. */
+  /**
+   * Refutes the claim, if necessary, by raising our incarnation. Call it when `evaluateClaim` has decided not to yield.
+   */
   defend(claim: Claim): RefutationResult {
     const { incarnation, bootCount } = claim.record;
     const own = this.#record;
     if (incarnation < own.incarnation) return { kind: "content" };
     if (incarnation === own.incarnation && claim.state === "alive") return { kind: "content" };
-    // Records from this run are never ahead of our incarnation, and records from earlier runs have a lower boot count.
+    // Detect another process with our id. This run never wrote a higher incarnation than its current one, and earlier
+    // runs have a lower boot count.
     const twin = bootCount > own.bootCount || (bootCount === own.bootCount && incarnation > own.incarnation);
     this.#write(own, incarnation + 1);
     return { kind: "refuted", twin };
@@ -99,19 +104,20 @@ export class Identity {
 
   /**
    * Whether the claim describes a process that started before this one, with the same or newer data. When two processes
-   * share an identity, the first one wins. The second runs on a copy, which lacks any promises that the first has made
-   * since the copy was taken (R16).
+   * share a node id, the one that started first wins. The later process runs on a copy of the data, which lacks any
+   * promises made since the copy was taken (R16).
    */
   #isBehind({ record, state }: Claim, isKnown: boolean): boolean {
     const { incarnation, bootCount } = record;
     const own = this.#record;
-    // A later run exists although we have only just started, so our data is an older copy.
+    // If we see a higher boot count before we have joined, our data directory is an older copy.
     if (bootCount > own.bootCount) return !isKnown;
     if (!this.#isElsewhere(record)) return false;
-    // The same boot count at another address means that two copies were started. Once the cluster knows us, only a live
-    // copy matters.
+    // The same boot count at another address means that two copies of the directory were started. Once we have joined,
+    // we give way only if the other copy is still live.
     if (bootCount === own.bootCount) return incarnation >= own.incarnation && (!isKnown || isLive({ state }));
-    // An earlier run can exceed our first incarnation only if it is still running and has learned of us.
+    // An earlier run can have a higher incarnation than we started with only if it is still running and has seen our
+    // record.
     return incarnation > this.#firstIncarnation && isLive({ state });
   }
 

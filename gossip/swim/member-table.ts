@@ -70,7 +70,7 @@ export class MemberTable {
     for (const entry of this.#entries.values()) yield entry.member;
   }
 
-  /** Checks a claim against the table and applies it if it is admitted. `clusterId` is this node's cluster. */
+  /** Checks a claim against the admission rules and stores it if it passes. `clusterId` is this node's cluster. */
   admit(claim: Claim, clusterId: ClusterId, nowMs: number): Admission {
     const { record, state } = claim;
     const before = this.get(record.nodeId);
@@ -82,7 +82,8 @@ export class MemberTable {
     if (before === undefined && this.#entries.size >= this.#limits.membersMax) return { kind: "dropped" };
     if (!isAuthentic(claim)) return { kind: "forged" };
     if (isLive(claim)) {
-      // A live holder keeps the name regardless of the newcomer's incarnation. A dead member's name is free.
+      // Reject the claim if another live member has this name, regardless of incarnations. The name of a dead member
+      // may be reused.
       const holder = this.liveMemberNamed(record.name);
       if (holder !== undefined && holder.nodeId !== record.nodeId) return { kind: "nameConflict", holder };
     }

@@ -1,7 +1,7 @@
 /**
- * Chooses the next member to probe. Each round covers every member once in shuffled order, and newcomers are inserted
- * at a random position in the current round. Unlike random selection, this guarantees that a crash is noticed within 2n
- * - 1 probes.
+ * Chooses the next member to probe. Each round covers every member once in shuffled order, and new members are inserted
+ * at a random position in the current round. Unlike random selection, this guarantees that a crash is noticed within
+ * 2n-1 probes.
  *
  * Source: SWIM §4.3. `prioritize` is our own addition (see `confirmEarly` in `gossip-config.ts`).
  */

@@ -18,8 +18,8 @@ export interface Peers {
   /** Returns up to `count` random members in the `alive` state, excluding this node and `except`. */
   pick(count: number, except: NodeId): Member[];
   /**
-   * Returns our claim about a member, to put first in packets to it so that it can refute. Returns undefined if we
-   * consider it alive.
+   * Returns our claim that a member is not alive, or undefined if we consider it alive. The claim goes first in packets
+   * to that member, so that the member can refute it.
    */
   claimToRefute(nodeId: NodeId): Uint8Array | undefined;
 }

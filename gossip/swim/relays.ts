@@ -6,7 +6,9 @@
  */
 import type { Effects, Recipient } from "./effects.js";
 
-/** Requests beyond this limit are dropped. The requester has other relays to rely on. */
+/**
+ * Maximum number of pending relayed pings. Further requests are dropped, and the requester relies on its other relays.
+ */
 const RELAYS_MAX = 256;
 
 interface Relay {

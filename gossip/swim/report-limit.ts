@@ -1,5 +1,5 @@
 /**
- * Rate-limits reports and replies to one per key every `intervalMs`, so that a single cause does not trigger one for
+ * Rate-limits reports and replies to one per key every `intervalMs`, so that a persistent problem is not reported for
  * every packet. The oldest keys are evicted, so a flood of distinct senders causes more reports but cannot exhaust
  * memory.
  */

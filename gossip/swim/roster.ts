@@ -16,7 +16,7 @@ import type { ProbeOrder } from "./probe-order.js";
 import type { Peers } from "./prober.js";
 import { Suspects } from "./suspects.js";
 
-/** Average number of members that probe a suspect early, per confirmation needed. */
+/** For each confirmation that a suspicion needs, this many members on average probe the suspect early. */
 const EARLY_PROBERS_PER_CONFIRMATION = 2;
 
 export class Roster implements Peers {

@@ -41,7 +41,7 @@ export interface SuspicionOptions {
   readonly accuser: NodeId;
 }
 
-/** The suspicion of one incarnation of a member. */
+/** Tracks the accusers and deadline for one incarnation of a suspected member. */
 export class Suspicion {
   readonly #options: SuspicionOptions;
   /** Invariant: holds the first accuser and at most `confirmationsNeeded` others. */

@@ -58,7 +58,7 @@ export class Swim {
   #nextSyncMs: number;
   #nextReconnectMs: number;
   #leaving = false;
-  /** True once we have yielded to an earlier process with our node id. */
+  /** True once this process has given up its node id to another process that started earlier. */
   #yielded = false;
   #joined = false;
   /** The wake-up time last given to the driver. Waking much later than this indicates a stall. */
@@ -192,7 +192,7 @@ export class Swim {
   /** Announces that this node is leaving. It stops probing but still replies to packets. */
   leave(nowMs: number): SwimEffect[] {
     this.#leaving = true;
-    // Do not announce anything, because another process continues under this node id.
+    // If we have yielded our node id, leave silently, because the other process is still using that id.
     if (this.#yielded) return this.#finish(nowMs);
     this.#roster.putSelf("left", nowMs);
     this.#gossip(nowMs);
@@ -242,8 +242,8 @@ export class Swim {
     let isAccused = false;
     for (const claim of packet.claims) {
       const verdict = this.#consider(claim, asker, nowMs);
-      // No member forwards a forged record, so drop the whole packet. This limits its cost to one failed signature
-      // check.
+      // Members never forward forged records, so drop the whole packet. That way a forged packet costs us at most one
+      // failed signature check.
       if (verdict === "forged") return this.#refusePacket("forged", source, nowMs);
       isAccused ||= verdict === "accused";
     }
@@ -341,8 +341,8 @@ export class Swim {
   }
 
   /**
-   * Verifies an unsolicited statement, which anyone could have sent, by syncing with the member at its known address.
-   * Returns false if `nodeId` is not a live member.
+   * Double-checks an unsolicited message, which anyone could have sent, by syncing with the member at its known
+   * address. Returns false if `nodeId` is not a live member.
    */
   #askAgain(nodeId: NodeId, nowMs: number): boolean {
     const member = this.#roster.get(nodeId);
@@ -352,8 +352,8 @@ export class Swim {
   }
 
   /**
-   * Handles a packet sent with our own node id. It comes either from this process, if it is its own seed, or from
-   * another process with the same id.
+   * Handles a packet that carries our own node id as its sender. Either this node is listed among its own seeds, or
+   * another process has the same id.
    */
   #handleOwnIdPacket({ claims, message, sender }: Packet, source: Source, nowMs: number): void {
     const own = claims.find(({ record }) => record.nodeId === sender.nodeId);
@@ -363,7 +363,7 @@ export class Swim {
     const { host, port } = this.self;
     const isElsewhere = own.record.host !== host || own.record.port !== port;
     if (message.kind !== "syncRequest" || !isElsewhere || this.#leaving || this.#yielded) return;
-    // The requester started after us. It will yield when it receives our reply.
+    // The requester is a duplicate that started after us. Reply with our record, which makes it give up the node id.
     this.#defend(own, nowMs);
     this.#effects.reply({ kind: "syncReply" }, [this.#roster.claim(this.self, nowMs)]);
   }
@@ -380,8 +380,8 @@ export class Swim {
   }
 
   /**
-   * Replies to a sync request. `former` is our previous claim about the sender. If the sender's id is in use elsewhere,
-   * this claim gives it the address to check.
+   * Replies to a sync request. `former` is our claim about the sender from before this request. If another process is
+   * using the sender's id, that claim gives the sender the other process's address.
    */
   #replyToSync({ sender, claims }: Packet, source: Source, nowMs: number, former?: Uint8Array): void {
     if (source.transport !== "stream") return;
@@ -426,8 +426,8 @@ export class Swim {
   }
 
   /**
-   * Handles a refusal from our own cluster (other clusters are handled earlier). A refusal can shut this node down, so
-   * it counts only as a reply to our own request.
+   * Handles a refusal sent by a node in our own cluster (`#refuseForeign` handles other clusters). A refusal can shut
+   * this node down, so we act on it only if it is a reply to our own request.
    */
   #refusedSelf(
     { reason, holder }: Extract<Message, { kind: "refusal" }>,

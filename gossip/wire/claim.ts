@@ -16,7 +16,7 @@ import { PacketReader } from "./packet-reader.js";
 import { PacketWriter } from "./packet-writer.js";
 import { INCARNATION_MAX, MEMBER_STATES, type MemberRecord, type MemberState } from "./member.js";
 
-/** Keeps every claim small enough to fit in a datagram along with a header and a message. */
+/** Maximum size of an encoded record, chosen so that any claim fits in a datagram along with a header and a message. */
 export const RECORD_BYTES_MAX = 800;
 export const TEXT_BYTES_MAX = 63;
 export const HOST_BYTES_MAX = 253;
@@ -87,7 +87,7 @@ export function isAuthentic({ record, recordBytes }: Pick<Claim, "record" | "rec
   return isProven(record.nodeId, "gossip record", { statement, proof });
 }
 
-/** Ignores fields appended by later versions. Throws MalformedRecordError. */
+/** Decodes a record, ignoring any fields appended by later versions. Throws MalformedRecordError. */
 function decodeRecord(bytes: Uint8Array): MemberRecord {
   if (bytes.length > RECORD_BYTES_MAX) throw new MalformedRecordError("a record is too long");
   const reader = new PacketReader(bytes);

@@ -97,7 +97,7 @@ export class Keyring {
     return sealed;
   }
 
-  /** Never throws. */
+  /** Decrypts a packet, or returns the reason for rejecting it. Never throws. */
   open(packet: Uint8Array): Opened {
     if (!isSealed(packet)) return { kind: "refused", reason: "plain" };
     if (packet.length < SEAL_BYTES) return { kind: "refused", reason: "unauthentic" };

@@ -34,7 +34,7 @@ export interface MemberStatus {
   readonly epoch: Epoch;
   /** The latest table catalog version that the node has, or 0 if none. */
   readonly systemVersion: number;
-  /** The number of nodes in the new cluster (`--expect`), or 0 if this is not a bootstrap node. */
+  /** Expected size of the cluster being bootstrapped (`--expect`), or 0 if this is not a bootstrap node. */
   readonly expect: number;
   /** The node is shutting down or leaving and should not be given new work. */
   readonly draining: boolean;
@@ -72,12 +72,14 @@ export interface Member extends MemberRecord {
   readonly stateSinceMs: number;
 }
 
-/** Low enough that refuting any claim from a peer still yields a safe integer. */
+/**
+ * The highest allowed incarnation. It is low enough that incrementing it to refute a claim still gives a safe integer.
+ */
 export const INCARNATION_MAX = 2 ** 52;
 
 /**
- * If a node changes its record more than 2^24 times in one run, its next run starts at a lower incarnation and recovers
- * by refuting.
+ * Range of incarnations reserved for each run. If a run uses more, the next run starts too low and catches up by
+ * refuting its old record.
  */
 const INCARNATIONS_PER_BOOT = 2 ** 24;
 

@@ -26,7 +26,7 @@ export const DATAGRAM_BYTES_MAX = 1_400;
 export const STREAM_PACKET_BYTES_MAX = 1_048_576;
 /** Size of the length prefix of each claim. */
 export const CLAIM_OVERHEAD_BYTES = 2;
-/** Maximum packet size excluding header and claims: the kind, the largest message and the claim count. */
+/** Maximum combined size of the message kind, the message fields and the claim count. */
 const MESSAGE_BYTES_MAX = 1 + 1 + 2 * (TEXT_BYTES_MAX + 1) + HOST_BYTES_MAX + 1 + 2 + 3;
 
 const MAGIC = 0xc5;
@@ -52,8 +52,8 @@ export type Message =
   | { readonly kind: "syncRequest" }
   | { readonly kind: "syncReply" }
   /**
-   * Refuses to admit the recipient. `holder` is the refusing node or, for a name conflict, the member that has the
-   * name.
+   * Refuses to admit the recipient. `holder` is the refusing node or, for a name conflict, the member that already uses
+   * the name.
    */
   | {
       readonly kind: "refusal";

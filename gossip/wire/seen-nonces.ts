@@ -5,7 +5,7 @@ import { BoundedMap } from "../../core/bounded-map.js";
 
 /** A packet this far behind its sender's latest one is treated as a replay. */
 const WINDOW = 1_024;
-/** Every restart of a node counts as a new sender. */
+/** Maximum number of senders to track. Every restart of a node counts as a new sender. */
 const SENDERS_MAX = 16_384;
 
 interface Window {

@@ -16,7 +16,10 @@ export class HttpError extends Error {
   }
 }
 
-/** Returns undefined for an unexpected error, whose message must not reach the client. */
+/**
+ * Converts an error to an HttpError. Returns undefined for an unexpected error, whose message must not reach the
+ * client.
+ */
 export function toHttpError(error: unknown): HttpError | undefined {
   if (error instanceof CoveyError) return new HttpError(statusOf(error), error.code, error.message);
   return error instanceof HttpError ? error : undefined;

@@ -37,7 +37,9 @@ export async function admit(
   return { body, auth };
 }
 
-/** Records an attempted change, even one with an unknown path or a wrong method. */
+/**
+ * Writes an audit log entry for a request that attempts a change, even if its path is unknown or its method is wrong.
+ */
 export function audit(
   request: IncomingMessage,
   route: AdminRoute | undefined,

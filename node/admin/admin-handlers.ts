@@ -10,7 +10,7 @@ import { LIVE, type ParsedInput, type RouteName, type RouteOutput } from "./api/
 
 const RESEAL_STEP_MS = 1_000;
 
-/** The metrics are already encoded, so that concurrent scrapes can share them. */
+/** A handler's return type. The metrics handler returns an encoded buffer, which concurrent scrapes can share. */
 type Result<Name extends RouteName> = Name extends "metrics" ? Buffer : RouteOutput<Name>;
 
 /** A handler reports a failure by throwing CoveyError or HttpError. */
@@ -20,9 +20,9 @@ export type AdminHandlers = {
 
 /** The parts of a node that the admin port exposes. */
 export interface AdminServices {
-  /** Why the process should be restarted, in one line; empty if it should not. */
+  /** Returns a one-line reason to restart the process, or "" if it is healthy. */
   readonly livenessError: () => string;
-  /** Empty if the node is ready. */
+  /** Returns the not-ready reason, or "" if the node is ready. */
   readonly notReadyReason: () => string;
   readonly metrics: () => Promise<Buffer>;
   readonly status: () => RouteOutput<"status">;
@@ -45,7 +45,8 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
   const secrets = () => {
     if (services.secrets === undefined)
       throw new CoveyError("ResourceNotFoundException", "this node has no cluster secret");
-    // Until the node has joined a cluster, it has not read the stored keys and would report that no secret is in use.
+    // Fail until the node has joined a cluster. Before then it has not read the stored keys, so it would wrongly report
+    // that no secret is in use.
     requireCluster(services.topology());
     return services.secrets;
   };

@@ -1,6 +1,6 @@
 /**
- * Serves the routes of api/routes.ts. They have their own port, so that operators can hide it from clients and it still
- * responds when clients overload the other ports.
+ * Serves the admin routes defined in api/routes.ts. They have a separate port, which operators can hide from clients
+ * and which stays responsive when clients overload the other ports.
  *
  * A request is checked in this order: host and origin, signature, permission, path, method, body.
  */
@@ -145,7 +145,10 @@ async function dispatch(
   return { status, headers: { "Content-Type": route.contentType }, body: output as string | Buffer };
 }
 
-/** Links from other sites are allowed: the browser shows the response to its user, not to the linking page. */
+/**
+ * Extracts the headers that the page guard checks. `Sec-Fetch-Site` is omitted for navigations, so that links from
+ * other sites work. That is safe because the linking page cannot read the response.
+ */
 function sourceOf({ method, headers }: IncomingMessage): RequestSource {
   const { host, origin } = headers;
   const isLink = method === "GET" && headers["sec-fetch-mode"] === "navigate";

@@ -5,7 +5,10 @@ import { serializationError, validationError } from "../../core/errors.js";
 import { HttpError } from "./admin-errors.js";
 import { BODY_BYTES_MAX } from "./api/routes.js";
 
-/** Rejects with HttpError if the body is too large, or with the socket's error. */
+/**
+ * Reads the whole request body. Rejects with HttpError if it is too large, or with the socket's error if the read
+ * fails.
+ */
 export async function readBody(request: IncomingMessage): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let bytes = 0;
@@ -20,9 +23,13 @@ export async function readBody(request: IncomingMessage): Promise<Buffer> {
   return Buffer.concat(chunks);
 }
 
-/** Throws HttpError for a wrong content type, and CoveyError for invalid JSON or a schema violation. */
+/**
+ * Parses the body as JSON and validates it against `schema`. Throws HttpError for a wrong content type, and CoveyError
+ * for invalid JSON or a schema violation.
+ */
 export function parseBody(schema: z.ZodType, request: IncomingMessage, body: Buffer): unknown {
-  // A web page can send other content types across sites without a preflight, but not this one.
+  // Require JSON to block cross-site requests. Browsers send some content types cross-site without a CORS preflight,
+  // but never this one.
   if (request.headers["content-type"]?.startsWith("application/json") !== true)
     throw new HttpError(415, "SerializationException", "Content-Type must be application/json");
   const result = schema.safeParse(parseJson(body));

@@ -23,8 +23,8 @@ export function ignoredSettings({ name, explicit }: NodeConfig, topology: Topolo
 }
 
 /**
- * Warns about expect = 1 in a multi-node cluster. If its data directory is empty, such a node creates a cluster without
- * looking for an existing one.
+ * Returns a warning if a member of a multi-node cluster runs with expect = 1. If it ever started with an empty data
+ * directory, it would create a new cluster instead of looking for the existing one.
  */
 export function refoundingWarnings({ name, expect }: NodeConfig, { members }: Topology): string[] {
   if (expect !== 1 || members.length === 1) return [];

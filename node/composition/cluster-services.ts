@@ -36,7 +36,9 @@ import { Recovery } from "../../cluster/topology/recovery.js";
 import { TopologyDriver } from "../../cluster/topology/topology-driver.js";
 import { configurationsOf } from "../../cluster/topology/topology-applier.js";
 
-/** Time after startup by which a node has learned of every member through gossip. */
+/**
+ * Time allowed after startup for gossip to discover all members. After that, an undiscovered member is considered dead.
+ */
 const DISCOVERY_MS = 10_000;
 
 export interface ClusterServicesOptions extends ProcessContext {
@@ -56,7 +58,7 @@ export interface ClusterServicesOptions extends ProcessContext {
   readonly fail: (error: unknown) => void;
 }
 
-/** Returns the default replication settings, overridden by those that operators can change. */
+/** Returns the default replication settings, with the operator-configurable ones taken from `config`. */
 function replicationSettingsOf(config: NodeConfig): ReplicationSettings {
   const { requestTimeoutMs, scrubIntervalMs, scrubBytesPerSecond } = config;
   const { quorumReadAfterMs, standInAfterMs, hintWindowMs, hintBytesMax, catchUpBytesPerSecond } = config;
@@ -124,7 +126,10 @@ export class ClusterServices {
     ]);
   }
 
-  /** Resolves when this node's replicas are loaded from disk. Peer messages must not be delivered before that. */
+  /**
+   * Starts the services and resolves once this node's replicas are loaded from disk. Peer messages must not be
+   * delivered before then.
+   */
   async start(): Promise<void> {
     await this.replication.start();
     await this.#systemGroup.start();
@@ -150,7 +155,7 @@ export class ClusterServices {
     return this.startupCatchUp.notReadyReason || (this.#options.secretLoader?.startupNotReadyReason() ?? "");
   }
 
-  /** Creates and starts the database. Call once, after `start`. */
+  /** Starts the database and returns it. Call once, after `start`. */
   startDatabase(): Database {
     this.#database!.start();
     return this.#database!;
@@ -182,13 +187,16 @@ export class ClusterServices {
   }
 
   async stop(): Promise<void> {
-    // Background work may be waiting for an unreachable majority, for example when all nodes stop. Stopping replication
-    // concurrently ends that wait.
+    // Stop the database and replication concurrently. The database's background jobs may be waiting for an unreachable
+    // majority (for example, when all nodes are stopping), and stopping replication unblocks them.
     await Promise.all([this.#database?.stop(), this.replication.stop()]);
     await this.topology.stop();
   }
 
-  /** Logs each warning when it first applies. A single node, as used in development, is not advised to add nodes. */
+  /**
+   * Logs any new configuration or topology warnings. Topology warnings are skipped for a single-node cluster, so that a
+   * development setup is not told to add nodes.
+   */
   #logWarnings(): void {
     const { config, logger } = this.#options;
     const { topology } = this.topology;
@@ -322,7 +330,8 @@ export class ClusterServices {
     if (transport.isLinked(nodeId)) return false;
     const member = gossip.members().find((known) => known.nodeId === nodeId);
     if (member !== undefined) return !isLive(member);
-    // Just after startup, an unknown node may be alive but not yet discovered.
+    // Gossip does not know this node. Treat it as dead only after the discovery period, because it may be alive but not
+    // yet discovered.
     return clock.monotonicMs() - this.#startedMs >= DISCOVERY_MS;
   }
 

@@ -12,12 +12,12 @@ import type { Logger } from "../logging.js";
 const REPORT_INTERVAL_MS = 10_000;
 const REPORT_KEYS_MAX = 256;
 /**
- * Size limit for messages from nodes outside the cluster. It fits the largest topology sent to a joining node, and any
- * message of this size parses in well under a second.
+ * Size limit for messages from nodes outside the cluster. It is large enough for the biggest topology sent to a joining
+ * node, and small enough to parse in well under a second.
  */
 const NON_MEMBER_BYTES_MAX = 1024 * 1024;
 
-/** Throws FormatError when the bytes cannot be read. */
+/** Handles the control messages of one topic. Throws FormatError for a malformed message. */
 export type ControlReceiver = (from: NodeId, bytes: Uint8Array) => void;
 
 export class ControlMessages {

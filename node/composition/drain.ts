@@ -6,7 +6,9 @@ import type { Clock } from "../../core/clock.js";
 import type { RouteOutput } from "../admin/api/routes.js";
 import type { ClusterServices } from "./cluster-services.js";
 
-/** Long enough to ask each voter of a partition to take over at least once. */
+/**
+ * Time limit for one handover round. It is long enough to ask each of a partition's voters to take over at least once.
+ */
 const ROUND_MS = 3_000;
 
 /** Not-ready reason of a draining node. */

@@ -1,6 +1,6 @@
 /**
- * Stands in for the database until the node belongs to a cluster. The ports are already open, and requests fail with
- * the reason why the node is not ready.
+ * A proxy for the database, needed because the ports open before the node belongs to a cluster. Until `open` is called,
+ * requests fail with the node's not-ready reason.
  */
 import { CoveyError } from "../../core/errors.js";
 import type { Database, RequestContext } from "../../database/database.js";

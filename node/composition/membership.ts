@@ -28,7 +28,10 @@ export class Membership {
     this.#options = options;
   }
 
-  /** `stored` is the topology on this node's disk. If there is one, the node enters that cluster immediately. */
+  /**
+   * Starts looking for a cluster. If `stored`, the topology saved on disk, is given, the node re-enters that cluster
+   * immediately.
+   */
   async start(stored: Topology | undefined): Promise<void> {
     await this.#startBootstrap({ mayBootstrap: this.#options.directory.cluster === undefined });
     if (stored !== undefined) this.#enter(stored);
@@ -80,8 +83,8 @@ export class Membership {
       onFormed: (cluster) => this.#enter(initialTopology(cluster)),
       fail,
     });
-    // A bootstrap node keeps replying to bootstrap nodes that are late. A node that joined later takes no part in
-    // bootstrap.
+    // If this node helped bootstrap the cluster, keep the driver running to reply to slower bootstrap nodes. A node
+    // that joined later does not need it.
     if (!mayBootstrap && bootstrap.status.kind !== "formed") return;
     this.#bootstrap = bootstrap;
     bootstrap.start();
@@ -106,7 +109,7 @@ export class Membership {
         return cluster.clusterId === clusterId && cluster.partitionCount === partitionCount;
       },
       onJoined: (topology) => {
-        // A node that has joined must not bootstrap a cluster.
+        // Stop the bootstrap driver, because a node that has joined a cluster must not create another.
         const bootstrap = this.#bootstrap;
         this.#bootstrap = undefined;
         void bootstrap?.stop();

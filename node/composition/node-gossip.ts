@@ -121,7 +121,7 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
   return gossip;
 }
 
-/** Returns the log fields that identify the node in an event. */
+/** Returns the log fields that identify the node an event refers to. */
 function associatedData(event: {
   readonly nodeId: NodeId;
   readonly name?: string;

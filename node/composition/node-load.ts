@@ -63,15 +63,18 @@ async function coresAllowed(): Promise<number> {
   return quota! > 0 && period! > 0 ? Math.min(machine, quota! / period!) : machine;
 }
 
-/** Returns the CPU time of the main thread, whose id equals the pid, or 0 if the system does not report it. */
+/**
+ * Returns the CPU time of the main thread, or 0 if the system does not report it. The main thread's id equals the
+ * process id.
+ */
 async function mainThreadMs(): Promise<number> {
   const stat = await textOf(`/proc/self/task/${process.pid}/stat`);
-  // The second field is a name in parentheses, which may contain spaces.
+  // Skip past the second field, a parenthesized name that may contain spaces.
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
   return (Number(fields[11] ?? 0) + Number(fields[12] ?? 0)) * TICK_MS;
 }
 
-/** Returns "" if the file does not exist. */
+/** Reads a text file. Returns "" if the file does not exist. */
 async function textOf(path: string): Promise<string> {
   return (await unlessMissing(readFile(path, "utf8"))) ?? "";
 }

@@ -1,10 +1,11 @@
 /**
  * Opens a node's store and tracks whether it can be trusted (R16). A store is distrusted if it has lost synced writes,
- * is corrupt, or is not the one that this node had before. The node then runs without a vote: its replicas ask the
- * other voters what it may have promised and accepted, and are rebuilt from copies
+ * is corrupt, or is not the store that the node used before. The node's replicas then cannot vote until they have asked
+ * the other voters what they might have promised or accepted, and have been rebuilt from peers
  * (replication/partition/voter-state-query.ts). The store is trusted again once all replicas are rebuilt.
  *
- * If only the journal's last record is damaged, the replicas ask the same question but keep their data (R39).
+ * If only the journal's last record is damaged, the replicas query the other voters in the same way but keep their data
+ * (R39).
  */
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import type { Replica } from "../../replication/consensus/replica.js";
@@ -28,7 +29,7 @@ import { StoreQueryClient } from "../peer/store-query-client.js";
 import { readStoredTopology } from "../../cluster/topology/topology-record.js";
 
 const CHECK_MS = 1_000;
-/** How long startup waits for reachable peers to report what they remember of this store. */
+/** How long startup waits for reachable peers to report the last state they recorded for this store. */
 const CONSULT_MS = 2_000;
 
 export interface NodeStoreOptions extends ProcessContext {
@@ -68,7 +69,7 @@ export class NodeStore {
     return this.#memory;
   }
 
-  /** Returns undefined until the store is open. */
+  /** Returns the store's statistics, or undefined until the store is open. */
   async stats(): Promise<StoreStats | undefined> {
     return this.#store?.stats();
   }
@@ -133,7 +134,10 @@ export class NodeStore {
     return cached;
   }
 
-  /** Consults the peers, because only they can detect that the whole data directory is an old copy. */
+  /**
+   * Opens the peer store tracker and checks this store against the peers' records. Only peers can detect that the whole
+   * data directory is an outdated copy.
+   */
   async #openMemory(store: Store): Promise<void> {
     const { directory, clock, notifyPeer, onFailure } = this.#options;
     const { ask } = this.#questions;
@@ -151,7 +155,8 @@ export class NodeStore {
   }
 
   /**
-   * Asks each peer once what it remembers of this store. The store loses its vote if a peer remembers a newer state.
+   * Asks each peer that has not been asked yet for its record of this store. If a peer has recorded a newer state, the
+   * store is distrusted and its replicas cannot vote.
    */
   async consult(peers: readonly StorePeer[]): Promise<void> {
     const news = peers.filter(({ address }) => !this.#consulted.has(address));
@@ -166,7 +171,8 @@ export class NodeStore {
     } catch (error) {
       if (!(error instanceof StoreCorruptError)) throw error;
       logger.error({ err: error }, "replacing corrupt store with an empty one");
-      // Mark the store as distrusted first, because a trusted empty store is worse than no store.
+      // Mark the store as distrusted before replacing it. Otherwise a crash in between would leave an empty store that
+      // is still trusted.
       await directory.distrust(error.message);
       await setAside(directory.storePath, systemFileSync);
       return this.#open(partitionCount);
@@ -205,7 +211,7 @@ export class NodeStore {
   async #checkTails(): Promise<void> {
     const { directory, logger } = this.#options;
     if (!directory.hasDamagedTail || this.#recoveringTails.length > 0) return;
-    // The recovered promises and entries must be durable first.
+    // Sync the recovered promises and entries to disk before clearing the damaged-tail flag.
     await this.#store!.write([], { sync: "always" });
     await directory.clearDamagedTail();
     logger.info("all replicas have recovered from the damaged journal record");
@@ -216,7 +222,8 @@ export class NodeStore {
     const reason = directory.distrusted;
     if (reason === undefined || this.#missing.length > 0) return;
     await directory.trust();
-    // A replica opened in the meantime started without a vote, and must not gain one through a restart.
+    // Check again, and distrust the store if a replica was opened during `trust()`. That replica started without a
+    // vote, and a restart on a trusted store would wrongly give it one.
     if (this.#missing.length > 0) return directory.distrust(reason);
     await removeSetAside(directory.storePath);
     logger.info("all replicas rebuilt, store can vote again");

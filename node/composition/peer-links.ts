@@ -27,7 +27,10 @@ interface PeerLinksOptions {
 /** Keeps the links in sync with the topology and gossip, and disconnects fenced stores (R16). */
 export class PeerLinks {
   readonly #options: PeerLinksOptions;
-  /** Change-detection key for the last fenced set applied: the topology epoch and the size of `#removedPeers`. */
+  /**
+   * Identifies the set of fenced stores that was last applied, so that `refresh` can skip an unchanged set. Combines
+   * the topology epoch and the size of `#removedPeers`.
+   */
   #fenced = "";
   /** Stores of recently removed nodes that are still linked. They are fenced once the link closes. */
   readonly #removedPeers = new Map<NodeId, StoreId>();
@@ -74,9 +77,9 @@ export class PeerLinks {
 }
 
 /**
- * Returns the nodes to link to. Without a topology, that is every node known to gossip. With one, it is the members,
- * each with its store id from the topology (R16) and its latest address from gossip, plus nodes without a cluster,
- * which may want to join. Dead members are included, so that they reconnect as soon as they return.
+ * Returns the nodes to link to. Before there is a topology, these are all nodes known to gossip. Afterwards they are
+ * the cluster's members, plus any nodes that have no cluster and may want to join. A member's store id comes from the
+ * topology (R16) and its address from gossip. Dead members are included, so that they reconnect as soon as they return.
  */
 function peersOf(members: readonly Member[], topology: Topology | undefined): Map<NodeId, Peer> {
   const peers = new Map<NodeId, Peer>();
@@ -93,8 +96,8 @@ function peersOf(members: readonly Member[], topology: Topology | undefined): Ma
 }
 
 /**
- * Combines a node's gossip host with its gRPC port. The host in `grpcAddress` may be a DNS name, which can resolve to a
- * pod's old address for half a minute after a restart.
+ * Combines a node's gossip host with its gRPC port. The host in `grpcAddress` is not used, because it may be a DNS name
+ * that still resolves to a pod's old address for half a minute after a restart.
  */
 function addressOf({ host, grpcAddress }: Member): string {
   return `${isIPv6(host) ? `[${host}]` : host}${grpcAddress.slice(grpcAddress.lastIndexOf(":"))}`;

@@ -1,10 +1,10 @@
 /**
- * Tracks whether a node that has just started has caught up on the writes that it missed. Until then the node is not
- * ready, which pauses a rolling restart: stopping the next node now would leave partitions without an up-to-date
- * majority. Once the node has caught up, this check always passes.
+ * Tracks whether a newly started node has caught up on the writes that it missed. Until it has, the node reports not
+ * ready. This pauses a rolling restart, because stopping the next node would leave partitions without an up-to-date
+ * majority. Once the check has passed, it never fails again.
  *
- * The system group is checked on learners too, and must be loaded into memory, because the check of the secrets relies
- * on it (K2).
+ * The system group is checked even if this node is only a learner in it. Its state must also be loaded into memory,
+ * because the cluster secret check depends on it (K2).
  */
 import type { Clock } from "../../core/clock.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
@@ -22,7 +22,7 @@ export interface StartupCatchUpOptions {
   readonly isLinked: (nodeId: NodeId) => boolean;
   readonly replicas: () => Iterable<Pick<PartitionReplica, "partition" | "consensus" | "catchUp">>;
   readonly topology: () => Topology;
-  /** Returns the last system group log index that this node has loaded into memory. */
+  /** Returns the log index up to which this node has loaded the system group's state into memory. */
   readonly followedIndex: () => LogIndex;
 }
 

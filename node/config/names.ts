@@ -9,8 +9,8 @@ export function descriptionOf(name: SettingName): SettingDescription {
 }
 
 /**
- * Returns the name used in files, messages and documentation. Values there include their units, so `requestTimeoutMs`
- * becomes `requestTimeout` and `cacheBytes` becomes `cacheSize`.
+ * Returns the name used in configuration files, messages and documentation. The unit is dropped from the name because
+ * operators write it in the value: `requestTimeoutMs` becomes `requestTimeout` and `cacheBytes` becomes `cacheSize`.
  */
 export function publicNameOf(name: SettingName): string {
   return name.replace(/Ms$/, "").replace(/Bytes(?!PerSecond)/, "Size");

@@ -2,7 +2,7 @@
 
 export interface Quantity {
   readonly name: "size" | "duration";
-  /** Each unit in bytes or milliseconds, from the smallest to the largest. */
+  /** Maps each unit to its value in bytes or milliseconds, in ascending order. */
   readonly units: ReadonlyMap<string, number>;
   /** If false, a number without a unit is rejected, except for 0. */
   readonly allowsPlainNumber: boolean;
@@ -42,7 +42,7 @@ export function parseQuantity({ units, allowsPlainNumber }: Quantity, text: stri
   return scaled % divisor === 0n && Number.isSafeInteger(value) ? value : undefined;
 }
 
-/** Writes a whole number of bytes or milliseconds exactly, in the largest unit that divides it. */
+/** Formats a whole number of bytes or milliseconds, using the largest unit that divides it evenly. */
 export function formatQuantity({ units }: Quantity, value: number): string {
   if (value === 0) return "0";
   const [unit, factor] = [...units].findLast(([, factor]) => value % factor === 0)!;

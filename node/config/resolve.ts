@@ -70,7 +70,7 @@ function firstOf(
   const flag = sources.flags[name];
   if (flag !== undefined) return { value: fromText(name, flag), source: `--${flagOf(name)}` };
   const variable = sources.environment[variableOf(name)];
-  // Compose files and pods set a variable to "" when they have no value for it.
+  // Treat an empty variable as unset, because Compose files and pods use "" when they have no value.
   if (variable !== undefined && variable !== "")
     return { value: fromText(name, variable), source: variableOf(name) };
   const value = fileValues[publicNameOf(name)];

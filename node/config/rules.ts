@@ -7,8 +7,8 @@ import type { NodeConfig } from "./settings.js";
 const WILDCARD_HOSTS = new Set(["0.0.0.0", "::"]);
 
 /**
- * Minimum ratio of `memoryBytesMax` to `requestBytesMax`. The memory share for decompressed requests (node/memory),
- * minus its reserve for small ones, must fit the largest request.
+ * Minimum ratio of `memoryBytesMax` to `requestBytesMax`. It ensures that the largest request fits in the memory share
+ * for decompressed requests (node/memory), excluding the part reserved for small requests.
  */
 const REQUESTS_HELD_MIN = 10;
 
@@ -34,7 +34,10 @@ export function brokenRules(config: NodeConfig): string[] {
   return [...problems, ...sharedPorts(config), ...securityProblems(config)];
 }
 
-/** Enforces rule D1. */
+/**
+ * Returns the problems with the security settings. A node that listens beyond loopback needs a cluster secret, TLS and
+ * signature verification, unless `insecure` is set (D1).
+ */
 function securityProblems(config: NodeConfig): string[] {
   const sources = [config.clusterSecretFile, config.clusterSecretCommand].filter((one) => one !== undefined);
   if (sources.length > 1) return ["set clusterSecretFile or clusterSecretCommand, not both"];

@@ -358,8 +358,8 @@ function othersOf(topic: Partial<typeof settings.shape>): SettingName[] {
 const REPLICATION_FACTOR = 3;
 const PARTITIONS = 128;
 /**
- * Default partition count for a cluster that starts with one node. Most of these are for development, where a stream
- * with 128 shards is inconvenient.
+ * Default partition count for a cluster that starts with one node. Such clusters are mostly used for development, where
+ * streams with 128 shards are inconvenient.
  */
 const PARTITIONS_ALONE = 8;
 
@@ -369,7 +369,7 @@ type Given = z.output<typeof settings>;
 type Derived =
   keyof ArnScope | "name" | "expect" | "partitions" | "replicationFactor" | "advertiseHost" | "tls" | "auth";
 
-/** A complete and valid configuration. Hosts and ports are the requested values, so port 0 is not yet resolved. */
+/** A complete, validated configuration. Hosts and ports are as configured rather than as bound, so a port may be 0. */
 export type NodeConfig = Readonly<Omit<Given, Derived> & { [K in Derived]-?: NonNullable<Given[K]> }> & {
   /** The values that the operator set, without defaults. */
   readonly explicit: Readonly<Pick<Given, "partitions" | "replicationFactor" | keyof ArnScope>>;

@@ -13,13 +13,16 @@ export const attributeValue: Field<Value> = {
   fromJson: (json) => valueFromJson(json as JsonObject),
 };
 
-/** An item or a key. Empty and absent are distinct. */
+/** Converts an item or a key. An empty item is distinct from an absent one. */
 export const item: Field<covey.v1.Item.$Properties> = {
   toJson: (value) => (value ? attributesToJson(value.attributes) : undefined),
   fromJson: (json) => ({ attributes: attributesFromJson(json as JsonObject) }),
 };
 
-/** A value with no member set becomes `{}`, which the database rejects with DynamoDB's error message. */
+/**
+ * Converts a value to JSON. A value with no member set becomes `{}`, which the database rejects with DynamoDB's error
+ * message.
+ */
 function valueToJson(value: Value): JsonObject {
   // The generated code returns null for unset members.
   if (typeof value.stringValue === "string") return { S: value.stringValue };

@@ -14,7 +14,7 @@ import type { RequestTracer } from "../tracing/request-tracer.js";
 export interface CallRunnerOptions extends OperationRunnerOptions {
   readonly clock: Clock;
   /**
-   * Returns the earliest monotonic time at which the current request can have arrived (see
+   * Returns the earliest monotonic time at which the current request could have arrived (see
    * replication/requests/arrivals.ts).
    */
   readonly arrivedMs: () => number;
@@ -27,12 +27,12 @@ export interface CallRequest<Result> extends Omit<RequestAttempt, "input"> {
   readonly operation: string;
   /** Returns the request as parsed DynamoDB JSON. May throw CoveyError. */
   readonly input: () => unknown;
-  /** Builds the response from the database's UTF-8 JSON. Also receives the result of `input`. */
+  /** Builds the response from the UTF-8 JSON that the database returned. The second argument is the parsed request. */
   readonly output: (body: Uint8Array, input: unknown) => Result;
   /** The call's auth context, or undefined if the server has no gate. */
   readonly auth: AuthContext | undefined;
   readonly session?: Session | undefined;
-  /** The client's remaining timeout. `undefined` or 0 means that it set none. */
+  /** Time left until the client's deadline. `undefined` or 0 if the client set no deadline. */
   readonly timeoutMs: number | undefined;
 }
 

@@ -1,4 +1,6 @@
-/** Screens calls between the HTTP/2 server and grpc-js, which does a lot of work per call before the gate runs (W7). */
+/**
+ * Filters calls before they reach grpc-js, which does expensive work for each call before the gate can reject it (W7).
+ */
 import { status } from "@grpc/grpc-js";
 import {
   constants,
@@ -11,11 +13,17 @@ import type { Clock } from "../../core/clock.js";
 import type { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 import { cpuBudgetOn } from "./grpc-gate.js";
 
-/** Maximum number of calls on a connection before it authenticates. */
+/** Number of calls that a connection may open without delay before it has authenticated. */
 const UNAUTHENTICATED_CALLS_MAX = 64;
-/** Hard limit for unauthenticated calls. It is above the number that a client may have open concurrently. */
+/**
+ * An unauthenticated connection that opens more calls than this is closed immediately. The limit is higher than the
+ * number of concurrent calls a client is allowed.
+ */
 const BURST_CALLS_MAX = 1_024;
-/** gRPC allows eight digits and a unit. grpc-js is slow to parse longer values. */
+/**
+ * Maximum length of the `grpc-timeout` header. A valid value has at most eight digits and a unit, and grpc-js is slow
+ * to parse long ones.
+ */
 const TIMEOUT_LENGTH_MAX = 16;
 /** Estimated CPU time to open and close a call. The work is spread over too many callbacks to measure. */
 const CALL_MS = 0.3;
@@ -32,12 +40,13 @@ export function screenCalls(
   const letIn = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void => {
     if (!isAffordable(stream)) return;
     const { "grpc-encoding": encoding = "identity", "grpc-timeout": timeout = "" } = headers;
-    // grpc-js would decompress any number of messages concurrently, bypassing the memory account.
+    // Reject compressed calls, because grpc-js would decompress any number of messages concurrently without charging
+    // them to the memory account.
     if (encoding !== "identity")
       return refuse(stream, status.UNIMPLEMENTED, "messages must not be compressed");
     if (timeout.length > TIMEOUT_LENGTH_MAX)
       return refuse(stream, status.INVALID_ARGUMENT, "grpc-timeout is too long");
-    // No method takes binary metadata, and grpc-js would allocate a Buffer for each comma in it.
+    // Drop binary metadata. No method uses it, and grpc-js would allocate a Buffer for each comma-separated value.
     for (const name in headers) if (name.endsWith("-bin")) headers[name] = undefined;
     for (const listener of listeners) listener.call(server, stream, headers);
   };
@@ -53,7 +62,8 @@ export function screenCalls(
     counts.set(session, count);
     if (count <= UNAUTHENTICATED_CALLS_MAX) return letIn(stream, headers);
     if (count > BURST_CALLS_MAX) return session.destroy();
-    // A client's first calls may all arrive before the gate has checked any of them.
+    // A legitimate client's first calls may all arrive before the gate has checked any of them. Wait until the end of
+    // the turn, and close the connection only if it is still unauthenticated.
     clock.atTurnEnd(() => {
       if (session.destroyed) return;
       if (!unauthenticated.hasAuthenticated(session.socket)) session.destroy();
@@ -63,15 +73,17 @@ export function screenCalls(
 }
 
 /**
- * Returns false if the connection's principal has exhausted its CPU budget. A call during which no request was
- * authorized is charged to that budget, whether or not it was signed (W9).
+ * Returns false and refuses the call if the connection's principal has exhausted its CPU budget. Otherwise arranges to
+ * charge the call to that budget, signed or not, unless one of the principal's requests is authorized while the call is
+ * open (W9).
  */
 function isAffordable(stream: ServerHttp2Stream): boolean {
   const session = stream.session!;
   const cpuBudget = cpuBudgetOn(session);
   if (cpuBudget === undefined) return true;
   if (cpuBudget.isExhausted) {
-    // Open calls continue. Clients retry this call on a new connection, where the gate returns a proper error.
+    // Close the connection gracefully, so that open calls can finish. The client retries this call on a new connection,
+    // where the gate returns a proper error.
     stream.close(constants.NGHTTP2_REFUSED_STREAM);
     session.close();
     return false;

@@ -1,4 +1,7 @@
-/** covey.v1.Cluster: the node's view of the cluster, for routing clients and operators. */
+/**
+ * Implements covey.v1.Cluster, which exposes this node's view of the cluster to operators and to clients that route
+ * their own requests.
+ */
 import type { handleUnaryCall } from "@grpc/grpc-js";
 import { CoveyError } from "../../core/errors.js";
 import { covey } from "../../proto/generated/covey.js";

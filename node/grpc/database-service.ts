@@ -73,7 +73,7 @@ function unaryHandler(
           return response.fromJson(JSON.parse(Buffer.from(body).toString("utf8")));
         },
         operationId: operationIdOf(call),
-        // A unary call does not say whether it is a retry, so assume that it is.
+        // A unary call has no retry flag, so assume that it is a retry.
         retry: true,
         timeoutMs: remainingMs(call.getDeadline(), clock),
       })

@@ -50,7 +50,7 @@ export function enumeration({ values, valuesById }: Enum): Field<number> {
       }
       return name.slice(prefix.length);
     },
-    // A name that is not in the contract yet maps to UNSPECIFIED.
+    // Names that the protobuf contract does not define yet map to UNSPECIFIED.
     fromJson: (json) => values[prefix + String(json)] ?? 0,
   };
 }

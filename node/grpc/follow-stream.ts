@@ -37,14 +37,17 @@ const PAGE_CONCURRENCY = 4;
 /** Initial poll interval for a shard without new records. It doubles with each empty page. */
 const PAUSE_MS_MIN = 20;
 const PAUSE_MS_MAX = 1_000;
-/** Maximum interval between reads of an unchanged shard. This node's replica may be lagging, and iterators expire. */
+/**
+ * Maximum time between reads of a shard that appears unchanged. It must still be read occasionally, because this node's
+ * replica may be lagging and iterators expire.
+ */
 const UNREAD_MS_MAX = 30_000;
 /**
- * If a principal follows more shards than this on one node, its poll intervals grow proportionally, which bounds its
- * idle polling (W8).
+ * If a principal follows more shards than this on one node, its poll intervals are lengthened in proportion. This
+ * bounds the cost of polling idle shards (W8).
  */
 const PROMPT_SHARDS_MAX = 1_024;
-/** Transient errors, after which the shard is retried. */
+/** Errors after which a shard read is retried instead of failing the call. */
 const TRANSIENT_ERRORS: ReadonlySet<ErrorCode> = new Set([
   "ThrottlingException",
   "ServiceUnavailable",
@@ -63,7 +66,10 @@ interface Shard {
   idle?: Idle | undefined;
 }
 
-/** A shard can be skipped while its partition stays at this version. */
+/**
+ * The partition's version when a shard was last found empty. Reads of the shard are skipped until the version changes
+ * or `untilMs` passes.
+ */
 interface Idle {
   readonly partition: number;
   readonly version: number;

@@ -1,18 +1,18 @@
 /**
- * Limits connections to the gRPC port. When few slots are left, a new connection evicts the oldest one without a call,
- * so idle connections cannot lock anyone out. Client calls may occupy only part of the slots, so other nodes can always
- * connect, however many calls clients leave open.
+ * Limits connections to the gRPC port. When few slots are left, a new connection evicts the oldest connection that has
+ * no open call, so idle connections cannot lock anyone out. Some slots are off limits to client calls, so other nodes
+ * can always connect, no matter how many calls clients leave open.
  *
  * Only authenticated connections count toward this limit. Unauthenticated ones are evicted separately (W5).
  */
 import type { ServerHttp2Session, ServerHttp2Stream } from "node:http2";
 import type { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 
-/** One in this many connection slots is kept free of client calls. */
+/** Determines the fraction of connection slots (one eighth) that connections with client calls cannot use. */
 const RESERVED_SLOTS_DIVISOR = 8;
 /**
- * An open call uses about 8 KB. A connection may exceed this many calls only while the node averages fewer per
- * connection slot.
+ * Open calls allowed per connection slot; each call uses about 8 KB. A single connection may have more, as long as the
+ * node's total is below this number times the number of slots.
  */
 const CALLS_PER_SLOT = 4;
 /** Lower bound on the node's call limit, regardless of the number of slots. */
@@ -33,7 +33,7 @@ interface Calls {
 export class GrpcConnections {
   readonly #options: ConnectionsOptions;
   readonly #slotsMax: number;
-  /** Oldest first. */
+  /** Open call counts for each connection, oldest connection first. */
   readonly #connections = new Map<ServerHttp2Session, Calls>();
   /** Number of connections with open client calls. */
   #clients = 0;
@@ -61,8 +61,8 @@ export class GrpcConnections {
   }
 
   /**
-   * Counts a call until its stream closes. Returns false if client calls already occupy all the slots available to
-   * them.
+   * Registers a call until its stream closes. Returns false if it is the connection's first client call and no slot is
+   * left for clients.
    */
   begin(stream: ServerHttp2Stream, from: keyof Calls): boolean {
     const calls = this.#connections.get(stream.session as ServerHttp2Session);
@@ -84,7 +84,10 @@ export class GrpcConnections {
     return this.#options.unauthenticated.trusted >= this.#slotsMax;
   }
 
-  /** Closes the oldest connection without a call or, if there is none, the oldest connection of a non-member node. */
+  /**
+   * Closes the oldest connection that has no open call. If there is none, closes the oldest one that has only peer
+   * calls from a non-member node.
+   */
   #closeOne(): void {
     let anonymous: ServerHttp2Session | undefined;
     for (const [session, { clients, peers }] of this.#connections) {

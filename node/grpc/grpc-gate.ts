@@ -27,14 +27,15 @@ import type { Connection, Gate, GateRequest } from "../security/gate.js";
 import { ownerOf, authRevoked, type AuthContext } from "../security/auth-context.js";
 
 interface Rule {
-  /** If absent, any principal may open the call. */
+  /** The permission required for the call. If absent, any authenticated principal may make it. */
   readonly action?: string;
 }
 
 const RULES: ReadonlyMap<string, Rule> = new Map([
   // Database operations declare their own permissions.
   ...Object.values(databaseService).map(({ path }): [string, Rule] => [path, {}]),
-  // Clients use this for routing and connection probes, so it must never wait for an identity refresh (F6).
+  // GetTopology requires no permission. Clients use it for routing and connection probes, so it must never wait for an
+  // identity refresh (F6).
   [clusterService.GetTopology.path, {}],
   [clusterService.GetStatus.path, { action: "covey:Read" }],
 ]);
@@ -71,24 +72,25 @@ export function onAuthRevoked(call: { readonly metadata: Metadata }, end: () => 
 
 export interface GrpcGateOptions {
   readonly gate: Gate;
-  /** Notified of each connection on which a call is admitted. */
+  /** The gate marks a connection as authenticated here when it admits one of the connection's calls. */
   readonly unauthenticated: UnauthenticatedConnections;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-/** Creates the gate's interceptor. It must be the server's first one. */
+/** Creates the interceptor that runs the gate. It must come first in the server's interceptor list. */
 export function gateInterceptor(options: GrpcGateOptions): ServerInterceptor {
   return ({ path, responseStream }, call) =>
-    // The cast is safe, because grpc-js uses only the interface.
+    // The cast is safe, because grpc-js uses only the methods of `ServerInterceptingCallInterface`.
     isPeerCall(path, call)
       ? (call as ServerInterceptingCall)
       : new GatedCall(path, call, options).intercept(responseStream);
 }
 
 /**
- * Returns true for a store query from another node, which authenticates with its certificate (C2). Leaving this check
- * to the handler would let an unauthenticated caller send a whole message first.
+ * Returns true for a store query from another node, which authenticates with its certificate instead of a signature
+ * (C2). The certificate is checked here because the handler would run only after an unauthenticated caller had sent a
+ * whole message.
  */
 function isPeerCall(path: string, call: ServerInterceptingCallInterface): boolean {
   if (path !== storesService.Compare.path) return false;
@@ -140,8 +142,8 @@ class GatedCall {
               (error: unknown) => this.#refuse(error, metadata),
             );
           },
-          // Authorize again, because a unary call runs only now. It may have been opened long ago, or the node may have
-          // been frozen since (F6).
+          // A unary call executes at half-close, so authorize it again here. The call may have been opened long ago, or
+          // the node may have been frozen in the meantime (F6).
           onReceiveHalfClose: (next) => {
             const proceed = (): void => {
               if (this.#isStillAllowed()) next();
@@ -190,7 +192,7 @@ class GatedCall {
     let refusal: CoveyError | undefined;
     const deserialize = (bytes: Buffer): unknown => {
       if (refusal === undefined && !cpuBudget.admitDecoding()) {
-        // Earlier calls on a pipeline lose their responses, so their outcome is unknown.
+        // Refusing a pipeline drops the responses to its earlier calls, so report the outcome as unknown.
         refusal = cpuBudgetExhausted(this.#name === "Pipeline" ? "unknown" : "none");
         this.#refuse(refusal, metadata);
       }
@@ -207,8 +209,8 @@ class GatedCall {
   }
 
   /**
-   * Rechecks authorization and refuses the call if that fails. Database operations are authorized when they run
-   * instead.
+   * Rechecks the call's permission, and refuses the call if the check fails. Skips database operations, which are
+   * authorized when they run.
    */
   #isStillAllowed(): boolean {
     const action = RULES.get(this.#path)?.action;
@@ -236,7 +238,7 @@ class GatedCall {
       this.#call.sendStatus(
         serviceError(errorOfAttempt({ operation: this.#name, operationId, retry: true }, error)),
       );
-    // A call left open would occupy a client connection slot (grpc-connections.ts).
+    // Close the stream, because an open call would keep occupying a client connection slot (grpc-connections.ts).
     this.#stream.close();
     if (session?.destroyed === false && gate.mustClose(connectionOf(session.socket))) session.close();
   }

@@ -1,11 +1,11 @@
 /**
  * Limits the memory that gRPC clients can tie up outside the handlers. grpc-js buffers a message of up to 32 MiB until
  * its last byte arrives, and buffers a response until the client reads it, both without a time limit. This module
- * monitors every stream below grpc-js. It charges partial messages to the memory share for messages, and closes streams
- * that stall while receiving or sending.
+ * monitors every stream at the HTTP/2 level. It charges partial messages to the memory share for messages, and closes
+ * streams that stall while receiving or sending.
  *
  * Streams from cluster members are exempt, because node/peer has its own limits. Anyone can open a peer stream, so each
- * one is monitored until its hello proves that a member opened it.
+ * one is monitored until its hello message proves that it comes from a member.
  */
 import type { Server } from "@grpc/grpc-js";
 import {
@@ -49,11 +49,12 @@ const PIPELINE_PATH = "/covey.v1.Database/Pipeline";
 const PEER_STREAM_PATHS = "/covey.peer.v1.Peer/";
 /** Prefix of all node-to-node methods, including the peer streams. */
 const PEER_PATHS = "/covey.peer.v1.";
-/** Upper bound on the size of a hello. */
+/** Maximum size of the hello, the first message on a peer stream. */
 const PEER_FIRST_BYTES_MAX = 64 * 1024;
 
 /**
- * A message fragment shorter than this is charged `PIECE_MS` of CPU time, because the fixed overhead dominates (W9).
+ * Each message fragment shorter than this is charged `PIECE_MS` of CPU time, because tiny fragments cost mostly fixed
+ * overhead (W9).
  */
 const PIECE_BYTES_MIN = 64;
 const PIECE_MS = 0.01;
@@ -71,7 +72,7 @@ export class GrpcIntake {
     this.#options = options;
     const { connectionsMax, isMember } = options;
     const isMemberSession = (session: Http2Session): boolean => isMember(remoteOf(session));
-    // Allow one extra, for the new connection that evicts another.
+    // Allow one connection over the limit, so that a new connection can be accepted and then evict an old one.
     this.unauthenticated = new UnauthenticatedConnections(connectionsMax + 1);
     this.#connections = new GrpcConnections({
       connectionsMax,
@@ -110,7 +111,8 @@ export class GrpcIntake {
     const { ":path": path = "" } = headers;
     const attempt = attemptOf(path, headers);
     const from = path.startsWith(PEER_PATHS) ? "peers" : "clients";
-    // Without TLS, nodes have no certificate to authenticate with.
+    // Without TLS, nodes have no certificate to authenticate with, so treat any connection with a peer call as
+    // authenticated.
     if (from === "peers" && stream.session?.encrypted === false)
       this.unauthenticated.trust(stream.session.socket);
     if (from === "clients" && this.#connections.hasTooManyCalls(stream))
@@ -127,7 +129,10 @@ export class GrpcIntake {
   }
 }
 
-/** A unary stream receives one message, which stays charged to memory until the response is delivered. */
+/**
+ * Determines how a stream's memory is charged. A unary stream's single message stays charged until the response is
+ * delivered. Other streams are charged only for incomplete messages.
+ */
 type StreamKind = "unary" | "pipeline" | "peer";
 
 function kindOf(path: string): StreamKind {
@@ -136,8 +141,8 @@ function kindOf(path: string): StreamKind {
 }
 
 /**
- * Builds the attempt for a unary call, which does not say whether it is a retry. Pipeline calls carry that information
- * in their messages.
+ * Builds a `RequestAttempt` from a call's headers. Unary calls have no retry flag, so they are assumed to be retries.
+ * Pipeline calls carry the flag in their messages instead.
  */
 function attemptOf(path: string, headers: IncomingHttpHeaders): RequestAttempt {
   const operationId = headers[OPERATION_ID_METADATA];
@@ -172,7 +177,7 @@ class WatchedStream {
   #heldBytes = 0;
   /** Start time of the message being received, or undefined if there is none. */
   #receivingMs: number | undefined;
-  /** Start of the current send stall, during which the client has not read pending data. */
+  /** Time when the client stopped reading pending data, or undefined if sending is not stalled. */
   #sendingMs: number | undefined;
 
   constructor(stream: ServerHttp2Stream, { kind, attempt, owner }: WatchedCall, options: IntakeOptions) {
@@ -210,7 +215,7 @@ class WatchedStream {
     const { unfinishedBytes } = this.#framing;
     const isUnary = this.#kind === "unary";
     if (!isUnary) {
-      // Any bytes after the end of a message start the next one, so restart the timer.
+      // Restart the receive timer whenever a message completes. Any remaining bytes belong to the next message.
       if (this.#framing.finished > finished) this.#receivingMs = undefined;
       if (unfinishedBytes > 0) this.#receivingMs ??= this.#options.clock.monotonicMs();
     }
@@ -239,7 +244,9 @@ class WatchedStream {
     return this.#isMember;
   }
 
-  /** Sets the memory charged for this stream to `bytes`. Returns false if that does not fit. */
+  /**
+   * Sets the memory charged for this stream to `bytes`. Returns false if the memory share has no room for the increase.
+   */
   #hold(bytes: number): boolean {
     const more = bytes - this.#heldBytes;
     if (more === 0) return true;

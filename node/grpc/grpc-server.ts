@@ -28,8 +28,8 @@ export interface GrpcService {
 }
 
 /**
- * Methods that implement gRPC directly on the HTTP/2 stream, keyed by path. Their calls pass through the intake but
- * bypass the gate.
+ * Handlers that bypass grpc-js and speak gRPC directly on the HTTP/2 stream, keyed by path. `GrpcIntake` still limits
+ * their calls, but the gate does not check them.
  */
 export type BareMethods = ReadonlyMap<string, (stream: ServerHttp2Stream) => void>;
 
@@ -55,7 +55,10 @@ export interface GrpcServer {
   start(): Promise<{ port: number }>;
   /** Stops accepting connections and calls. Calls in flight continue. */
   drain(): void;
-  /** Starts the drain if necessary, and resolves when the last call has ended, at most `shutdownGraceMs` later. */
+  /**
+   * Starts draining if it has not started yet, and resolves when the last call has ended. Calls still open after
+   * `shutdownGraceMs` are aborted.
+   */
   stop(): Promise<void>;
 }
 
@@ -70,7 +73,7 @@ const OPTIONS: ServerOptions = {
 };
 
 export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
-  // grpc-js would print errors to stderr that it also returns to us, and we report them more clearly.
+  // Silence grpc-js. It would print errors to stderr that it also returns to us, and we report them more clearly.
   setLogVerbosity(logVerbosity.NONE);
   const server = new Server({
     ...OPTIONS,
@@ -88,7 +91,8 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   return {
     start: async () => {
       const bound = await bind(server, options);
-      // This runs in the same event-loop turn as the bind, so no connection has been accepted yet.
+      // Install the connection hooks now. This runs in the same event-loop turn as the bind, so no connection has been
+      // accepted yet.
       const { tls, intake, bareMethods } = options;
       if (bareMethods !== undefined) for (const one of http2ServersOf(server)) serveBare(one, bareMethods);
       if (tls !== undefined)
@@ -110,7 +114,7 @@ export function serveBare(server: Http2Server, methods: BareMethods): void {
   server.removeAllListeners("stream");
   server.on("stream", (stream, headers) => {
     const method = methods.get(headers[":path"] ?? "");
-    // Leave other content types, which a web page could send, for grpc-js to reject.
+    // Handle only gRPC content types. Anything else could come from a web page, and goes to grpc-js to be rejected.
     if (method !== undefined && headers["content-type"]?.startsWith("application/grpc")) method(stream);
     else for (const listener of listeners) listener.call(server, stream, headers);
   });
@@ -138,7 +142,7 @@ function shutDown(server: Server, options: GrpcServerOptions): Promise<void> {
   return new Promise((resolve, reject) => {
     const cancel = options.clock.after(options.shutdownGraceMs, () => {
       server.forceShutdown();
-      // A closed session's socket stays open until the other end closes it.
+      // Close the sockets too, because a closed session's socket otherwise stays open until the other end closes it.
       options.intake?.unauthenticated.closeAll();
     });
     server.tryShutdown((error) => {

@@ -1,7 +1,7 @@
 /**
  * Implements Database.Pipeline, which receives frames of calls and returns frames of replies. Calls run concurrently.
- * All replies that become ready in one event-loop turn are sent as one frame, because a frame costs far more than a
- * reply.
+ * All replies that become ready in one event-loop turn are batched into one frame, because the overhead per frame is
+ * far higher than the cost per reply.
  *
  * The number of calls in flight on a stream is limited, and further calls are refused immediately. Frame size is
  * limited too. If a client stops reading replies, the server stops reading its calls, so only the replies to calls
@@ -95,8 +95,8 @@ class PipelineStream {
       messages: options.memory.messages.of(owner),
       responses: options.memory.responses.of(owner),
     };
-    // Drain instead of aborting. A write that lost its reply would be retried in the next session, possibly as another
-    // principal (A5).
+    // When the credentials expire, drain the stream instead of aborting it. If a write lost its reply, the client would
+    // retry it in a new session, possibly as a different principal (A5).
     onAuthRevoked(stream, () => this.drain(authRevoked()));
     this.#options = options;
     this.#onClosed = onClosed;
@@ -141,7 +141,10 @@ class PipelineStream {
     this.#stream.pause();
   }
 
-  /** Yields to other clients, because one socket read can deliver a million calls (W8). */
+  /**
+   * Pauses the stream until the end of the turn so that other clients get served. A single socket read can deliver a
+   * million calls (W8).
+   */
   #pauseForOthers(): void {
     this.#callsSincePause = 0;
     this.#stream.pause();
@@ -190,7 +193,7 @@ class PipelineStream {
         },
         (thrown: CoveyError) => {
           const error = errorMessage(thrown);
-          // A failed condition can return items.
+          // Charge the error details to memory too, because a failed condition check can return items.
           this.#hold(holdResponse(responses, error.details?.length ?? 0));
           this.#finish({ id: call.id!, error }, call);
         },

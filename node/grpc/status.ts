@@ -39,8 +39,9 @@ const STATUS: Readonly<Record<ErrorCode, status>> = {
 };
 
 /**
- * Many gRPC libraries accept only 8 KiB of metadata, and lose a call's status if it has more. The base64-encoded error
- * and the percent-encoded status text must both fit in that. The codes of 100 cancellation reasons always fit.
+ * Size limits for the encoded error and the status text. Many gRPC libraries lose a call's status if its metadata
+ * exceeds 8 KiB, so the base64-encoded error and the percent-encoded text must fit in that together. There is always
+ * room for the codes of 100 cancellation reasons.
  */
 const ERROR_BYTES_MAX = 5_000;
 const TEXT_BYTES_MAX = 350;
@@ -64,8 +65,8 @@ export function serviceError(error: CoveyError): Pick<ServiceError, "code" | "de
 }
 
 /**
- * Encodes the error, dropping as little as possible to fit: first the end of the message, then the reasons' messages,
- * then items.
+ * Encodes the error within `ERROR_BYTES_MAX`, dropping as little as possible: first the end of the message, then the
+ * messages of the cancellation reasons, then the returned items.
  */
 function encodeForMetadata(error: CoveyError): Buffer {
   const whole = errorMessage(error);

@@ -1,7 +1,7 @@
 /**
- * Selects the client's preferred compression (RFC 9110, section 12.5.3). DynamoDB, as recorded at the end of 2025, is
- * more lenient than the RFC: it never treats `identity` as a preference, and it reads a weight that is non-numeric or
- * above 1 as 1.
+ * Selects the client's preferred compression (RFC 9110, section 12.5.3). This follows DynamoDB's behavior as observed
+ * in late 2025, which is more lenient than the RFC: `identity` is never treated as a preference, and a weight that is
+ * non-numeric or above 1 counts as 1.
  */
 import type { Coding } from "./compression.js";
 

@@ -1,6 +1,6 @@
 /**
- * Compresses and decompresses gzip and deflate. Decompression reserves memory first and stops at the size limit for
- * uncompressed requests.
+ * Compresses and decompresses bodies with gzip or deflate. Decompression reserves its memory in advance, and its output
+ * has the same size limit as an uncompressed request.
  */
 import { promisify } from "node:util";
 import { constants, deflate, gunzip, gzip, inflate } from "node:zlib";
@@ -22,7 +22,10 @@ const GZIP_BYTES_MIN = 18;
 const EXPANSION_MAX = 1_032;
 /** Assumed compression ratio for deflate bodies, which do not state their original length. */
 const EXPANSION_USUAL = 16;
-/** Approximate zlib decompression speed. It cannot be measured, because zlib runs on another thread. */
+/**
+ * Approximate zlib decompression speed, used to estimate CPU time. The actual time cannot be measured, because zlib
+ * runs on another thread.
+ */
 const BYTES_PER_MS = 1_000_000;
 
 /** The memory share and CPU budget that decompression is charged to. */
@@ -67,7 +70,10 @@ function claimedBytes(body: Buffer): number {
   return bytes;
 }
 
-/** Resolves to `undefined`, with no memory charged, if the result exceeds `bytesMax`. */
+/**
+ * Decompresses `body` and charges the result to `memory`. Resolves to `undefined`, with no memory charged, if the
+ * result would exceed `bytesMax`.
+ */
 async function unpack(
   body: Buffer,
   coding: Coding,
@@ -93,7 +99,10 @@ function notPacked(coding: Coding, cause?: unknown): CoveyError {
   return broken(`The body is not valid ${coding}`, cause);
 }
 
-/** This is a client error, but DynamoDB responds to it with status 500. */
+/**
+ * Creates the error for a body that cannot be decoded. It is the client's fault, but DynamoDB responds with status 500,
+ * so we do too.
+ */
 function broken(message: string, cause?: unknown): CoveyError {
   return new CoveyError("InternalServerError", message, { cause });
 }

@@ -1,4 +1,7 @@
-/** DynamoDB accepts this type, but treats a request as a foreign protocol if the body is not JSON. */
+/**
+ * DynamoDB accepts this content type. If the body is not valid JSON, though, it responds with its 404 page for unknown
+ * protocols instead of a SerializationException.
+ */
 export const JSON_1_1 = "application/x-amz-json-1.1";
 
 /** The content types that DynamoDB accepts. All carry the same JSON, and the response uses the request's type. */

@@ -46,7 +46,7 @@ export interface HandlerOptions {
   readonly database: Pick<Database, "operations" | "execute">;
   readonly clock: Clock;
   /**
-   * Returns the earliest monotonic time at which the current request can have arrived (see
+   * Returns the earliest monotonic time at which the current request could have arrived (see
    * replication/requests/arrivals.ts).
    */
   readonly arrivedMs: () => number;
@@ -58,7 +58,7 @@ export interface HandlerOptions {
   readonly memory: MemoryAccount;
   readonly unauthenticated: UnauthenticatedConnections;
   readonly authentication: Authentication;
-  /** Required with `verify`. */
+  /** Required if `authentication` is "verify". */
   readonly gate?: Gate | undefined;
   /** Absent if the node has no cluster secret, and therefore no identities. */
   readonly iam?: Pick<IamApi, "handle"> | undefined;
@@ -74,8 +74,8 @@ export interface Post {
   readonly url: string;
   readonly connection: Connection;
   /**
-   * Reads the raw body and charges its length to `memory`. Throws or rejects with RequestTooLarge, RequestAborted, or
-   * the error from a full `memory`. Nothing stays charged after an error.
+   * Reads the raw body and charges its length to `memory`. Throws or rejects with RequestTooLarge or RequestAborted, or
+   * with a throttling error if `memory` is full. Nothing stays charged after an error.
    */
   readonly readBody: (memory: MemoryShare) => Buffer | Promise<Buffer>;
 }
@@ -243,7 +243,7 @@ export class DynamoDbHandler {
       }
       problem = thrown instanceof Error ? thrown.name : "unknown";
       response = this.#closeIfFlooding(post.connection, this.#failure(exchange, recorder, thrown));
-      // A failed condition can return items.
+      // Charge the error response to memory too, because a failed condition check can return items.
       heldBytes = holdResponse(memory.responses.of(owner), response.body.length);
     } finally {
       requests.release(bytesTaken);
@@ -270,7 +270,7 @@ export class DynamoDbHandler {
     return why === undefined ? undefined : new CoveyError("AccessDeniedException", why);
   }
 
-  /** Runs the checks in DynamoDB's order, then executes the request. Errors from both propagate. */
+  /** Validates the request in the same order as DynamoDB, then executes it. The caller handles any errors. */
   #respond(
     exchange: Exchange,
     target: Target | undefined,
@@ -422,7 +422,10 @@ function headOf({ post, operation: name = "unknown", iam, requestId }: Exchange)
   return { method: "POST", url, rawHeaders: headers.raw, services, connection, name, requestId };
 }
 
-/** Returns undefined if the body is not a JSON object. Over HTTP, DynamoDB gives no reason. */
+/**
+ * Parses the body, or returns undefined if it is not a JSON object. The parser's message is discarded, because
+ * DynamoDB's HTTP response does not include one.
+ */
 function inputOf(body: Buffer): Record<string, unknown> | undefined {
   try {
     return parseInput(body);
@@ -441,5 +444,5 @@ function text(
   return { status, contentType, body: Buffer.from(body), headers };
 }
 
-/** DynamoDB's response to any request that is not in its protocol. */
+/** DynamoDB's response to a request that does not use its protocol. */
 const UNKNOWN_PAGE: HttpResponse = text(404, "application/xml", "<UnknownOperationException/>\n");

@@ -69,8 +69,9 @@ export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbSe
 }
 
 /**
- * Returns the memory limit for unverified bodies: half of the share, or less while principals use much of it. Otherwise
- * a principal could fill the rest through unauthenticated connections.
+ * Returns the memory limit for bodies whose signature is not yet verified. It is half of the share, and shrinks as
+ * authenticated requests use up the share. With a fixed limit, a principal could fill the remaining memory through
+ * unauthenticated connections.
  */
 function unverifiedBytesMax({ bytesMax, freeBytes }: MemoryShare, heldBytes: number): number {
   return Math.max(bytesMax / 16, Math.min(bytesMax / 2, (3 / 4) * (freeBytes + heldBytes)));

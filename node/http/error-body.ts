@@ -8,7 +8,7 @@ import type { CoveyError, ErrorCode } from "../../core/errors.js";
 interface WireForm {
   readonly status: number;
   readonly type: string;
-  /** DynamoDB's API models use both spellings. */
+  /** Name of the message field. Its capitalization varies by error type in DynamoDB's API. */
   readonly messageMember: "message" | "Message";
 }
 

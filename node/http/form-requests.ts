@@ -7,7 +7,7 @@ import { RequestTooLarge } from "./request-body.js";
 import type { RequestHeaders } from "./request-headers.js";
 import type { HttpResponse } from "./response.js";
 
-/** Large enough for the longest policy that IAM accepts, percent-encoded. */
+/** Size limit for a form body. It fits the longest policy that IAM accepts, after percent-encoding. */
 const FORM_BYTES_MAX = 512 * 1024;
 
 export function isForm({ target, contentType = "" }: RequestHeaders): boolean {
@@ -37,8 +37,9 @@ export async function handleForm(
 }
 
 /**
- * Renews the auth context before each permission check. An action waits for the latest identities, and with its
- * original permissions it could undo its caller's revocation (U6).
+ * Wraps `authorize` to reload the caller's permissions before each check. An IAM action first waits for the latest
+ * identities. If it then ran with its original permissions, a caller who had just been revoked could undo the
+ * revocation (U6).
  */
 function renewing(auth: AuthContext): Authorize | undefined {
   const { authorize } = auth;

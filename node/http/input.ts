@@ -4,8 +4,8 @@ import { CoveyError, validationError } from "../../core/errors.js";
 import { LONG_NAME_LENGTH, LONG_NAMES_MAX } from "../../proto/services.js";
 
 /**
- * Limits parsing cost, which depends on the number of values rather than bytes and is paid before authorization (W8).
- * No valid item has this many values.
+ * Maximum number of JSON values in a request. Parsing happens before authorization, and its cost depends on the number
+ * of values rather than on bytes (W8). No valid item has this many values.
  */
 const VALUES_MAX = 1_000_000;
 const [QUOTE, BACKSLASH, COMMA, BRACE, BRACKET, COLON] = Buffer.from('"\\,{[:');
@@ -16,7 +16,7 @@ const [QUOTE, BACKSLASH, COMMA, BRACE, BRACKET, COLON] = Buffer.from('"\\,{[:');
  */
 export function parseInput(body: Buffer): Record<string, unknown> {
   if (body.length === 0) throw unreadable("The request has no body; it must be a JSON object");
-  // Decoding would silently replace invalid UTF-8, so the stored data would differ from what was sent.
+  // Reject invalid UTF-8. Decoding would silently replace it, so the stored data would differ from what was sent.
   if (!isUtf8(body)) throw unreadable("The body is not valid UTF-8");
   if (body.length > 2 * VALUES_MAX) checkCounts(body);
   let input: unknown;

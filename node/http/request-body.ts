@@ -6,13 +6,16 @@ import type { IncomingMessage } from "node:http";
 import type { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 
-/** How much is read before the connection is closed, as a multiple of the size limit. */
+/** An oversized body is discarded up to this multiple of the size limit. Beyond that, the connection is closed. */
 const DISCARDED_FACTOR = 4;
 /**
  * Chunks are merged in groups of this size, because even a one-byte chunk has about 200 bytes of unaccounted overhead.
  */
 const PIECES_JOINED = 256;
-/** Each chunk also costs CPU. A body may have this many chunks, plus one per `BYTES_PER_PIECE` bytes (W7). */
+/**
+ * Limits the number of chunks, because each one costs CPU. A body may have this many, plus one for every
+ * `BYTES_PER_PIECE` bytes (W7).
+ */
 const PIECES_FREE = 8_192;
 const BYTES_PER_PIECE = 64;
 
@@ -39,8 +42,8 @@ export class RequestAborted extends Error {
 /**
  * Resolves to the raw body. Its length is charged to `memory`, and the caller must release it.
  *
- * Rejects with RequestTooLarge, RequestAborted, or the error from a full `memory`. Nothing stays charged after an
- * error.
+ * Rejects with RequestTooLarge or RequestAborted, or with a ThrottlingException if `memory` is full. Nothing stays
+ * charged after an error.
  */
 export function readBody(
   request: IncomingMessage,
@@ -64,7 +67,7 @@ export function readBody(
     let piecesSeen = 0;
     let bytesSeen = 0;
     let bytesTaken = 0;
-    /** Set once the body is being discarded. */
+    /** The error to reject with. Once it is set, the rest of the body is discarded. */
     let refusal: Error | undefined;
     let complete = false;
 

@@ -47,7 +47,7 @@ export function noHeaders(): RequestHeaders {
   };
 }
 
-/** `raw` alternates names and values, as `IncomingMessage.rawHeaders` does. */
+/** Extracts the headers from `raw`, a list of alternating names and values like `IncomingMessage.rawHeaders`. */
 export function readRequestHeaders(raw: readonly string[]): RequestHeaders {
   const headers = noHeaders();
   for (let i = 0; i + 1 < raw.length; i += 2) addHeader(headers, raw[i]!.toLowerCase(), raw[i + 1]!);

@@ -34,6 +34,6 @@ export function deliverResponse(
     memory.responses.of(owner).release(heldBytes);
   };
   response.once("finish", end);
-  // A response queued behind another on the same connection gets no event when the socket closes.
+  // Listen on the socket too, because a response that is queued behind another emits no event when the socket closes.
   socket.once("close", end);
 }

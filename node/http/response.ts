@@ -24,7 +24,7 @@ export interface HttpResponse {
 
 /** A response together with its per-request metadata. */
 export interface Reply {
-  /** 52 characters. */
+  /** The 52-character value of the `x-amzn-RequestId` header. */
   readonly requestId: string;
   /** Value of the Date header. */
   readonly date: string;

@@ -1,10 +1,11 @@
 /**
- * Determines whether an SDK request may have an earlier attempt in flight (R11). SDKs number their attempts and retry
- * throttled calls. If this node refused all earlier attempts itself, none is in flight and the next one counts as a
- * first attempt. If that is refused too, the client gets a throttling error instead of an unknown outcome.
+ * Determines whether an earlier attempt at an SDK request may still be in flight (R11). SDKs number their attempts and
+ * retry throttled calls. If this node itself refused all earlier attempts, none can be in flight, so the next attempt
+ * is treated as the first. If that attempt is refused too, the client gets a throttling error instead of an unknown
+ * outcome.
  *
- * This node does not know about refusals by other nodes. In that case a refused retry reports an unknown outcome, which
- * is always safe.
+ * A node cannot see refusals by other nodes. If another node refused an earlier attempt, a refused retry reports an
+ * unknown outcome, which is always safe.
  */
 import { scopedId } from "../../access/signatures/client-scope.js";
 import { BoundedMap } from "../../core/bounded-map.js";
@@ -23,8 +24,8 @@ export interface SdkAttempt extends RequestAttempt {
 
 export class SdkAttempts {
   /**
-   * Number of consecutive attempts, starting with the first, that this node has refused for each call. Ordered by
-   * latest refusal.
+   * For each call, how many attempts in a row this node has refused, counting from attempt 1. Ordered by the time of
+   * the latest refusal.
    */
   readonly #refused: BoundedMap<OperationId, number>;
 
@@ -37,7 +38,7 @@ export class SdkAttempts {
     const operationId = scopedId(scope, operationIdOf(headers));
     const number = attemptNumber(headers);
     const isFirst = number === 1 || (number !== undefined && this.#refusedBefore(operationId) === number - 1);
-    // When in doubt, assume a retry. Mistaking a first attempt for one costs little.
+    // When in doubt, assume a retry. Treating a first attempt as a retry costs little.
     return { operation, operationId, retry: !isFirst, number };
   }
 
@@ -54,7 +55,10 @@ export class SdkAttempts {
   }
 }
 
-/** An overlong id cannot come from an SDK, so the write runs without one. */
+/**
+ * Returns the SDK's invocation id as the operation id. An overlong id cannot have come from an SDK and is ignored, so
+ * the write runs without an id.
+ */
 function operationIdOf({ invocationId }: RequestHeaders): OperationId | undefined {
   if (invocationId === undefined || invocationId === "") return undefined;
   return invocationId.length <= OPERATION_ID_LENGTH_MAX ? invocationId : undefined;

@@ -1,7 +1,7 @@
 /**
- * Maps the `X-Amz-Target` header to an operation with one lookup per request. The table has only the operations that
- * the database implements. An unimplemented operation gets DynamoDB's error for unknown operations, with a message
- * added.
+ * Maps the `X-Amz-Target` header to an operation with one lookup per request. Only operations that the database
+ * implements are included. An unimplemented operation gets DynamoDB's UnknownOperationException, with an explanatory
+ * message added.
  */
 import { operationNamed } from "../../database/operations/index.js";
 import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";

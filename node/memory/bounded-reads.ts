@@ -52,7 +52,10 @@ export class BoundedReads implements Pick<Database, "operations" | "execute"> {
     });
   }
 
-  /** A write cannot be rejected once it has run, so check beforehand that its response will fit. */
+  /**
+   * Throws a ThrottlingException unless the response will fit in memory. Writes need this check up front, because they
+   * cannot be rejected after they have run.
+   */
   #requireRoomForResponse(bytes: number): void {
     const responses = this.#responses;
     if (!responses.fits(Math.min(bytes, responses.bytesMax / 2)))

@@ -2,13 +2,16 @@
 import { effectOf } from "../../database/operations/index.js";
 import type { MemoryShare } from "./memory-share.js";
 
-/** Shorter responses are not counted, because the socket accepts them immediately or there are few of them. */
+/**
+ * Smaller responses are not charged to memory. The socket usually accepts them immediately, and otherwise only a few
+ * can pile up.
+ */
 const COUNTED_BYTES_MIN = 16 * 1024;
 
 /**
  * Charges a response to memory and returns the number of bytes to release after delivery. Throws a ThrottlingException
- * if a read's response does not fit. A write's response is always accepted, because it reports the outcome. So is an
- * error response, for which `operation` is omitted.
+ * if the response to a read does not fit. The response to a write is always accepted, because the client needs to learn
+ * the outcome. Error responses are always accepted too; omit `operation` for them.
  */
 export function holdResponse(
   responses: MemoryShare,

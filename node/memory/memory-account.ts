@@ -9,7 +9,7 @@ import type { Registry } from "prom-client";
 import { metricsOf, type Sample } from "../metrics/collectors.js";
 import { MemoryShare } from "./memory-share.js";
 
-/** Shares are measured in eighths of the limit. The largest decompressed request must fit in the smallest share. */
+/** Shares are measured in eighths of the memory limit. The largest decompressed request must fit in one eighth. */
 const PARTS = 8;
 
 export class MemoryAccount {

@@ -1,13 +1,14 @@
 /** Tracks one kind of buffered data against a byte limit. Reservations that do not fit are refused immediately. */
 import { throttled } from "../../core/errors.js";
 
-/** Larger reservations may not use the last eighth of a share, which is kept for small ones. */
+/** Reservations larger than this cannot use the last eighth of a share, which is kept for small ones. */
 const SMALL_BYTES_MAX = 64 * 1024;
 /**
- * A principal may hold at most this multiple of the remaining free memory, not counting its current reservation (W10).
+ * A principal's reservation is refused if it already holds more than this multiple of the memory that would be left
+ * free (W10).
  */
 const HELD_PER_FREE = 2;
-/** Once there are this many per-principal parts, empty ones are dropped. */
+/** Once this many principals have a sub-share, the empty sub-shares are dropped. */
 const PARTS_KEPT = 10_000;
 
 export class MemoryShare {
@@ -32,14 +33,14 @@ export class MemoryShare {
     return this.#bytes;
   }
 
-  /** Bytes still available to large reservations. Negative if small ones have used part of their reserve. */
+  /** Bytes still available for large reservations. Negative if small reservations have used some of the last eighth. */
   get freeBytes(): number {
     return this.#largeBytesMax - (this.#whole ?? this).#bytes;
   }
 
   /**
-   * Returns one user's or role's part of the share, which always leaves room for others. Bytes must be released to the
-   * part that they were charged to.
+   * Returns the sub-share for one user or role, which is limited so that others always have room. Bytes must be
+   * released to the same sub-share that they were charged to.
    */
   of(owner: string | undefined): MemoryShare {
     if (owner === undefined || owner === "") return this;
@@ -54,8 +55,8 @@ export class MemoryShare {
   }
 
   /**
-   * Returns true if `bytes` more fit, and otherwise counts a refusal. `before` is the amount already reserved for the
-   * same buffer.
+   * Returns true if there is room for `bytes` more. Otherwise counts a refusal and returns false. `before` is the
+   * amount already reserved for the same buffer.
    */
   fits(bytes: number, before: number = 0): boolean {
     const bytesMax = before + bytes > SMALL_BYTES_MAX ? this.#largeBytesMax : this.bytesMax;

@@ -13,8 +13,8 @@ type MetricValue = number | readonly Sample[];
 export type AddMetric = (name: string, help: string, read: () => MetricValue | Promise<MetricValue>) => void;
 
 /**
- * Returns a function that registers metrics of one type. The registry only needs to collect samples from a metric, but
- * its types accept only prom-client's own classes, hence the cast.
+ * Returns a function that registers metrics of one type. The cast is needed because the registry's types accept only
+ * prom-client's own classes, although any object that can return samples works.
  */
 export function metricsOf(registry: Registry, type: "gauge" | "counter" | "histogram"): AddMetric {
   return (name, help, read) => {

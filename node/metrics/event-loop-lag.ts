@@ -1,7 +1,7 @@
 /**
  * Event-loop lag metrics, under prom-client's names. prom-client's own sampler wakes the process 100 times a second,
- * which is most of an idle node's CPU use. This one samples more often the busier the process is. A pause may be
- * under-reported by up to one sampling interval.
+ * which accounts for most of an idle node's CPU use. This sampler adapts its rate to how busy the process is. A pause
+ * may be under-reported by up to one sampling interval.
  */
 import { createHistogram, performance } from "node:perf_hooks";
 import type { Registry } from "prom-client";
@@ -10,7 +10,7 @@ import { PHASE_MS } from "../../core/system.js";
 import { metricsOf } from "./collectors.js";
 
 const POLL_MS = { idle: 250, working: 100, busy: 20 };
-/** Event-loop utilization since the last sample above which each sampling interval applies. */
+/** Event-loop utilization thresholds for switching to the shorter intervals in `POLL_MS`. */
 const UTILIZATION_MIN = { working: 0.03, busy: 0.3 };
 const PREFIX = "nodejs_eventloop_lag";
 const NS_PER_MS = 1e6;
@@ -48,11 +48,11 @@ export function registerEventLoopLag(registry: Registry): void {
   recorded("p99", "The 99th percentile of the recorded event loop delays.");
 }
 
-/** Repeatedly calls `seen` with the timer's delay in milliseconds. */
+/** Runs a repeating timer and calls `seen` with how late it fired, in milliseconds. */
 function poll(seen: (lagMs: number) => void, intervalMs = POLL_MS.idle): void {
   const startMs = performance.now();
   const idleMs = performance.nodeTiming.idleTime;
-  // Align with the node's other intervals to share wakeups. Timers can fire up to a millisecond early.
+  // Align with the node's other timers, so that they share wakeups. Add 1 ms because a timer can fire that much early.
   const dueMs = nextMultiple(startMs + 1, intervalMs, PHASE_MS);
   const onTimer = (): void => {
     const nowMs = performance.now();

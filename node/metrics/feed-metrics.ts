@@ -1,4 +1,4 @@
-/** Metrics for this node's pending and delivered global index changes. */
+/** Metrics for the changes that this node has queued for, or sent to, global indexes. */
 import type { Registry } from "prom-client";
 import type { Jobs } from "../../database/jobs/jobs.js";
 import { metricsOf } from "./collectors.js";

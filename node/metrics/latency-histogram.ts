@@ -1,7 +1,7 @@
 /**
- * A latency histogram where an observation costs tens of nanoseconds: a few comparisons and two additions on
- * preallocated arrays. prom-client's histogram hashes its labels on every observation, which adds measurably to a
- * request.
+ * A latency histogram that records a value in tens of nanoseconds, using a few comparisons and two additions on
+ * preallocated arrays. prom-client's histogram hashes its labels on every observation, which measurably slows down
+ * requests.
  */
 import type { Sample } from "./collectors.js";
 

@@ -14,7 +14,10 @@ export interface Metrics {
   readonly tables: TableMetrics;
 }
 
-/** Removed because they only sum other metrics and their names use the suffix reserved for counters. */
+/**
+ * Default metrics that are removed. They are only sums of other metrics, and their `_total` suffix is reserved for
+ * counters.
+ */
 const REDUNDANT = [
   "nodejs_active_handles_total",
   "nodejs_active_requests_total",

@@ -2,7 +2,8 @@
  * Request latency and error metrics, by protocol and operation. Each server fetches one recorder per operation at
  * startup, so requests need no lookup.
  *
- * Label cardinality is bounded, because operations are limited to those that a server offers and codes to `ErrorCode`.
+ * Label cardinality is bounded, because the operation is always one that a server offers and the code is always an
+ * `ErrorCode`.
  */
 import type { Registry } from "prom-client";
 import { metricsOf, type Sample } from "./collectors.js";

@@ -10,7 +10,10 @@ import { pause } from "../../core/pause.js";
 const REST_FACTOR = 4;
 const REST_MS_MAX = 250;
 
-/** Returns a function that resolves to the text of a rendering that began after the call. */
+/**
+ * Returns a function that resolves to the metrics text. The text is always rendered after the call, so it is never
+ * stale.
+ */
 export function sharedScrape(registry: Pick<Registry, "metrics">, clock: Clock): () => Promise<Buffer> {
   let next: Promise<Buffer> | undefined;
   let restsUntilMs = -Infinity;

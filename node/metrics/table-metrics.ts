@@ -13,7 +13,7 @@ const OTHER = "(other)";
 /** A table that has been idle for this long may be evicted to make room for another. */
 const IDLE_MS = 3_600_000;
 
-/** Fewer buckets than the per-operation histogram, because there are many more series. */
+/** These histograms have fewer buckets than the per-operation one, because there are many more of them. */
 const DURATION_BOUNDS_SECONDS = [0.001, 0.005, 0.025, 0.1, 0.5, 2.5, 10];
 /** Buckets range from one second to one day, the retention time of stream records. */
 const AGE_BOUNDS_SECONDS = [1, 10, 60, 600, 3_600, 21_600, 86_400];
@@ -31,7 +31,10 @@ class TableStats {
   readonly streamAge = new LatencyHistogram(AGE_BOUNDS_SECONDS);
   readUnits = 0;
   writtenUnits = 0;
-  /** `isUsed` is true if the table was used since the last scrape. `usedMs` is when a scrape last found it used. */
+  /**
+   * `isUsed` is true if the table has been used since the last scrape. `usedMs` is the time of the last scrape at which
+   * `isUsed` was true.
+   */
   isUsed = true;
   usedMs = 0;
 }

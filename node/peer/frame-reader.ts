@@ -15,12 +15,12 @@ export interface Frame {
   readonly kind: "frame";
   readonly hello: Hello | undefined;
   readonly goodbye: Goodbye | undefined;
-  /** 0 if the frame has none. */
+  /** The ping and pong sequence numbers, or 0 if absent. */
   readonly ping: number;
   readonly pong: number;
   readonly bulkWanted: boolean;
   readonly messages: readonly PeerMessage[];
-  /** Record field numbers of the messages whose kind this version does not know. */
+  /** For each message of a kind that this version does not know, its field number in Record. */
   readonly unknown: readonly number[];
 }
 
@@ -89,7 +89,7 @@ function readGoodbye(from: WireReader): Goodbye {
   return { reason: GOODBYE_REASONS[reason] ?? "unspecified", detail };
 }
 
-/** Hellos and goodbyes are rare, so they are decoded with protobufjs. */
+/** Decodes a hello or goodbye. They are rare, so the slower protobufjs decoder is good enough. */
 function readSignal<T>(type: { decode(bytes: Uint8Array): T }, from: WireReader): T {
   const bytes = from.bytes();
   if (bytes.length > SIGNAL_BYTES_MAX) throw new WireError(`hello or goodbye of ${bytes.length} bytes`);

@@ -1,6 +1,7 @@
 /**
  * Collects outgoing messages for one peer into a peer.proto frame. Messages are encoded when they are queued, not when
- * the frame is flushed, so the queue limit counts real bytes and no message object outlives its turn.
+ * the frame is flushed. This lets the queue limit count actual bytes, and no message object is retained beyond the
+ * current event-loop turn.
  */
 import { ByteWriter } from "../../core/byte-writer.js";
 import { covey } from "../../proto/generated/covey.js";
@@ -10,7 +11,7 @@ import { FRAME } from "./peer-fields.js";
 import { TEXT_LENGTH_MAX } from "./peer-limits.js";
 import { RecordWriter } from "./record-writer.js";
 
-/** Initial buffer size, to which it also shrinks back. It fits a frame of 32 typical writes. */
+/** Initial buffer size, which fits a frame of 32 typical writes. A buffer that has grown shrinks back to this size. */
 const BUFFER_BYTES = 16_384;
 
 export class FrameWriter {
@@ -56,7 +57,7 @@ export class FrameWriter {
     this.#fields.optionalBytes(FRAME.goodbye, covey.peer.v1.Goodbye.encode({ reason, detail }).finish());
   }
 
-  /** `number` is at least 1. */
+  /** Adds a ping. `number` must be at least 1. */
   ping(number: number): void {
     this.#fields.unsigned(FRAME.ping, number);
   }

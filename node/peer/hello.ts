@@ -13,10 +13,13 @@ export interface Hello extends StoreStart {
   readonly clusterId: ClusterId;
   readonly nodeId: NodeId;
   readonly bootCount: number;
-  /** If two nodes have two streams of the same kind, the one with the greater (bootCount, attempt) wins. */
+  /**
+   * The opener's connection attempt number. If two nodes have two streams of the same kind, the stream with the greater
+   * (bootCount, attempt) is kept.
+   */
   readonly attempt: number;
   readonly targetNodeId: NodeId;
-  /** Empty to accept any store. */
+  /** The store id that the sender expects the receiver to have, or empty to accept any. */
   readonly targetStoreId: StoreId;
   readonly capabilities: string[];
   /** Proves the sender's node id (core/node-key.ts). Empty for a node without a key. */
@@ -58,7 +61,7 @@ export interface Expectation {
   /** The expected peer, or `undefined` if the sender is not a known peer. */
   readonly peer: { readonly nodeId: NodeId; readonly storeId: StoreId | undefined } | undefined;
   readonly isFenced: (storeId: StoreId) => boolean;
-  /** Returns true if the peer started from an older copy of its store than this node remembers (R16). */
+  /** Returns true if the peer started from an outdated copy of its store, according to this node's records (R16). */
   readonly isOutdated: (start: StoreStart) => boolean;
 }
 
@@ -68,8 +71,8 @@ export function signHello(hello: Omit<Hello, "proof">, key: NodeKey | undefined)
 }
 
 /**
- * Returns the signed fields. They cover everything that authorizes the stream, including the receiver, so a hello
- * cannot be replayed to another node.
+ * Returns the bytes that a hello's signature covers. They include every field that authorizes the stream, and the
+ * receiver's id, so that a hello cannot be replayed to another node.
  */
 function statementOf(hello: Omit<Hello, "proof">): Uint8Array {
   const { clusterId, nodeId, storeId, bootCount, attempt, targetNodeId } = hello;
@@ -119,8 +122,8 @@ export function validateHello(
   if (peer.storeId !== undefined && hello.storeId !== peer.storeId) {
     return refusal("wrongStore", `node ${hello.nodeId} has store ${hello.storeId}, expected ${peer.storeId}`);
   }
-  // Skip this check until the peer names its cluster. Before that, only control messages pass and its store may not be
-  // open.
+  // Check for an outdated store only once the peer has announced its cluster id. Until then it can send only control
+  // messages, and its store may not be open.
   if (hello.clusterId !== "" && isOutdated(hello))
     return refusal("outdatedStore", `store ${hello.storeId} is an older copy than this node remembers`);
   return undefined;

@@ -1,12 +1,12 @@
 /**
- * One of the two streams between this node and a peer, across reconnects. The opener retries until the stream is open,
- * and the acceptor replaces its stream when a newer one arrives.
+ * A lane is one of the two streams (exchange or bulk) between this node and a peer, and persists across reconnects. The
+ * opening side retries until the stream is open. The accepting side replaces its stream when a newer one arrives.
  *
- * The node with the smaller id opens, and the other only accepts. Two nodes therefore never dial each other
- * simultaneously, and no tie-break is needed. The only possible conflict is between a new stream and an old one whose
- * end the acceptor has not noticed yet, and the newer one wins. Letting both sides dial would help only if connections
- * could be made in just one direction. But nodes must be able to reach each other anyway, and one-way packet loss
- * breaks a connection no matter who opened it.
+ * The node with the smaller id always opens the stream, so two nodes never dial each other simultaneously and no
+ * tie-break is needed. The only possible conflict is between a new stream and a dead one that the acceptor still thinks
+ * is open, and the newer stream wins. Letting both sides dial would help only if connections could be made in just one
+ * direction. But nodes must be able to reach each other anyway, and one-way packet loss breaks a connection no matter
+ * who opened it.
  */
 import type { IssuedCertificate } from "../../access/tls/node-certificates.js";
 import type { NodeId } from "../../core/ids.js";
@@ -260,7 +260,9 @@ export class Lane implements StreamOwner {
     this.#cancelRetry = undefined;
   }
 
-  /** Logs only when the reason changes, so that repeated retries do not flood the log. */
+  /**
+   * Logs that the stream closed, unless the reason is the same as last time. This keeps retries from flooding the log.
+   */
   #report(goodbye: Goodbye, by: "us" | "peer" | "network"): void {
     if (this.lastGoodbye?.reason === goodbye.reason) return;
     const level = goodbye.reason === "stopping" || goodbye.reason === "released" ? "info" : "warn";

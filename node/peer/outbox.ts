@@ -1,6 +1,6 @@
 /**
- * The send queue of one stream: closed frames, oldest first, plus the frame being filled. There is a byte limit per
- * stream and one for all streams together. When the shared limit is reached, only streams with long queues refuse
+ * The send queue of one stream: completed frames, oldest first, plus the frame being filled. There is a byte limit per
+ * stream and a shared limit for all streams. When the shared limit is reached, only streams with long queues refuse
  * messages.
  */
 import type { PeerMessage } from "../../replication/messages.js";
@@ -15,8 +15,8 @@ import { RECORDS_MAX, type PeerLimits } from "./peer-limits.js";
 export type Offer = "taken" | "full" | "unfit";
 
 /**
- * Each stream may always queue this much plus one message, so that one stalled peer cannot break the links to other
- * peers.
+ * A stream may always queue this many bytes plus one message, even when the shared limit is reached. This keeps one
+ * stalled peer from breaking the links to other peers.
  */
 const ALWAYS_TAKEN_BYTES = 8 * 1024 * 1024;
 
@@ -28,7 +28,10 @@ export class Outbox {
   #closedBytes = 0;
   #closedMessages = 0;
 
-  /** Only closed frames are charged to `memory`, because data that fits in one frame is sent at the end of the turn. */
+  /**
+   * Only completed frames are charged to `memory`. The frame being filled is not, because it is sent at the end of the
+   * turn.
+   */
   constructor(
     limits: Pick<PeerLimits, "frameBytes" | "messageBytesMax" | "queueBytesMax">,
     memory: MemoryShare,
@@ -91,8 +94,8 @@ export class Outbox {
   }
 
   /**
-   * A short queue accepts any message. Otherwise a message larger than the memory share would reset the link on every
-   * retry.
+   * Returns true if the message just appended exceeds a queue limit. A short queue ignores the shared limit, or else a
+   * message larger than the memory share would reset the link on every retry.
    */
   #isFull(messageBytes: number): boolean {
     const { bytes } = this;

@@ -39,10 +39,10 @@ export interface PeerContext {
   readonly key: NodeKey | undefined;
   /** If undefined, links use plaintext. */
   readonly certificates: NodeCertificates | undefined;
-  /** The cluster id is empty until the node belongs to a cluster. */
+  /** Returns this node's ids. The cluster id is empty until the node belongs to a cluster. */
   identity(): { readonly nodeId: NodeId; readonly storeId: StoreId; readonly clusterId: ClusterId };
   isFenced(storeId: StoreId): boolean;
-  /** Returns true if a peer started from an older copy of its store than this node remembers. */
+  /** Returns true if a peer started from an outdated copy of its store, according to this node's records. */
   isOutdated(start: StoreStart): boolean;
   /** Counts a message that was dropped because it cannot fit in a frame. */
   countOversized(): void;

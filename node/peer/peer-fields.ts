@@ -7,7 +7,7 @@ export const VARINT = 0;
 export const DELIMITED = 2;
 export const FIXED32 = 5;
 
-/** The key that precedes a field's value. Fields 1 to 15 take one byte. */
+/** Returns the key that precedes a field's value on the wire. It takes one byte for fields 1 to 15. */
 export function fieldKey(field: number, wireType: number): number {
   return (field << 3) | wireType;
 }

@@ -1,7 +1,7 @@
 /** Size limits and liveness timeouts for peer streams. */
 import { MESSAGE_BYTES_MAX } from "../../replication/message-limits.js";
 
-/** Nodes with different versions refuse each other. */
+/** Version of the peer protocol. Nodes with different versions refuse to connect to each other. */
 export const PROTOCOL_VERSION = 4;
 
 /** Maximum size of an id, topic or operation id (64 characters of up to 4 bytes each). */

@@ -2,8 +2,8 @@
  * The link between this node and one peer. It consists of the exchange lane and a bulk lane, which opens on first use
  * and closes with the exchange lane.
  *
- * The link is up when the exchange lane is open and both ends have named the same cluster. Until both belong to a
- * cluster, it carries only control messages, which nodes use to bootstrap or join (R34).
+ * The link is up when the exchange lane is open and both ends have announced the same cluster id. Until both belong to
+ * a cluster, it carries only control messages, which nodes use to bootstrap or join (R34).
  */
 import type { NodeId, StoreId } from "../../core/ids.js";
 import type { PeerMessage } from "../../replication/messages.js";
@@ -55,7 +55,7 @@ export class PeerLink implements LaneOwner {
     return this.#peer;
   }
 
-  /** The peer's expected store id or, if none is expected, the one in its hello. */
+  /** The store id that the peer is expected to have or, if that is unknown, the id from its hello. */
   get storeId(): StoreId | undefined {
     return this.#peer.storeId ?? this.#exchange.peerHello?.storeId;
   }

@@ -23,12 +23,12 @@ import type { PeerLimits } from "./peer-limits.js";
 import { StringCache } from "./string-cache.js";
 
 /**
- * One in this many heartbeats is a ping, which measures the round trip. The rest are empty frames. Each end sends its
- * own, so replying to them would only cause extra wakeups.
+ * Every Nth heartbeat is a ping, which measures the round-trip time. The others are empty frames and get no reply,
+ * because each end sends its own heartbeats and replies would only cause extra wakeups.
  */
 const PING_EVERY = 4;
 const EMPTY_FRAME = Buffer.alloc(0);
-/** Room for a hello, a goodbye and heartbeats in a frame. */
+/** Extra bytes allowed in a frame for a hello, a goodbye and heartbeats. */
 const FRAME_SIGNALS_BYTES = 65_536;
 
 /** The current owner of a stream. Its callbacks run synchronously, and any of them may close the stream. */
@@ -192,15 +192,18 @@ export class PeerStream {
   }
 
   /**
-   * Closes the stream unless the peer's certificate is currently trusted and matches its hello, if one has arrived (C2,
-   * C5).
+   * Closes the stream if the peer's certificate is no longer trusted or, once a hello has arrived, does not match the
+   * identity in it (C2, C5).
    */
   checkCertificate(): void {
     const problem = this.#identity?.problem(this.#peer ?? {});
     if (problem !== undefined) this.close("certificate", problem);
   }
 
-  /** Must be called every `heartbeatMs`. */
+  /**
+   * Sends a heartbeat, or abandons the stream if the peer has been silent for too long. Must be called every
+   * `heartbeatMs`.
+   */
   heartbeat(): void {
     if (this.isOpen) this.checkCertificate();
     if (this.#state === "closed") return;
@@ -210,7 +213,7 @@ export class PeerStream {
     } else if (this.#state !== "open") {
       return;
     } else if (this.#heartbeats++ % PING_EVERY > 0) {
-      // Queued or in-flight data already serves as a heartbeat.
+      // Skip the empty frame if data is queued or in flight, because that data serves as the heartbeat.
       if (this.queuedBytes === 0) this.#call.write(EMPTY_FRAME);
     } else {
       this.#pings++;

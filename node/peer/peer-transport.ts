@@ -29,11 +29,11 @@ import { PEER_PATHS, type StreamKind } from "./peer-service.js";
 import { PeerStream, type StreamOwner } from "./peer-stream.js";
 
 export interface PeerTransportOptions {
-  /** Changes to this object are announced in the next hello. */
+  /** This node's identity. Changes to the object are announced in the next hello. */
   readonly self: PeerSelf;
   /**
-   * Returns true if a peer started from an older copy of its store than this node remembers. Such a peer is refused.
-   * Defaults to always false.
+   * Returns true if a peer started from an outdated copy of its store, in which case it is refused. By default, no peer
+   * is considered outdated.
    */
   readonly isOutdated?: (start: StoreStart) => boolean;
   readonly clock: Clock;
@@ -213,8 +213,8 @@ export class PeerTransport implements Transport {
   /** Handles an incoming stream, whose first frame must be a hello. */
   #onIncomingStream(kind: StreamKind, http2Stream: ServerHttp2Stream): void {
     const call = new AcceptedCall(http2Stream, this.#context.clock);
-    // Send no goodbye. By not reading it, an unauthenticated caller could keep the call open and use up the clients'
-    // memory share.
+    // Refuse without sending a goodbye. An unauthenticated caller could leave the goodbye unread to keep the call open
+    // and use up the clients' memory share.
     if (this.#context.certificates !== undefined && call.getAuthContext() === null)
       return refuse(http2Stream, status.UNAUTHENTICATED, "the caller has no certificate of this cluster");
     const door: StreamOwner = {
@@ -253,7 +253,7 @@ export class PeerTransport implements Transport {
     stream.close(refusal.reason, refusal.detail);
   }
 
-  /** Logs a repeated refusal only once, because openers keep retrying. */
+  /** Logs a refused stream. Consecutive identical refusals are logged only once, because openers keep retrying. */
   #reportRefusal(
     kind: StreamKind,
     peer: NodeId | undefined,

@@ -23,7 +23,10 @@ import type {
   TransferChunk,
 } from "../../replication/messages.js";
 
-/** Each method writes `value` and returns it, or ignores it and returns the received value. */
+/**
+ * Implemented by both the writer and the reader. When writing, each method encodes `value` and returns it. When
+ * reading, it ignores `value` and returns the decoded field.
+ */
 export interface FieldIo {
   /** An integer from 0 to 2^53 - 1. */
   unsigned(field: number, value: number): number;
@@ -38,7 +41,7 @@ export interface FieldIo {
   id(field: number, value: string): string;
   /** Human-readable text, truncated to a maximum length. */
   text(field: number, value: string): string;
-  /** A received value is a view into the frame. */
+  /** Raw bytes. When reading, the result is a view into the frame, not a copy. */
   bytes(field: number, value: Uint8Array): Uint8Array;
   optionalBytes(field: number, value: Uint8Array | undefined): Uint8Array | undefined;
   /** Omitted on the wire if it equals the message's first ballot. */
@@ -367,7 +370,7 @@ function record<T>(number: number, fields: Schema<T>): RecordSchema<T> {
   return { number, fields };
 }
 
-/** Rounds up, so that forwarding never makes a request look younger than it is. */
+/** Rounds a duration up to whole milliseconds, so that forwarding never understates a request's age. */
 function wholeMs(ms: number): number {
   return Math.max(0, Math.ceil(ms));
 }

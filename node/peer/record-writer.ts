@@ -1,10 +1,10 @@
 /**
  * Encodes a PeerMessage as a peer.proto Record in the protobuf wire format.
  *
- * protobufjs would write the same bytes, but this is the hottest code between nodes. For 400-byte Accepts, protobufjs
- * takes two to three times as long to write, with generated or hand-written code, and almost four times as long to read
- * (see README.md). It wraps 64-bit integers in objects, and allocates new strings for the node ids that repeat in every
- * message.
+ * protobufjs would produce the same bytes, but this is the hottest path in node-to-node traffic. For 400-byte Accepts,
+ * protobufjs takes two to three times as long to write, with generated or hand-written code, and almost four times as
+ * long to read (see README.md). It wraps 64-bit integers in objects, and allocates new strings for the node ids that
+ * repeat in every message.
  *
  * Source: Protocol Buffers, "Encoding" (base 128 varints, length-delimited records).
  */
@@ -15,14 +15,14 @@ import { DELIMITED, fieldKey, FIXED32, FRAME, VARINT } from "./peer-fields.js";
 import { ELEMENTS_MAX, TEXT_LENGTH_MAX } from "./peer-limits.js";
 import { RECORDS, type FieldIo, type RecordSchema, type Schema } from "./record-schemas.js";
 
-/** Omits 0, false and "", as proto3 requires. */
+/** Writes records to `out`. Fields with a default value (0, false or "") are omitted, as proto3 requires. */
 export class RecordWriter implements FieldIo {
   readonly #out: ByteWriter;
   /** The default for an omitted ballot field. */
   #ballot: Ballot | undefined;
   /**
-   * Size of the length prefix of the last record of each kind, and of the last list element. The next one usually needs
-   * the same, so reserving that size avoids moving its data.
+   * Length-prefix sizes last used for each record kind and for list elements. The next prefix is usually the same size,
+   * so reserving that much space avoids moving the data afterwards.
    */
   readonly #room: number[] = [];
   #elementRoom = 1;
@@ -118,7 +118,7 @@ export class RecordWriter implements FieldIo {
   }
 
   list<T>(field: number, schema: Schema<T>, value: readonly T[]): readonly T[] {
-    // The receiver would close the whole stream.
+    // Reject an overlong list here, because the receiver would respond by closing the whole stream.
     if (value.length > ELEMENTS_MAX) throw new RangeError(`a list of ${value.length} elements is too long`);
     const out = this.#out;
     for (const element of value) {
@@ -140,8 +140,8 @@ export class RecordWriter implements FieldIo {
   }
 
   /**
-   * Hand-written equivalent of `ballotSchema`. Nearly every message has a ballot, and this saves a tenth of the cost of
-   * an Accepted.
+   * Hand-written equivalent of `ballotSchema`. Nearly every message has a ballot, and this makes encoding an Accepted
+   * message 10% cheaper.
    */
   #writeBallot(field: number, ballot: Ballot): Ballot {
     const mark = this.#begin(field);

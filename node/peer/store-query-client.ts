@@ -1,6 +1,7 @@
 /**
- * Sends and serves store queries between nodes (cluster/peer-store-tracker.ts). Queries use their own connections, which the
- * caller opens to a known address, because a reply on a stream opened by the other side could come from anyone.
+ * Sends and serves store queries between nodes (cluster/peer-store-tracker.ts). The querying node opens its own
+ * connection to the peer's known address, because it could not be sure who was replying on a connection that the other
+ * side had opened.
  */
 import { status, type Client, type handleUnaryCall, type ServiceError } from "@grpc/grpc-js";
 import type { IssuedCertificate, NodeCertificates } from "../../access/tls/node-certificates.js";
@@ -13,10 +14,13 @@ import type { GrpcService } from "../grpc/grpc-server.js";
 import { dialPeer, PeerIdentity } from "../tls/peer-tls.js";
 
 const REPLY_MS = 1_000;
-/** A channel is replaced after this many timeouts in a row. gRPC would keep a silent connection for minutes. */
+/**
+ * A channel is replaced after this many timeouts in a row, because gRPC would otherwise keep using an unresponsive
+ * connection for minutes.
+ */
 const TIMEOUTS_MAX = 5;
 
-/** Statuses that indicate a node that may reply to a retry. */
+/** gRPC statuses after which a query is worth retrying later. */
 const RETRYABLE_STATUSES: ReadonlySet<status> = new Set([
   status.FAILED_PRECONDITION,
   status.DEADLINE_EXCEEDED,
@@ -97,8 +101,8 @@ export class StoreQueryClient {
 }
 
 /**
- * Creates the service that replies to store queries. `report` returns undefined until the node has opened its store.
- * With `certificates`, a caller can ask only about its own store (C2).
+ * Creates the service that replies to store queries. `report` returns undefined until the node has opened its store. If
+ * `certificates` is given, a caller may ask only about its own store (C2).
  */
 export function createStoresService(
   self: NodeId,

@@ -1,13 +1,13 @@
 /**
- * Reads the protobuf wire format from untrusted peer data. Every length is bounds-checked, and malformed input throws a
- * WireError, which the codec turns into a refusal.
+ * Reads the protobuf wire format from untrusted peer data. Every length is bounds-checked. Malformed input throws a
+ * WireError, which `readFrame` converts to a `FrameRefusal`.
  *
  * Nothing is copied. Byte fields are views into the received buffer, so holding one keeps the whole buffer in memory.
  */
 import type { StringCache } from "./string-cache.js";
 import { DELIMITED, FIXED32, VARINT } from "./peer-fields.js";
 
-/** Thrown for malformed input. It is always caught inside the codec. */
+/** Thrown for malformed input. `readFrame` always catches it. */
 export class WireError extends Error {}
 
 /** The value of an absent byte field. */

@@ -7,7 +7,7 @@ const WAITING_LENGTH_MAX = 4 * 1024 * 1024;
 const PRIVATE = { mode: 0o600 };
 
 export class AuditFile {
-  /** Lines that could not be written. Requests never wait for the file. */
+  /** Number of lines that could not be written. Lines are dropped rather than making requests wait for the file. */
   linesLost = 0;
   readonly #path: string;
   readonly #logger: Logger;
@@ -16,7 +16,7 @@ export class AuditFile {
   #writing: Promise<void> | undefined;
   #isFailing = false;
 
-  /** Rejects with StartError. */
+  /** Creates the file if it does not exist. Rejects with StartError if it is not writable. */
   static async open(path: string, logger: Logger): Promise<AuditFile> {
     try {
       await appendFile(path, "", PRIVATE);

@@ -7,7 +7,9 @@ import type { CpuBudget } from "./cpu-budget.js";
 
 export type Change = Pick<AuditEvent, "service" | "name" | "parameters" | "errorCode">;
 
-/** Caller, scope and `authorize` are absent if no signature was verified, which `auth = "verify"` rules out. */
+/**
+ * `caller`, `scope` and `authorize` are absent if no signature was verified. That never happens with `auth = "verify"`.
+ */
 export interface AuthContext {
   readonly caller?: Caller;
   /** Namespace for the caller's operation ids and transaction tokens (A5). */
@@ -16,8 +18,8 @@ export interface AuthContext {
   /** Absent for the administrator, and if no signature was verified. */
   readonly cpuBudget?: CpuBudget | undefined;
   /**
-   * Reloads the caller's policies, for streams and requests that wait. Returns false if the access key or session is no
-   * longer valid (A6).
+   * Reloads the caller's policies. Used by long-lived streams and by requests that had to wait. Returns false if the
+   * access key or session is no longer valid (A6).
    */
   renew(): boolean;
   /** Adds a change, or a failed attempt at one, to the audit log. */
@@ -38,8 +40,8 @@ export function userOrRoleOf({ roleArn, arn }: Principal): string {
 }
 
 /**
- * Returns a retryable error. Clients retry on a new stream, which either opens with new credentials or fails with the
- * specific error.
+ * Returns the error for a stream whose credentials are no longer valid. It is retryable, so the client opens a new
+ * stream, which either succeeds with new credentials or fails with a specific error.
  */
 export function authRevoked(): CoveyError {
   return new CoveyError("ServiceUnavailable", "the credentials that opened this stream are no longer valid");

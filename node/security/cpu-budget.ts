@@ -1,23 +1,25 @@
 /**
- * Limits the CPU time that a node spends on one principal before any policy has allowed the work (W9): opening calls,
- * decompressing, parsing and validating. An authorized request resets the budget, so a legitimate application is never
- * throttled and pays only one clock read per request.
+ * Limits the CPU time that a node spends on a principal's requests before they are authorized (W9). That covers opening
+ * calls, decompressing, parsing and validating. An authorized request resets the budget, so a legitimate application is
+ * never throttled and pays only one clock read per request.
  *
- * Each session has its own burst, and then draws on its role's budget. A revoked session therefore cannot lock out the
- * others, and many sessions get no larger share of the time than one.
+ * Each session has its own burst allowance, and after that draws on its role's budget. A revoked session therefore
+ * cannot lock out the role's other sessions, and opening many sessions does not increase the sustained rate.
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, type Outcome } from "../../core/errors.js";
 
-/** Refill rate, as a fraction of the node's time. */
+/** Refill rate of a budget, as a fraction of elapsed time. */
 const PART = 1 / 20;
 /** CPU time that may be spent in one burst. */
 const BURST_MS = 200;
-/** Caps the debt, so that a principal that has just been granted permissions waits at most half a minute. */
+/**
+ * Caps the recorded CPU time, so that a throttled principal who is then granted permissions waits at most 30 seconds.
+ */
 const SPENT_MS_MAX = BURST_MS + 30_000 * PART;
 /**
- * After an authorized request, the first charge of at least this length is waived, because the whole process may have
- * been paused.
+ * After each authorized request, one charge of at least this many milliseconds is waived, because it may be due to a
+ * pause of the whole process.
  */
 const PAUSE_MS = 50;
 
@@ -69,7 +71,10 @@ export class CpuBudget {
     return isAdmitted;
   }
 
-  /** Charges the time until `stop`, unless a request is authorized in between. Do not await between the two calls. */
+  /**
+   * Starts a timer. `stop` charges the elapsed time, unless a request was authorized in between. Do not await between
+   * the two calls.
+   */
   start(): void {
     this.#isTiming = true;
     this.#startedMs = this.#clock.monotonicMs();

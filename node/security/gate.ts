@@ -1,6 +1,7 @@
 /**
- * Authenticates and authorizes requests to the DynamoDB endpoint, gRPC and the admin port (P2). There are two steps,
- * `check` for the head and `admit` for the body, so that the body of a request with an unknown key is never buffered.
+ * Authenticates and authorizes requests to the DynamoDB endpoint, gRPC and the admin port (P2). It works in two steps:
+ * `check` examines the headers and `admit` verifies the body. The body of a request with an unknown access key is
+ * therefore never buffered.
  */
 import type { AuditEvent, AuditLog } from "../../access/audit-log.js";
 import type { Permission } from "../../access/permission.js";
@@ -19,7 +20,7 @@ import type { Logger } from "../logging.js";
 import { CpuBudget } from "./cpu-budget.js";
 import { unrecognized, userOrRoleOf, type Change, type AuthContext } from "./auth-context.js";
 
-/** The setting `auth`. */
+/** The values of the `auth` setting. */
 export type Authentication = "verify" | "any" | "none";
 
 export interface GateOptions {
@@ -27,7 +28,9 @@ export interface GateOptions {
   readonly authentication: Authentication;
   /** Undefined if the node has no cluster secret, in which case no key is valid. */
   readonly keys: (AccessKeys & { readonly isAttached: boolean; refresh(): Promise<unknown> }) | undefined;
-  /** Keeps the copy of the identities behind `keys` fresh. If absent, that copy is assumed to be current. */
+  /**
+   * Refreshes the local copy of the identities that `keys` reads from. If absent, that copy is assumed to be current.
+   */
   readonly freshness?: Pick<Freshness, "recent">;
   readonly audit: AuditLog | undefined;
   readonly clock: Clock;
@@ -47,8 +50,8 @@ export interface GateRequest extends SignedHead {
 }
 
 /**
- * Ids of any other form are neither looked up on other nodes nor logged, because they may be a secret in the wrong
- * field.
+ * Format of a valid access key id. Malformed ids are neither looked up on other nodes nor logged, because they may be a
+ * secret that was put in the wrong field.
  */
 const ACCESS_KEY_ID = /^A[KS]IA[A-Z0-9]{8,32}$/;
 const WARNINGS_MAX = 10_000;
@@ -82,8 +85,8 @@ export class Gate {
   }
 
   /**
-   * Checks the request head and returns the claim to pass to `admit`. Asynchronous only if the key is unknown (A7).
-   * Throws or rejects with CoveyError.
+   * Checks the request's headers and returns the parsed signature, to be passed to `admit`. Returns a promise only if
+   * the access key is unknown and the identities must be refreshed (A7). Throws or rejects with CoveyError.
    */
   check(request: GateRequest): SignatureClaim | undefined | Promise<SignatureClaim | undefined> {
     const { authentication, keys, clock } = this.#options;
@@ -139,7 +142,10 @@ export class Gate {
     return this.#options.keys?.find(signer.accessKeyId, sessionToken);
   }
 
-  /** Detects sessions issued by a node whose clock is ahead. They would last too long and escape revocation (U4). */
+  /**
+   * Returns true if a session's issue time is in the future, which means that the issuing node's clock was ahead. Such
+   * a session would last too long and escape revocation (U4).
+   */
   #isFromFuture({ principal: { issuedAtMs } }: AccessKey): boolean {
     return issuedAtMs !== undefined && issuedAtMs > this.#options.clock.wallMs() + SKEW_MS;
   }
@@ -182,7 +188,8 @@ export class Gate {
       authorize,
       renew,
       record: (change) => {
-        // Unauthorized principals must not be able to fill the disk.
+        // Record a failed change only if the request passed authorization, so that unauthorized principals cannot fill
+        // the disk.
         if (change.errorCode === undefined || wasAllowed) this.#record(request, change, caller);
       },
     };
@@ -221,7 +228,7 @@ export class Gate {
   }
 
   #record({ requestId }: GateRequest, change: Change, caller: Partial<Caller>): void {
-    // Already logged as a refusal.
+    // Skip denied requests, which have already been logged as refusals.
     if (change.errorCode?.startsWith("AccessDenied") === true) return;
     this.#options.audit?.changed({ ...change, ...caller, requestId });
   }
@@ -245,14 +252,17 @@ export class Gate {
     });
   }
 
-  /** Does not log the error message, because some messages quote the signature. */
+  /**
+   * Records a failed authentication and rethrows the error. The error message is left out of the audit log, because
+   * some messages quote the signature.
+   */
   #refuseSignature(request: GateRequest, claim: SignatureClaim | undefined, error: unknown): never {
     if (!(error instanceof CoveyError)) throw error;
     const { connection, services, name, requestId } = request;
     const sourceIp = addressOf(connection);
     const isFlood = !isTransient(error) && this.#failures.add(sourceIp, this.#options.clock.monotonicMs());
-    // Keep authenticated connections open. Behind a load balancer, legitimate clients share addresses, and even
-    // connections, with attackers.
+    // Close the connection only if it has never authenticated. Behind a load balancer, legitimate clients share
+    // addresses, and even connections, with attackers.
     if (isFlood && !this.#authenticated.has(connection) && !this.#flooding.has(connection)) {
       this.#flooding.add(connection);
       this.counts.connectionsClosed++;

@@ -1,4 +1,4 @@
-/** The secret that Covey generates for a loopback cluster that has none configured (K4). */
+/** The file for the secret that Covey generates when a loopback cluster has none configured (K4). */
 import { existsSync } from "node:fs";
 import { ClusterSecret } from "../../access/secret/cluster-secret.js";
 import { replaceFile, systemFileSync } from "../../storage/directory/file-sync.js";

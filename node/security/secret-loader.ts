@@ -70,7 +70,7 @@ export class SecretLoader {
     await this.#reloading;
   }
 
-  /** Prevents a reload from dropping any secret that these keys need. */
+  /** Registers a holder of wrapped keys. A reload that would drop a secret needed by those keys is rejected. */
   protect(holder: WrappedKeys): void {
     this.#holders.push(holder);
   }
@@ -81,11 +81,11 @@ export class SecretLoader {
   }
 
   /**
-   * Returns a not-ready reason if stored keys need a missing secret, otherwise "". Call it after the stored keys are
-   * loaded.
+   * Returns a not-ready reason if stored keys need a secret that this node lacks, or "" otherwise. Call it after the
+   * stored keys are loaded.
    *
-   * This halts a rolling restart when a secret was dropped too early, while other nodes still have it in memory. Once
-   * the check has passed it always passes, so that one bad key cannot take all nodes out of service.
+   * If a secret was dropped too early, this halts a rolling restart while other nodes still have the secret in memory.
+   * Once the check has passed it never fails again, so that one bad key cannot take all nodes out of service.
    */
   startupNotReadyReason(): string {
     if (this.#hasHadAll) return "";
@@ -127,8 +127,8 @@ export class SecretLoader {
 }
 
 /**
- * Returns the source of the secret. A node that bootstraps a cluster alone without a configured secret generates one in
- * its data directory (K4).
+ * Returns where to load the secret from. If none is configured and the node is bootstrapping a single-node cluster, it
+ * generates a secret in its data directory (K4).
  */
 async function sourceOf({ config, directory, logger }: SecretLoaderOptions): Promise<SecretSource> {
   if (config.clusterSecretFile !== undefined || config.clusterSecretCommand !== undefined) return config;
@@ -144,7 +144,8 @@ async function sourceOf({ config, directory, logger }: SecretLoaderOptions): Pro
 }
 
 /**
- * Records the secrets' fingerprints in the data directory. Throws StartError if its data belongs to other secrets (K3).
+ * Records the secrets' fingerprints in the data directory. Throws StartError if the directory belongs to a cluster and
+ * none of the secrets matches its recorded fingerprints (K3).
  */
 async function record(secrets: readonly ClusterSecret[], directory: DataDirectory): Promise<void> {
   const given = fingerprintsOf(secrets);

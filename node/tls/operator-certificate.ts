@@ -32,7 +32,7 @@ export class OperatorCertificate {
     this.#current = pair;
   }
 
-  /** Rejects with StartError. */
+  /** Loads the certificate and key. Rejects with StartError if they are unreadable or invalid. */
   static async open(files: Files, logger: Logger): Promise<OperatorCertificate> {
     try {
       const pair = await readPair(files);
@@ -44,7 +44,7 @@ export class OperatorCertificate {
     }
   }
 
-  /** Returns the same object until the files change. */
+  /** The current key pair. It is the same object until the files change. */
   get current(): KeyPair {
     return this.#current;
   }
@@ -79,10 +79,10 @@ async function readPair({ tlsCertFile, tlsKeyFile }: Files): Promise<KeyPair> {
   return { cert: await readFile(tlsCertFile, "utf8"), key: await readFile(tlsKeyFile, "utf8") };
 }
 
-/** Throws unless a server can use the pair. */
+/** Returns the parsed certificate. Throws if a TLS server could not use the pair. */
 function checkPair(pair: KeyPair): X509Certificate {
   const certificate = new X509Certificate(pair.cert);
-  // OpenSSL would accept a key of a different type, and then fail every handshake.
+  // Check the key explicitly, because OpenSSL would accept a key of a different type and then fail every handshake.
   if (!certificate.checkPrivateKey(createPrivateKey(pair.key)))
     throw new Error("the key does not match the certificate");
   createSecureContext(pair);

@@ -1,4 +1,4 @@
-/** Mutual TLS between nodes: each end must hold a certificate for the node and store that it claims to be (C2). */
+/** Mutual TLS between nodes. Each end must present a certificate for the node id and store id that it claims (C2). */
 import { Client, credentials, type ChannelOptions } from "@grpc/grpc-js";
 import { X509Certificate } from "node:crypto";
 import { createSecureContext, type PeerCertificate, type SecureContext } from "node:tls";
@@ -18,8 +18,8 @@ interface PeerTlsOptions {
 }
 
 /**
- * Returns a client that sends nothing unless the server proves to be the expected node. The host name is not checked.
- * Without `certificates`, it uses plaintext.
+ * Returns a gRPC client that sends nothing until the server has proved that it is the expected node. The host name is
+ * not checked. Without `certificates`, the client uses plaintext.
  */
 export function dialPeer(
   peer: ExpectedNode & { readonly address: string },
@@ -52,7 +52,7 @@ export class PeerIdentity {
   #accepted: X509Certificate | undefined;
   /**
    * The peer's newest certificate. It is kept even if it is not trusted yet, because the peer may have loaded a new
-   * secret first.
+   * cluster secret before this node did.
    */
   #offered: X509Certificate | undefined;
 
@@ -90,7 +90,10 @@ export class PeerIdentity {
     return this.#certificates.problemWith(certificate, expected);
   }
 
-  /** gRPC returns a certificate only if the handshake verified it. */
+  /**
+   * Returns the peer's accepted certificate, which is initially the one from the handshake. gRPC provides that one only
+   * if the handshake verified it.
+   */
   #certificate(): X509Certificate | undefined {
     if (this.#accepted !== undefined) return this.#accepted;
     const raw = this.#call.getAuthContext()?.sslPeerCertificate?.raw;

@@ -1,7 +1,7 @@
 /**
  * Terminates TLS in front of a plain HTTP/1.1 or HTTP/2 server. The server still listens and counts connections, but
- * its handlers get a socket only after the handshake. This class tracks sockets until then (C6), because Node.js TLS
- * servers do not close unfinished handshakes when they stop.
+ * its handlers get a socket only after the handshake. This class tracks sockets during the handshake and closes them at
+ * shutdown (C6), which Node.js TLS servers do not do.
  */
 import type { Server, Socket } from "node:net";
 import { createSecureContext, createServer, type TLSSocket } from "node:tls";
@@ -21,7 +21,7 @@ const HANDSHAKE_RECORD = 0x16;
 const REFUSAL_LOG_MS = 1_000;
 
 const HINT = 'This port uses TLS: use https://, and trust the certificates that "covey ca" prints';
-/** SDKs read `__type` and `message`; clients of the admin port read `error`. */
+/** Error body sent to plaintext clients. SDKs read `__type` and `message`, and admin clients read `error`. */
 const HINT_BODY = JSON.stringify({
   __type: "com.amazon.coral.service#AccessDeniedException",
   message: HINT,
@@ -99,7 +99,7 @@ export class TlsAcceptor {
 
   /**
    * Returns a TLS server that only performs handshakes and never listens. It is replaced when the certificates change,
-   * so that earlier sessions cannot be resumed.
+   * so that TLS sessions from before the change cannot be resumed.
    */
   #currentTerminator(): Server {
     const own = this.#tls.certificates.current;
@@ -119,7 +119,8 @@ export class TlsAcceptor {
       SNICallback: (name, choose) => choose(null, name === ANY_NODE_NAME ? ownContext : undefined),
       ...TLS_SETTINGS,
       ALPNProtocols: [this.#protocol],
-      // Clients have no certificate, so it is optional here. The peer services require one (C2).
+      // Request a certificate but do not require one, because clients have none. The peer services check for it
+      // themselves (C2).
       requestCert: hasPeers,
       rejectUnauthorized: false,
     });
@@ -143,7 +144,8 @@ export class TlsAcceptor {
     handshake.cancelTimeout();
     this.#handshakes.delete(key);
     this.#unauthenticated?.wrap(socket);
-    // Node.js reports a resumed TLS 1.3 session as authorized even if it never had a certificate.
+    // Check that a certificate is present, because Node.js reports a resumed TLS 1.3 session as authorized even if it
+    // never had one.
     if (socket.authorized && socket.getPeerCertificate().raw !== undefined)
       this.#unauthenticated?.trust(socket);
     this.#handOver(socket);

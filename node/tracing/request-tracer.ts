@@ -66,11 +66,11 @@ export class RequestTracer {
   };
 }
 
-/** A position in a trace under which child parts can start. */
+/** A parent in a trace, under which child spans can be started. */
 class TraceParent implements RequestTrace {
   readonly #parts: TracerParts;
   readonly #requestId: string;
-  /** If undefined, no spans are created here. */
+  /** The parent's OpenTelemetry context. If undefined, no child spans are created. */
   readonly #context: Context | undefined;
   readonly #kind: SpanKind;
 
@@ -134,8 +134,8 @@ class Part extends TraceParent implements TracePart {
 }
 
 /**
- * The OpenTelemetry API returns a proxy until an SDK registers. An SDK loaded with `--import` registers before the node
- * starts.
+ * Returns true if an OpenTelemetry SDK is registered. Until one is, the API returns a proxy without a delegate. An SDK
+ * loaded with `--import` registers before the node starts.
  */
 function hasSdk(): boolean {
   const provider = trace.getTracerProvider();

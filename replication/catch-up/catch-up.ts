@@ -47,7 +47,10 @@ import { checksumOf, TransferSource, type TransferredReplica } from "./transfer-
 const PULL_DELAY_MS = 300;
 /** Timeout for a request to a peer. */
 const REPLY_MS = 3_000;
-/** How long snapshots may keep ending before our accepted entries until we ask a peer to take a new ballot. */
+/**
+ * If peers keep offering snapshots that lack entries we accepted, we wait this long and then ask a peer to start a new
+ * ballot.
+ */
 const SHORT_MS = 3_000;
 /**
  * A learner copies from the source named in its move, unless that source lags another peer by more entries than this.
@@ -64,7 +67,8 @@ interface CatchingUpReplica extends TransferredReplica {
   readonly operations: OperationTable;
   readonly visibleIndex: LogIndex;
   /**
-   * True while the replica does not know what it has promised or accepted. A transfer would restore its vote too early.
+   * True while the replica does not know what it has promised or accepted. No transfer starts in this state, because it
+   * would restore the vote too early.
    */
   readonly hasLostMemory: boolean;
   quarantine(cause: unknown): void;
@@ -87,7 +91,10 @@ export class CatchUp {
   readonly #replica: CatchingUpReplica;
   /** Each peer's commit position, from its latest digest. */
   readonly #peers = new Map<NodeId, Commit>();
-  /** Each peer's commit index in its first digest. This shows what the replica missed before it was opened. */
+  /**
+   * The commit index in each peer's first digest. Reaching it means that the replica has the entries it missed while it
+   * was closed.
+   */
   readonly #firstReported = new Map<NodeId, LogIndex>();
   /** Peers that failed to serve a request. They are skipped until they report progress again. */
   readonly #skippedPeers = new Set<NodeId>();
@@ -100,9 +107,12 @@ export class CatchUp {
    */
   #asked: { peer: NodeId; atMs: number; transferId?: number } | undefined;
   #transferWanted = false;
-  /** The furthest log end that this replica may have acknowledged but no longer has. A majority may depend on it. */
+  /**
+   * The last log position that this replica may have acknowledged before it lost its data. Entries up to here may have
+   * been committed with its vote.
+   */
   #accepted: Applied = NOTHING;
-  /** When we first got a snapshot that ended before our accepted entries, or undefined if none has. */
+  /** When we first received a snapshot that lacked entries we had accepted, or undefined if that has not happened. */
   #shortSinceMs: number | undefined;
   #installing: Installing | undefined;
   #unreadableCopies = 0;
@@ -128,21 +138,27 @@ export class CatchUp {
     if (compareEnds(accepted, this.#accepted) > 0) this.#accepted = accepted;
   }
 
-  /** The furthest end that this replica's log has or may have had. The index is Infinity while it is unknown. */
+  /**
+   * The end of this replica's log, or of the log it lost if that one was further ahead. The index is Infinity while the
+   * lost log's end is unknown.
+   */
   get acceptedEnd(): Applied {
     const { lastIndex: index, lastBallot: ballot } = this.#replica.consensus;
     return compareEnds({ index, ballot }, this.#accepted) > 0 ? { index, ballot } : this.#accepted;
   }
 
-  /** Caps the accepted end: no majority depends on this replica for entries beyond `end` (see voter-state-query.ts). */
+  /**
+   * Lowers the position that a snapshot must reach to `end`, once it is known that no later entry was committed with
+   * this replica's vote (see voter-state-query.ts).
+   */
   acceptedAtMost(end: Applied): void {
     if (compareEnds(end, this.#accepted) < 0) this.#accepted = end;
   }
 
   /**
-   * Handles a peer's reply to the Prepare from `#requestNewBallot` by asking a voter to take over. If the peer has promised its
-   * own ballot, it is the leader and will not take a new one, so we ask a follower. The follower is picked at random
-   * because some may have no vote either.
+   * Handles a peer's reply to the Prepare from `#requestNewBallot` by asking a voter to take over. If the peer has
+   * promised its own ballot, it is the leader and will not start a new one, so we ask a follower instead. The follower
+   * is picked at random because some followers may have lost their vote too.
    */
   refused(from: NodeId, { ballot, promised, partition, epoch }: Promised): void {
     if (this.#shortSinceMs === undefined || !sameBallot(ballot, this.#question)) return;
@@ -159,8 +175,8 @@ export class CatchUp {
     const { commitIndex } = commit;
     const ownIndex = this.#replica.consensus.commitIndex;
     const order = this.#compareCommitBallots(commit);
-    // Ballots never decrease along a log, so either case is a conflict. The replica with the older ballot is
-    // quarantined (R40).
+    // Ballots never decrease along a log, so if the replica with the older ballot has committed at least as far, the
+    // logs conflict. That replica is quarantined (R40).
     if (order < 0 && commitIndex >= ownIndex) return;
     if (order > 0 && commitIndex <= ownIndex && !this.#giveWayTo(peer)) return;
     this.#peers.set(peer, commit);
@@ -234,7 +250,10 @@ export class CatchUp {
     }
   }
 
-  /** Positive if the peer's last committed entry has a newer ballot than ours. 0 if they are in different epochs (R31). */
+  /**
+   * Returns a positive number if the peer's last committed entry has a newer ballot than ours, or 0 if the peer is in a
+   * different epoch (R31).
+   */
   #compareCommitBallots({ epoch, commitBallot }: Commit): number {
     const { consensus } = this.#replica;
     return epoch === consensus.configuration.epoch ? compareBallots(commitBallot, consensus.commitBallot) : 0;
@@ -266,7 +285,10 @@ export class CatchUp {
     return best;
   }
 
-  /** Returns the source named in this learner's move, unless a snapshot has turned out too short. */
+  /**
+   * Returns the node that this learner's move says to copy from. Returns undefined if a snapshot has already lacked
+   * entries that we accepted.
+   */
   #namedSource(newest: LogIndex): NodeId | undefined {
     if (this.#shortSinceMs !== undefined) return undefined;
     const { self, transport } = this.#context;
@@ -320,7 +342,10 @@ export class CatchUp {
     }, this.#replica.readFailed.bind(this.#replica));
   }
 
-  /** Only tracks the request. The replica appends the entries right after this call. */
+  /**
+   * Marks the catch-up request as finished and decides whether to ask for more. The replica appends the entries itself,
+   * right after this call.
+   */
   #onCaughtUp(from: NodeId, message: CaughtUp): void {
     if (this.#asked?.peer !== from || this.#asked.transferId !== undefined) return;
     this.#finishAsking();
@@ -337,8 +362,8 @@ export class CatchUp {
     }
     const news = message.entries.filter(({ index }) => index > this.#replica.consensus.commitIndex);
     this.#context.handoff.entriesCaughtUp += news.length;
-    // If the replica has lost its vote meanwhile, it ignored these entries. Asking for more would loop forever and
-    // never start the transfer.
+    // Stop if a transfer is needed. A replica that has lost its vote ignores these entries, so asking for more would
+    // loop forever and the transfer would never start.
     if (this.#transferWanted) return;
     if (news.length > 0 && last < message.commitIndex) this.#askForMore(from, bytesOf(news));
   }
@@ -381,16 +406,18 @@ export class CatchUp {
       this.#skipPeer(from);
       return this.#finishAsking();
     }
-    // A first request that arrives twice can open a second snapshot under the same id.
+    // Ignore chunks from a different snapshot. If our first request was delivered twice, the peer may have opened two
+    // snapshots under the same id.
     if (this.#installing !== undefined && chunk.appliedIndex !== this.#installing.applied.index) return;
     // Ignore duplicates. Each one would request the next chunk, which would multiply the duplicates.
     if (isRepeated(chunk, this.#installing?.lastKey)) return;
-    // Do not time out the peer because our own disk is slow: a second transfer would get mixed up with this one.
+    // Suspend the request's timeout while we write. Otherwise a slow local disk could start a second transfer that
+    // interleaves with this one.
     asked.atMs = Infinity;
     const { store, handoff } = this.#context;
     if (this.#installing === undefined) {
-      // A majority may depend on our entries beyond the snapshot. If we still have them, we must catch up from log
-      // entries instead. If not, we wait for a longer snapshot from this peer or another.
+      // Reject a snapshot that lacks entries we accepted, because they may have been committed with our vote. If we
+      // still have our log, catch up from log entries instead. Otherwise wait for a newer snapshot from any peer.
       const shown = { index: chunk.appliedIndex, ballot: chunk.appliedBallot };
       const accepted = this.acceptedEnd;
       if (compareEnds(accepted, shown) > 0) {
@@ -401,7 +428,8 @@ export class CatchUp {
       this.#shortSinceMs = undefined;
       this.#replica.beginTransfer();
       handoff.transfersBegun++;
-      // Prefer our accepted end to the snapshot's end: the source may be lost, and the remaining peers may have less.
+      // Persist the position that a snapshot must reach if this transfer is interrupted. Use the end of our accepted
+      // entries if it is known: the source may fail, and the other peers may be behind this snapshot.
       const needed = encodeApplied(Number.isFinite(accepted.index) ? accepted : shown);
       await store.write([{ family, key: INSTALLING_KEY, value: needed }], { sync: "always" });
       const cleared: Mutation[] = [...STATE_RANGES, { gte: LOG_START, lt: LOG_END }].map(({ gte, lt }) => ({
@@ -433,7 +461,8 @@ export class CatchUp {
     const { applied } = installing;
     if (compareEnds(this.acceptedEnd, applied) > 0)
       throw new FailedAssertion("R18", `a transfer ends too early, at ${applied.index}`, consensus.partition);
-    // Read these before marking the transfer as finished, so that it restarts if they are unreadable.
+    // Load the operations and locks before marking the transfer as finished, so that it restarts if they are
+    // unreadable.
     this.#replica.operations.clear();
     await restoreOperations(store, family, this.#replica.operations);
     const locks = await readLocks(store, family);
@@ -470,10 +499,10 @@ export class CatchUp {
   }
 
   /**
-   * Makes the peers' logs advance past ours. They will never commit entries that only this replica accepted, and
-   * without writes their logs do not grow. A new ballot's OPEN entry does advance them. So we send a Prepare that
-   * cannot be granted, to learn the peer's promise, and then ask it to take the next ballot. We wait first, because the
-   * missing entries may still be in flight.
+   * Triggers a new ballot so that the peers' logs overtake ours. The peers will never commit entries that only this
+   * replica accepted, and their logs do not grow without writes, but a new ballot's OPEN entry puts them ahead. We send
+   * a Prepare that cannot be granted, to learn which ballot the peer has promised, and `refused` then asks for a
+   * takeover. Nothing is sent for the first `SHORT_MS`, because the missing entries may still be in flight.
    */
   #requestNewBallot(peer: NodeId): void {
     const { clock, transport } = this.#context;
@@ -489,8 +518,8 @@ export class CatchUp {
 }
 
 /**
- * The last chunk never counts as a duplicate: it ends the transfer, and its operation records (R11) are not in scan
- * order.
+ * Whether a chunk repeats rows that were already received. The last chunk never counts as a repeat: it ends the
+ * transfer, and its operation records (R11) are not in scan order.
  */
 function isRepeated({ rows: [first], last }: TransferChunk, lastKey: Uint8Array | undefined): boolean {
   return !last && first !== undefined && lastKey !== undefined && compareBytes(first.key, lastKey) <= 0;

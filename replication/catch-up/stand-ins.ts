@@ -110,7 +110,10 @@ export class StandIns {
     return hints;
   }
 
-  /** Called about once a second. */
+  /**
+   * Updates which replicas this node stands in for, then fetches, offers or drops their hints. Called about once a
+   * second.
+   */
   maintain(nowMs: number): void {
     const configurations = this.#options.configurations();
     this.#trackDeadNodes(configurations, nowMs);
@@ -140,7 +143,7 @@ export class StandIns {
     );
   }
 
-  /** Sends a stand-in the committed entries that its target is missing. */
+  /** Sends a stand-in the committed entries that the absent replica is missing. */
   reply(to: NodeId, { partition, epoch, target, fromIndex }: HintRequest): void {
     const replica = this.#options.replicaOf(partition);
     if (replica === undefined || !replica.consensus.canVote) return;
@@ -169,7 +172,7 @@ export class StandIns {
     let bytes = 0;
     for (const entry of entries) {
       if (entry.index <= kept.lastIndex) continue;
-      // Entries before a gap are useless.
+      // If there is a gap, drop the entries before it, because hints must be contiguous.
       if (entry.index > kept.lastIndex + 1) mutations.push(...this.#dropBelow(kept, entry.index));
       const value = encodeLogEntry(entry);
       mutations.push({ family, key: hintKey({ partition, target, epoch, index: entry.index }), value });
@@ -240,7 +243,7 @@ export class StandIns {
     const { self, transport } = this.#context;
     const { partition, target, firstIndex, lastIndex } = kept;
     const isVoter = configuration !== undefined && votersOf(configuration).includes(target);
-    // The partition has moved off the target or onto this node, or its configuration has changed in another way.
+    // Drop the hints if the target is no longer a voter, this node has become a replica, or the epoch has changed.
     if (!isVoter || configuration.epoch !== kept.epoch || isReplica(configuration, self))
       return this.#drop(kept);
     const isEmpty = lastIndex < firstIndex;

@@ -136,8 +136,8 @@ export class TransferSource {
   }
 
   /**
-   * The learner of a canceled move sends no more requests. Its snapshot must not block a voter that is needed for a
-   * majority.
+   * Releases snapshots held for nodes that are no longer replicas. Otherwise a learner whose move was canceled would
+   * keep one of the `SNAPSHOTS_MAX` slots, which could block a voter needed for quorum.
    */
   #endServingFormerReplicas(): void {
     const { configuration } = this.#replica.consensus;
@@ -184,7 +184,7 @@ export class TransferSource {
     return { rows, last: true };
   }
 
-  /** Adds the next record of operations after `afterKey` to `rows`. Resolves to false if more records follow. */
+  /** Appends the first operation record after `afterKey` to `rows`. Resolves to false if more records follow. */
   async #addRecentOperations(
     rows: Row[],
     serving: OutgoingTransfer,

@@ -34,8 +34,9 @@ export class Acceptor {
    */
   isComplete: boolean;
   /**
-   * Set while the log may be missing entries from a damaged journal record (R39). Any log that reaches this end
-   * contains them. While it is `"unknown"`, a promise may have been lost too.
+   * Set while a damaged journal record may have cost the log some entries (R39). Any log that reaches this position
+   * contains those entries. `"unknown"` means that the position is not known yet and that a promise may have been lost
+   * too.
    */
   requiredEnd: LogEnd | "unknown" | undefined;
   readonly #parts: ReplicaParts;
@@ -43,7 +44,7 @@ export class Acceptor {
   readonly #promise: BallotPromise;
   readonly #outgoing: OutgoingMessages;
   readonly #standAside: () => void;
-  /** Time of the last message from the promised leader. -Infinity if there was none or its link broke. */
+  /** When we last heard from the leader we promised. -Infinity if we never have, or if the link to it broke. */
   #heardMs = -Infinity;
 
   /** `standAside` is called when another node leads or is campaigning, so this replica must stop doing either. */
@@ -60,7 +61,7 @@ export class Acceptor {
     return this.isComplete && this.requiredEnd !== "unknown";
   }
 
-  /** Whether this log holds every entry that this replica may have lost (R39). */
+  /** Whether the given log holds every entry that this replica may have lost (R39). */
   reachesRequiredEnd(log: LogEnd): boolean {
     const end = this.requiredEnd;
     return end === undefined || (end !== "unknown" && compareLogs(log, end) >= 0);
@@ -151,7 +152,8 @@ export class Acceptor {
         return this.#refuse(from, message.ballot, this.#log.startOfBallot(message.previousIndex));
       }
     }
-    // Either the sender was deposed or replicas have committed different entries. Catch-up detects the latter (R40).
+    // Ignore an Accept that conflicts with our committed entries. Either the sender is no longer the leader, or
+    // replicas have committed different entries, which catch-up detects (R40).
     if (this.#log.conflictsAt(message.previousIndex, message.previousBallot)) return;
     if (this.#log.conflictsWith(message.entries)) return;
     const verified = message.previousIndex + message.entries.length;
@@ -191,8 +193,8 @@ export class Acceptor {
     if (first === undefined || first.index > this.#log.commitIndex + 1 || !this.canVote) return;
     if (this.#log.conflictsWith(message.entries)) return;
     const last = message.entries.at(-1)!;
-    // The entry's ballot won an election, so it supersedes our older one. A log must never hold a ballot above the
-    // promise.
+    // Raise our promise to the last entry's ballot, which has already won an election. A log must never contain a
+    // ballot higher than the promise.
     if (compareBallots(last.ballot, this.#promise.ballot) > 0) {
       this.#standAside();
       this.#promise.raise(last.ballot);

@@ -23,8 +23,8 @@ type Stage =
       readonly kind: "preparing";
       readonly ballot: Ballot;
       /**
-       * The mark of the write that persists our own promise, which counts only once it is durable (R1). Undefined until
-       * the driver takes that write.
+       * Sequence number of the write that persists our own promise. The promise counts only once that write is durable
+       * (R1). Undefined until the driver takes the write.
        */
       ownMark: number | undefined;
       readonly promises: Map<NodeId, LogEnd>;
@@ -43,8 +43,8 @@ type Stage =
 const NONE: Stage = { kind: "none" };
 
 /**
- * Runs a replica's election attempts. A method that wins the election returns the ballot. The replica is then the
- * leader and must append its OPEN (R3).
+ * Runs a replica's election attempts. When a call wins the election, it returns the ballot. The replica is then the
+ * leader and must append its OPEN entry (R3).
  */
 export class Campaign {
   readonly #parts: ReplicaParts;
@@ -156,12 +156,13 @@ export class Campaign {
     // An empty page from a longer log means that the log was trimmed during the read.
     const trimmed = message.entries.length === 0 && message.lastIndex > this.#log.commitIndex;
     if (message.trimmed || trimmed) {
-      // We would need a transfer. The peer has the full log, so let it lead.
+      // The peer has trimmed entries that we need, so we could only catch up by a transfer. Ask the peer to become the
+      // leader instead.
       this.#outgoing.send(from, { kind: "takeOver", ...headerOf(this.#parts), ballot });
       this.settleOtherAttempt(nowMs);
       return undefined;
     }
-    // Adopting this log would undo a committed entry (R40).
+    // Abandon the campaign if adopting this log would undo a committed entry (R40).
     if (message.lastIndex < this.#log.commitIndex || this.#log.conflictsWith(message.entries)) {
       this.settleOtherAttempt(nowMs);
       return undefined;

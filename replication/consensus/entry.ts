@@ -41,7 +41,10 @@ const DELETE_RANGE = 3;
  */
 const PUT_FIRST = 4;
 
-/** An OPEN records the ballot of the entry before it, so that it cannot be appended to a different log (R40). */
+/**
+ * Encodes an OPEN entry. It records the previous entry's ballot, so that it cannot be appended to a different log
+ * (R40).
+ */
 export function encodeOpenEntry(previousBallot: Ballot): Uint8Array {
   return writeBallot(new ByteWriter(48).byte(OPEN), previousBallot).finish();
 }

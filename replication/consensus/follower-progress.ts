@@ -73,7 +73,8 @@ export class FollowerProgress {
   refused(nextIndex: LogIndex, lastIndex: LogIndex, nowMs: number): void {
     this.#heardMs = nowMs;
     const hint = Math.max(this.#matchIndex + 1, Math.min(nextIndex, lastIndex + 1));
-    // Either this refuses an Accept streamed after the one already refused, or the follower is still too far behind.
+    // Ignore a refusal that would only repeat the probe in flight. Either it is for an Accept streamed before probing
+    // began, or the follower is still too far behind.
     if (this.#probing && this.#probeSent && hint === this.#nextIndex) return;
     this.#probeFrom(hint);
   }
@@ -149,8 +150,9 @@ export class FollowerProgress {
   }
 
   /**
-   * Builds an Accept whose reply reveals where the logs match. It carries the next entries, or the last entry if there
-   * are no more. If the next entries are not in memory, it carries only the oldest one that is.
+   * Builds an Accept whose reply shows where the logs match. It carries the entries that the follower needs next, or
+   * our last entry if the follower needs none. If the needed entries are no longer in memory, it carries only the
+   * oldest entry in memory.
    */
   #probe(tail: LogTail, bytesMax: number, nowMs: number, commitIndex: LogIndex): Span {
     this.#probeSent = true;

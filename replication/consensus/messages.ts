@@ -40,7 +40,7 @@ interface BallotHeader extends MessageHeader {
   readonly ballot: Ballot;
 }
 
-/** Asks whether the receiver would promise this ballot, without binding it (R12). */
+/** Asks whether the receiver would promise this ballot. The reply is not binding (R12). */
 export interface PreVote extends BallotHeader {
   readonly kind: "preVote";
 }
@@ -48,7 +48,10 @@ export interface PreVote extends BallotHeader {
 export interface PreVoteReply extends BallotHeader {
   readonly kind: "preVoteReply";
   readonly granted: boolean;
-  /** The highest ballot that the sender has promised. The candidate must exceed it or, if refused, follow its owner. */
+  /**
+   * The highest ballot that the sender has promised. The candidate must pick a higher ballot or, if it was refused,
+   * follow the node that holds this one.
+   */
   readonly promised: Ballot;
 }
 
@@ -66,7 +69,10 @@ export interface Promised extends BallotHeader, LogEnd {
   readonly commitIndex: LogIndex;
 }
 
-/** A candidate's request for missing entries, sent to the promiser with the greatest (lastBallot, lastIndex) (R2). */
+/**
+ * A candidate's request for missing entries. It goes to the voter whose promise reported the greatest (lastBallot,
+ * lastIndex) (R2).
+ */
 export interface Fetch extends BallotHeader {
   readonly kind: "fetch";
   readonly fromIndex: LogIndex;
@@ -89,8 +95,8 @@ export interface Accept extends BallotHeader {
   readonly entries: readonly LogEntry[];
   readonly commitIndex: LogIndex;
   /**
-   * Every replica's log is known to match the leader's up to this index. Only a replica that joins later or has lost
-   * its commit index will request these entries again, and it is served from disk.
+   * Every replica's log is known to match the leader's up to this index, so these entries can be evicted from memory. A
+   * replica that joins later or has lost its commit index is served from disk.
    */
   readonly matchedEverywhere: LogIndex;
   /** Tracing data, ignored by the protocol (see partition/entry-traces.ts). */
@@ -112,7 +118,10 @@ export interface AcceptRefused extends BallotHeader {
   readonly nextIndex: LogIndex;
 }
 
-/** Asks whether this is still the receiver's highest promised ballot. One round serves all reads of a turn (R7). */
+/**
+ * Asks the receiver to confirm that it has not promised a higher ballot. All reads in a turn share one round of
+ * confirmations (R7).
+ */
 export interface Confirm extends BallotHeader {
   readonly kind: "confirm";
   readonly round: number;
@@ -134,7 +143,7 @@ export interface CommitRequest extends MessageHeader {
   readonly question: number;
 }
 
-/** Only the leader sends this reply. */
+/** The leader's reply to a `CommitRequest`. Other replicas do not reply. */
 export interface CommitReply extends BallotHeader {
   readonly kind: "commitReply";
   readonly question: number;

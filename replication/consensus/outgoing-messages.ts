@@ -36,7 +36,7 @@ export class OutgoingMessages {
     this.#afterWrite = [];
   }
 
-  /** Returns the messages queued since the last call. The caller owns the arrays. */
+  /** Removes and returns the queued messages. The empty result is shared, so callers must not modify it. */
   take(): Messages {
     if (this.isEmpty) return NOTHING;
     const taken = { send: this.#immediate, sendAfterWrite: this.#afterWrite, diskRequests: this.#fromDisk };

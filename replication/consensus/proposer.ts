@@ -36,12 +36,12 @@ export class Proposer {
   #selfMatch: LogIndex = 0;
   /** During a handover, nothing new is proposed until this time. */
   #pausedUntilMs = -Infinity;
-  /** Start of the current period with uncommitted entries or waiting reads. */
+  /** When the leader last went from idle to having uncommitted entries or waiting reads. Undefined while idle. */
   #workingSinceMs: number | undefined;
   /** Whether to send the commit index even if there are no entries to carry it. */
   #sendCommitNotice = false;
 
-  /** Appends the OPEN entry. No entry counts as committed until it is (R3). */
+  /** Appends the OPEN entry. No other entry counts as committed until OPEN is committed (R3). */
   constructor(parts: ReplicaParts, ballot: Ballot, nowMs: number) {
     this.#parts = parts;
     this.#self = parts.self;
@@ -100,7 +100,10 @@ export class Proposer {
     this.#followers.get(from)?.confirmed(message.round, nowMs);
   }
 
-  /** Commits up to the index that a majority has stored, provided that it includes OPEN (R3). */
+  /**
+   * Advances the commit index to the highest index that a majority has stored, but only once a majority has stored OPEN
+   * (R3).
+   */
   advanceCommit(): void {
     const reached = quorumReached(this.#parts.configuration, (nodeId) =>
       nodeId === this.#self ? this.#selfMatch : (this.#followers.get(nodeId)?.matchIndex ?? 0),
@@ -176,7 +179,7 @@ export class Proposer {
     return this.#reads.any || this.hasUnsentCommit;
   }
 
-  /** Schedules a commit notice, for when no entries have come along to carry the commit index. */
+  /** Makes the next output send the commit index even if there are no entries to carry it. */
   sendCommitNotice(): void {
     this.#sendCommitNotice = true;
   }

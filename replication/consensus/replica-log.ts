@@ -17,7 +17,7 @@ export class ReplicaLog {
   readonly #partition: PartitionId;
   /** Invariant: never decreases, and all entries up to it are identical on every replica (I12). */
   #commitIndex: LogIndex;
-  /** Our log is known to match that of this ballot's leader up to `#verifiedIndex`. */
+  /** Our log is known to match the log of this ballot's leader up to `#verifiedIndex`. */
   #verifiedBallot: Ballot = BALLOT_NONE;
   #verifiedIndex: LogIndex = 0;
   /** The index up to which every replica's log is known to match ours. */
@@ -75,12 +75,15 @@ export class ReplicaLog {
     return entry.index;
   }
 
-  /** Whether a log whose entry at `index` has this ballot is known to differ from our committed entries (R40). */
+  /**
+   * Whether another log, whose entry at `index` has `ballot`, is known to conflict with our committed entries (R40).
+   */
   conflictsAt(index: LogIndex, ballot: Ballot): boolean {
     if (index > this.#commitIndex) return false;
     const ours = this.tail.ballotAt(index);
     if (ours !== undefined) return !sameBallot(ours, ballot);
-    // Our entry is no longer in memory, but we can use the fact that ballots never decrease along a log.
+    // Our entry is no longer in memory. Ballots never decrease along a log, so a ballot higher than the one at the
+    // tail's base is a conflict.
     return compareBallots(ballot, this.tail.ballotAt(this.tail.baseIndex)!) > 0;
   }
 
@@ -133,7 +136,7 @@ export class ReplicaLog {
     return start;
   }
 
-  /** Records that our log matches that of this ballot's leader up to `index`. */
+  /** Records that our log matches the leader's log up to `index`, for the leader that holds `ballot`. */
   verified(ballot: Ballot, index: LogIndex): void {
     if (!this.isVerifiedBy(ballot)) {
       this.#verifiedBallot = ballot;
@@ -142,7 +145,7 @@ export class ReplicaLog {
     this.#verifiedIndex = Math.max(this.#verifiedIndex, index);
   }
 
-  /** Whether our log has been matched against that of this ballot's leader. */
+  /** Whether our log was last checked against the leader that holds `ballot`. */
   isVerifiedBy(ballot: Ballot): boolean {
     return sameBallot(this.#verifiedBallot, ballot);
   }
@@ -157,14 +160,17 @@ export class ReplicaLog {
     if (index > this.#matchedEverywhere) this.#matchedEverywhere = index;
   }
 
-  /** Evicts applied entries from memory: all that every replica has, and others while the tail exceeds `bytesMax`. */
+  /**
+   * Evicts the applied entries that every replica has from memory, then more applied entries until the tail fits in
+   * `bytesMax`.
+   */
   release(appliedIndex: LogIndex, bytesMax: number): void {
     const upTo = Math.min(appliedIndex, this.#commitIndex);
     this.tail.release(Math.min(upTo, this.#matchedEverywhere), 0);
     this.tail.release(upTo, bytesMax);
   }
 
-  /** Throws if the log ends before `index`. */
+  /** Advances the commit index to `index`. Throws if the log ends before it. */
   commitTo(index: LogIndex): void {
     while (this.#commitIndex < index) {
       const entry = this.tail.entryAt(this.#commitIndex + 1);
@@ -179,7 +185,9 @@ export class ReplicaLog {
     }
   }
 
-  /** Returns the pending write, including the given promise. The caller owns its entries. */
+  /**
+   * Removes and returns the pending log changes, together with the given promise. The caller owns the returned entries.
+   */
   takeWrite(mark: number, promised: Ballot | undefined): LogWrite {
     const write = { mark, truncateFrom: this.#truncateFrom, append: this.#append, promised };
     this.#truncateFrom = undefined;

@@ -56,7 +56,7 @@ export class Replica {
   #nowMs = 0;
 
   #mark = 0;
-  /** For each write that is not yet durable, our last index and the ballot we held at that time. */
+  /** For each write that is not yet durable, our last index and the ballot we held when it was issued. */
   #writesInFlight: { mark: number; lastIndex: LogIndex; ballot: Ballot }[] = [];
   #lost = false;
 
@@ -73,7 +73,10 @@ export class Replica {
       readonly commitIndex: LogIndex;
       readonly tail: LogTail;
       readonly canVote: boolean;
-      /** The latest promise and entries may have been lost, so the replica has no vote until `requireAtLeast` (R39). */
+      /**
+       * True if the latest promise and entries may have been lost. The replica then cannot vote until `requireAtLeast`
+       * is called (R39).
+       */
       readonly hasDamagedTail?: boolean;
     };
   }) {
@@ -86,7 +89,7 @@ export class Replica {
     this.#acceptor = new Acceptor(this.#parts, restored.canVote, () => this.#standAside());
     if (restored.hasDamagedTail === true) this.#acceptor.requiredEnd = "unknown";
     this.#campaign = new Campaign(this.#parts);
-    // The node may have crashed after storing a transfer but before raising its promise to the transfer's ballot.
+    // Raise the promise to the log's last ballot, in case the node crashed between storing a transfer and raising it.
     if (restored.canVote) this.promiseAtLeast(this.#log.lastBallot);
   }
 
@@ -136,8 +139,8 @@ export class Replica {
   }
 
   /**
-   * True until the log has regained everything that a damaged journal record may have held, and those entries are being
-   * written (R39).
+   * True while the log may lack entries from a damaged journal record. Becomes false once they are all back and handed
+   * to the driver for writing (R39).
    */
   get isRecoveringTail(): boolean {
     return this.#acceptor.requiredEnd !== undefined;
@@ -230,7 +233,7 @@ export class Replica {
       case "takeOver":
         return this.#onTakeOver(message);
       case "caughtUp":
-        // A leader already has every committed entry, and commits the rest itself.
+        // A leader ignores catch-up entries. It already has every committed entry and commits the rest itself.
         return this.isLeading ? undefined : this.#acceptor.caughtUp(message);
       default:
         return message satisfies never;
@@ -238,8 +241,8 @@ export class Replica {
   }
 
   /**
-   * Tries to become the leader, unless a campaign is running or we are backing off after a failed one. `skipPreVote` is
-   * for when the leader has told us to take over.
+   * Tries to become the leader, unless a campaign is running or we are backing off after a failed one. Set
+   * `skipPreVote` when the leader has asked us to take over.
    */
   campaign(nowMs: number, options: { readonly skipPreVote?: boolean } = {}): void {
     this.#nowMs = nowMs;
@@ -299,9 +302,9 @@ export class Replica {
   }
 
   /**
-   * Steps down despite any writes in flight and asks `to` to take over, because our disk has stalled. Also works if we
-   * have only promised our own ballot. The message may be lost, so call this repeatedly until we have promised another
-   * ballot.
+   * Steps down, even with writes in flight, and asks `to` to take over. Used when our disk has stalled. It also works
+   * for a candidate that has promised its own ballot but not won. The message may be lost, so call this repeatedly
+   * until we have promised another node's ballot.
    */
   abdicate(to: NodeId, nowMs: number): void {
     this.#nowMs = nowMs;
@@ -343,16 +346,18 @@ export class Replica {
   }
 
   /**
-   * Raises the promise to a ballot at least as high as any that this replica has forgotten (R16). Nothing depends on it
-   * while the replica has no vote, and it reaches the disk before `installed` restores the vote.
+   * Raises the promise to `ballot` if it is lower. Used to cover promises that this replica has forgotten (R16).
+   * Nothing relies on the new promise while the replica cannot vote, and it reaches the disk before `installed`
+   * restores the vote.
    */
   promiseAtLeast(ballot: Ballot): void {
     if (compareBallots(ballot, this.promised) > 0) this.#promise.raise(ballot);
   }
 
   /**
-   * Sets upper bounds on what a damaged journal record held (R39). The replica accepts entries again from now on. Until
-   * its log reaches `end`, it does not campaign, and it promises only to candidates whose logs reach `end`.
+   * Records the highest promise and log position that a damaged journal record could have held (R39). The replica then
+   * accepts entries again. Until its log reaches `end`, it does not campaign and votes only for candidates whose logs
+   * reach `end`.
    */
   requireAtLeast(promised: Ballot, end: LogEnd): void {
     this.promiseAtLeast(promised);
@@ -360,8 +365,8 @@ export class Replica {
   }
 
   /**
-   * Removes this replica's vote until `installed` (R16). Pending writes are discarded, because other data is about to
-   * replace them on disk.
+   * Suspends this replica's vote until `installed` is called (R16). Pending writes are discarded, because a transfer is
+   * about to replace the data on disk.
    */
   forget(): void {
     this.#acceptor.isComplete = false;
@@ -375,7 +380,7 @@ export class Replica {
     return this.#proposer?.hasUnsentCommit === true;
   }
 
-  /** Schedules a commit notice, for when no entries have come along to carry the commit index. */
+  /** Makes the next output send the commit index even if there are no entries to carry it. */
   sendCommitNotice(): void {
     this.#proposer?.sendCommitNotice();
   }
@@ -429,8 +434,8 @@ export class Replica {
   }
 
   /**
-   * Evicts applied entries from memory: all that every replica has, and the oldest of the rest while the tail exceeds
-   * its limit. They remain on disk.
+   * Evicts the applied entries that every replica has from memory, then more applied entries, oldest first, until the
+   * tail is within its limit. They remain on disk.
    */
   releaseTail(appliedIndex: LogIndex): void {
     if (this.#proposer !== undefined) this.#log.learnMatched(this.#proposer.matchedEverywhere);

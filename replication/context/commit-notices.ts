@@ -36,7 +36,8 @@ export class CommitNotices implements Transport {
     if (accept?.entries.length === 0) return this.#hold(to, accept);
     const held = this.#held.get(to);
     if (held !== undefined && held.length > 0) {
-      // Skip the notices for this Accept's partition, because it carries the commit index itself.
+      // Send the held notices first. Skip those for this Accept's partition, because the Accept carries the commit
+      // index itself.
       for (const notice of held) if (notice.partition !== accept?.partition) transport.send(to, notice);
       this.#held.set(to, []);
     }

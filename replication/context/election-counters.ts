@@ -1,4 +1,4 @@
-/** Counts the elections that a node's replicas started and won, and the ballots that they lost again. */
+/** Counts the elections that a node's replicas started and won, and how often they lost leadership. */
 export class ElectionCounters {
   begun = 0;
   won = 0;

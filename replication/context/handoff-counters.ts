@@ -11,7 +11,7 @@ export class HandoffCounters {
   entriesCaughtUp = 0;
   /** Hints dropped for exceeding the size or age limit. A replica that lacks them needs a transfer (R17). */
   entriesDropped = 0;
-  /** Incoming transfers that have started, and finished, installing. */
+  /** Number of incoming transfers started and finished. */
   transfersBegun = 0;
   transfersFinished = 0;
   /** Bytes of rows received in transfers. */

@@ -7,7 +7,7 @@ export class IntegrityCounters {
   scrubs = 0;
   /** Scrubs that this node started and abandoned, because replicas were unavailable or not at the same index. */
   scrubsGivenUp = 0;
-  /** Rows that this node hashed into Merkle trees, for any node's scrubs. */
+  /** Rows that this node hashed into Merkle trees, whichever node started the scrub. */
   rowsHashed = 0;
   /** Rows that differed between replicas, in scrubs that this node started. */
   rowsDifferent = 0;

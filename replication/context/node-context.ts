@@ -42,15 +42,15 @@ export interface NodeContext extends NodeParts {
   readonly scrubPace: RateLimiter;
   readonly counters: IntegrityCounters;
   /**
-   * Whether this node should leave the work to others, because its disk has stalled or because it is stopping and
-   * another voter is not.
+   * Whether this node should let another voter lead. True if its disk has stalled, or if it is shutting down and some
+   * other voter is not.
    */
   readonly shouldYield: (configuration: Configuration) => boolean;
   /** Logs that the state machine threw on a command or that a payload was too large. The command had no effect. */
   readonly onCommandBug: (partition: PartitionId, error: unknown) => void;
   /**
-   * Called when a local replica's outbox may have changes that are readable from its view. If given, `added` holds all
-   * rows applied since the last call, in log order, as views into log entries.
+   * Called when new outbox rows may be readable from a local replica's view. If given, `added` holds all outbox rows
+   * applied since the last call, in log order, as views into log entries.
    */
   readonly onOutbox: (partition: PartitionId, added?: readonly Row[]) => void;
   /** Logs detected corruption. */

@@ -2,7 +2,7 @@
 import type { Clock } from "../../core/clock.js";
 import { pause } from "../../core/pause.js";
 
-/** Shorter pauses accumulate until they reach this length. */
+/** Shorter pauses are skipped until they add up to this length. */
 const PAUSE_MS_MIN = 10;
 
 export class RateLimiter {

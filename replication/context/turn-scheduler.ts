@@ -1,6 +1,7 @@
 /**
- * Schedules a node's turns. The partitions' work accumulates until the end of the event-loop turn and is then written
- * as one batch with one sync. Only then are the dependent messages and replies sent (group commit, R14).
+ * Schedules a node's group commits. Work from all partitions accumulates until the end of the event-loop turn and is
+ * then written as one batch with one sync. Messages and replies that depend on the batch are sent only after that
+ * (R14).
  */
 import { TIME_SLICE_MS } from "../time-slice.js";
 import type { NodeContext } from "./node-context.js";
@@ -12,7 +13,7 @@ export class TurnScheduler {
   #isScheduled = false;
   /** Number of durable writes in flight. */
   #writing = 0;
-  /** Releases the turn that is being delayed while the disk is busy. Undefined if there is none. */
+  /** Starts the turn that is waiting for the disk. Undefined if no turn is waiting. */
   #openGate: (() => void) | undefined;
   #failed = false;
   #stopped = false;

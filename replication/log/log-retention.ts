@@ -42,13 +42,16 @@ import {
 const READ_COUNT_MAX = 512;
 /** Maximum entries per trim, which usually takes one operation record and one range deletion. */
 const TRIM_COUNT_MAX = 2_000;
-/** Minimum fraction of the log that can be trimmed using estimated entry sizes. */
+/** A trim may use estimated entry sizes only if it covers at least this fraction of the log. */
 const ESTIMATED_SHARE_MIN = 0.25;
 /** Maximum number of expired operation records deleted for each record added. */
 const EXPIRED_COUNT_MAX = 4;
 /** How long after startup hints are kept regardless of their age. */
 const AGE_GRACE_MS = 60_000;
-/** Entries to scan for a timestamp. OPEN entries have none, but this many in a row is very rare. */
+/**
+ * Maximum number of entries to scan for a timestamp. OPEN entries have no timestamp, but this many in a row is very
+ * rare.
+ */
 const TIMESTAMP_SCAN_MAX = 16;
 
 /** The entries kept for a replica that has not applied them. */
@@ -231,8 +234,8 @@ export class LogRetention {
   }
 
   /**
-   * Reads the timestamp of the first entry that some replica lacks, but only once that index is unchanged since the
-   * last check.
+   * Tracks the first entry that some replica lacks. Its timestamp is read from disk only if it is still the first on
+   * the next call.
    */
   #findOldestHint(replica: LogOwner, allApplied: LogIndex): void {
     const index = Math.max(this.#firstIndex, allApplied + 1);
@@ -265,14 +268,15 @@ export class LogRetention {
     const { expiredTo } = replica.operations;
     const mutations: Mutation[] = [{ family, key: LOG_START, end: logKey(last + 1) }];
     const remembered = operations.filter(({ index }) => index > expiredTo);
-    // A transfer sends each record in one message.
+    // Limit the size of each record, because a transfer must fit it into one message.
     const records = batchesOf(remembered, operationBytes, BATCH_BYTES_MAX);
     for (const [i, record] of records.entries()) {
       const key = operationsKey(i === 0 ? first : record[0]!.index);
       mutations.push({ family, key, value: withVersion(last, encodeOperations(record)) });
     }
     mutations.push(...(await this.#expiredOperations(expiredTo, last, records.length)));
-    // A transfer that started meanwhile replaces the log, and these operations do not belong to its snapshot (R18).
+    // Abandon the trim if a transfer has started meanwhile. The transfer replaces the log, and these operations do not
+    // belong in its snapshot (R18).
     if (this.#closed || replica.transferring || generation !== this.#generation) return;
     if (last > replica.visibleIndex)
       throw new FailedAssertion(
@@ -289,8 +293,8 @@ export class LogRetention {
   }
 
   /**
-   * Computes a trim without reading the disk, from the operations in memory and the average entry size. Returns
-   * undefined for a small fraction of the log, because the estimation errors would add up.
+   * Computes a trim from the operations in memory and the average entry size, without reading the disk. Returns
+   * undefined if the trim covers only a small fraction of the log, because the estimation errors would add up.
    */
   #inMemory(replica: LogOwner, { last, olderThanMs }: TrimPlan): TrimmedEntries | undefined {
     const first = this.#firstIndex;

@@ -64,7 +64,10 @@ class Bucket {
   readonly indexes: Float64Array;
   /** Slots that are not free. */
   used = 0;
-  /** The bucket holds too many live entries to shrink until the floor passes this index. */
+  /**
+   * `tidy` skips this bucket until the floor passes this index, because it holds too many live entries to shrink before
+   * then.
+   */
   neededTo: LogIndex = -1;
 
   constructor(depth: number, slots: number) {
@@ -162,7 +165,8 @@ export class OperationIndex {
       const slots = slotsFor(remembered);
       const { length } = bucket.indexes;
       if (SHRINK * slots <= length) this.#replace(bucket, [this.#copy(bucket, bucket.depth, slots)]);
-      // Raising the floor by one forgets at most one entry.
+      // Work out the earliest floor at which the bucket could shrink. Raising the floor by one expires at most one
+      // entry.
       else bucket.neededTo = this.#floor + Math.max(0, remembered - length / SHRINK / 2);
     }
   }

@@ -1,13 +1,13 @@
 /**
- * Tracks the operations that are already in the log, so that a client's retry gets the first result instead of being
- * executed twice (R11). Every replica keeps a table for its own log. It includes uncommitted entries, because a new
- * leader must recognize the entries that it adopted.
+ * Tracks the operations that are already in the log, so that a client's retry gets the original result instead of being
+ * executed twice (R11). Every replica keeps a table for its own log. The table includes uncommitted entries, because a
+ * new leader must recognize the entries that it adopted.
  *
- * An operation is forgotten once this replica has known it for the whole window, measured on its own monotonic clock,
- * since wall clocks and other nodes' clocks may be off by hours. If a node remembers too many operations, it forgets
- * the oldest ones of its busiest partition early. Either way, the table records the time up to which it has forgotten
- * operations. A request whose operation may have begun before then must be refused, because an earlier attempt may have
- * succeeded.
+ * An operation expires once this replica has known about it for the whole retry window. The window is measured on the
+ * replica's monotonic clock, since wall clocks and other nodes' clocks may be off by hours. If a node holds too many
+ * operations, it evicts the oldest ones from its busiest partition early. In both cases the table records a cutoff
+ * time. A request that may have started before the cutoff must be refused, because an earlier attempt may have
+ * succeeded and been forgotten.
  *
  * Source: Lee et al., "Implementing Linearizability at Large Scale and Low Latency" (RIFL), section 3.
  */
@@ -27,13 +27,16 @@ export interface FoundOperation {
 export interface OperationBounds {
   /** How long each operation is remembered, in milliseconds. */
   readonly windowMs: number;
-  /** Minimum time an operation is remembered, however many there are, so that first attempts are never refused. */
+  /**
+   * Minimum time an operation is remembered, even when the table is over its limit, so that a first attempt is never
+   * refused.
+   */
   readonly windowMsMin: number;
 }
 
 /**
- * Computes how long a replica remembers an operation: until the client's last possible attempt has reached a node and
- * timed out there, however it was forwarded.
+ * Computes how long a replica must remember an operation: long enough for the client's last possible retry to reach a
+ * node and time out, including any forwarding.
  */
 export function operationBoundsOf(settings: ReplicationSettings): OperationBounds {
   const { operationWindowMs, arrivalMs, requestTimeoutMs } = settings;
@@ -51,7 +54,9 @@ export class OperationTable {
   /** Operations are remembered for indexes in (`#floor`, `#newest`]. */
   #floor: LogIndex = 0;
   #newest: LogIndex = 0;
-  /** Marks in ascending order. Each says that this replica had received everything up to `index` by `atMs`. */
+  /**
+   * Checkpoints in ascending order. Each records that this replica had received all entries up to `index` by `atMs`.
+   */
   #received: { readonly atMs: number; readonly index: LogIndex }[] = [];
   #expiredTo: LogIndex = 0;
   #forgottenMs = -Infinity;
@@ -95,7 +100,7 @@ export class OperationTable {
     return this.#recent.between(first, last);
   }
 
-  /** Must be called in log order. */
+  /** Records an operation. Must be called in log order. */
   add(operation: KnownOperation): void {
     const { operationId, index } = operation;
     if (index <= this.#newest) return;
@@ -107,7 +112,7 @@ export class OperationTable {
 
   /** Adds the operation of a log entry, whichever node proposed it. Must be called in log order. */
   addLogged({ index, bytes }: LogEntry): void {
-    // The leader already added the operation when it evaluated it.
+    // Skip operations that are already recorded. The leader records its own when it evaluates them.
     if (index <= this.#newest) return;
     const operation = operationOf(bytes);
     if (operation === undefined) return;
@@ -122,7 +127,8 @@ export class OperationTable {
     this.#newest = last;
     this.#expiredTo = Math.min(this.#expiredTo, last);
     this.#indexes.removeFrom(index);
-    // Uncommitted entries can be older than the window.
+    // Lower the floor if the truncation goes below it, which happens when uncommitted entries are older than the
+    // window.
     if (last < this.#floor) this.#indexes.forgetTo((this.#floor = last));
     this.#recent.removeFrom(index);
     this.#received = this.#received.map((mark) => ({ ...mark, index: Math.min(mark.index, last) }));
@@ -166,7 +172,7 @@ export class OperationTable {
     if (mark !== undefined) this.#forget(Math.min(mark.index, floor), mark.atMs);
   }
 
-  /** `atMs` is when the newest of the forgotten operations was received. */
+  /** Forgets the operations up to `floor`. `atMs` is when the newest of them was received. */
   #forget(floor: LogIndex, atMs: number): void {
     this.#forgottenMs = Math.max(this.#forgottenMs, atMs);
     if (floor <= this.#floor) return;

@@ -34,7 +34,7 @@ export class RecentOperations {
   #commandHashes = new Uint32Array(CAPACITY_MIN);
   #results = new BytesColumn(CAPACITY_MIN, RESULT_BYTES_MAX);
 
-  /** `index` must be greater than all earlier ones. */
+  /** Appends an operation. Its `index` must be greater than all earlier ones. */
   add({ operationId, index, commandHash, result }: KnownOperation): void {
     if (this.#next - this.#first === this.#capacity) {
       if (this.#capacity < CAPACITY_MAX) this.#resize(2 * this.#capacity);

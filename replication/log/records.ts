@@ -135,8 +135,8 @@ export interface Applied {
 /**
  * Compares two log ends (R2). Returns a negative number if `a` is behind `b`.
  *
- * If a log's last entry is committed, it contains every entry that was committed with the help of a log with a lower
- * end. Entries of older ballots beyond its end can never be committed.
+ * If the log that is ahead ends in a committed entry, it contains every committed entry of the log that is behind. Any
+ * entries from older ballots beyond its end can never be committed.
  */
 export function compareEnds(a: Applied, b: Applied): number {
   return compareBallots(a.ballot, b.ballot) || (a.index === b.index ? 0 : a.index - b.index);

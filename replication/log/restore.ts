@@ -39,8 +39,8 @@ export interface Restored {
   /** False if a transfer was interrupted. The replica then has no vote until a transfer completes (R16). */
   readonly complete: boolean;
   /**
-   * The furthest end that an incomplete replica's log may have had. It regains its vote only through a transfer that
-   * reaches this end.
+   * The highest position that an incomplete replica's log may have reached. The replica cannot vote again until it
+   * installs a snapshot that reaches this position.
    */
   readonly accepted: Applied;
   /** The error, if corrupt data was found (R15). The replica is then incomplete. */
@@ -118,8 +118,8 @@ async function restoreAll(store: Reader, family: Family, settings: ReplicationSe
 }
 
 /**
- * Returns the initial state of a replica with corrupt records: no data, only the promise and log end that it must not
- * fall behind.
+ * Returns the initial state for a replica with corrupt records. It has no data, only upper bounds on what the replica
+ * promised and accepted.
  */
 async function restoreNothing(
   store: Reader,
@@ -144,7 +144,8 @@ async function restoreNothing(
   const logged = await lastAccepted(store, family, applied);
   const known = applied ?? { index: 0, ballot: BALLOT_NONE };
   const acceptedIndex = Math.max(logged, installing?.index ?? Infinity);
-  // No accepted entry has a ballot above the promise. A snapshot may, but it records its own ballot.
+  // Take the highest known ballot as the bound. Accepted entries never exceed the promise. A snapshot's ballot can, but
+  // it is stored separately.
   const ballots = [promised ?? BALLOT_UNKNOWN, known.ballot, installing?.ballot ?? BALLOT_NONE];
   const ballot = ballots.reduce((a, b) => (compareBallots(a, b) > 0 ? a : b));
   return {
@@ -164,8 +165,8 @@ async function restoreNothing(
 
 /**
  * Adjusts the restored state for a store that may have lost synced writes (R16). The data is valid, but the promise may
- * have been higher and the log longer. So the replica has no vote until it has learned both bounds and received a
- * transfer.
+ * have been higher and the log longer. The replica therefore cannot vote until it has learned upper bounds on both and
+ * installed a snapshot.
  */
 export function withLostState(found: Restored): Restored {
   const { applied } = found;
@@ -181,9 +182,9 @@ export function withLostState(found: Restored): Restored {
 }
 
 /**
- * Returns the highest index that a log with corrupt entries or keys can have held, or Infinity if that is unknown.
- * Since entries are contiguous, the corrupt ones first fill the gaps between valid ones, and any that remain may come
- * after them.
+ * Returns an upper bound on the last index of a log with corrupt entries or keys, or Infinity if there is no bound.
+ * Entries are contiguous, so corrupt ones are assumed to fill the gaps between valid ones, and any left over to follow
+ * the last valid entry.
  */
 async function lastAccepted(store: Reader, family: Family, applied: Applied | undefined): Promise<LogIndex> {
   let last = applied?.index;
@@ -241,7 +242,7 @@ export async function restoreOperations(
   family: Family,
   operations: OperationTable,
 ): Promise<void> {
-  // A row holds up to 2,000 operations, so larger pages would block the event loop.
+  // Read only a few rows at a time. A row holds up to 2,000 operations, so larger pages would block the event loop.
   const range = { gte: OPERATIONS_START, lt: OPERATIONS_END, limit: 4 };
   for await (const rows of pagesOf(store, family, range)) {
     for (const { value } of rows)

@@ -33,7 +33,7 @@ export interface AppliedStateOptions {
   /** The initial applied index. */
   readonly index: LogIndex;
   readonly locks: Locks;
-  /** Receives an empty `keys` list if `namesKeys` is false. */
+  /** Called when applied effects become readable. The `keys` list is empty if `namesKeys` is false. */
   readonly onVisible: OnApplied;
   readonly namesKeys: boolean;
   /** Called when outbox rows become readable. See `NodeContext.onOutbox`. */
@@ -103,7 +103,8 @@ export class AppliedState {
       },
       (error: unknown) => {
         if (error instanceof CoveyError && !isTransient(error)) return settle({ kind: "refused", error });
-        // The store never throws these errors, so this is a bug. The read would fail at every other replica too.
+        // The store never throws these errors, so this is a bug. Refuse the read, because it would fail on every other
+        // replica too.
         if (error instanceof RangeError || error instanceof TypeError) {
           this.#options.onBug(error);
           return settle({
@@ -184,7 +185,7 @@ export class AppliedState {
     this.#heldBack = [];
   }
 
-  /** Stops serving reads until `replaced`, because the rows are about to be replaced or deleted. */
+  /** Stops serving reads until `replaced` is called, because the rows are about to be replaced or deleted. */
   abandon(): void {
     this.#isAbandoned = true;
   }
@@ -194,7 +195,8 @@ export class AppliedState {
     this.#generation++;
     this.#isAbandoned = false;
     this.#appliedIndex = index;
-    // After a conflict, the snapshot may end before our old log did (R40).
+    // Set the index directly, since it may decrease. After a conflict, the snapshot can end before our old log did
+    // (R40).
     this.#visibleIndex = index;
     this.#options.locks.replaced(locks);
     this.#becameVisible(index, undefined);

@@ -1,12 +1,12 @@
 /**
  * Briefly delays eventual reads that could miss an acknowledged write (R37). That can happen if the replica holds an
  * entry that it has not applied or does not know to be committed, or if the requesting node has acknowledged a later
- * entry. The replica then asks the leader for its commit index, once for all waiting reads, and serves them as soon as
+ * entry. The replica then sends the leader one commit-index request for all waiting reads, and serves them as soon as
  * that index is applied.
  *
- * A read that arrives after a request was sent waits for the next request, because the reply could predate a write
- * acknowledged in between. No read waits longer than `WAIT_MS`. After that it is served from the current state, or
- * redirected to the leader if it would miss a write that the requesting node has acknowledged.
+ * A read that arrives while such a request is in flight waits for the next one, because the pending reply could miss a
+ * write acknowledged in the meantime. No read waits longer than `WAIT_MS`. After that it is served from the current
+ * state, or redirected to the leader if it would miss a write that the requesting node has acknowledged.
  */
 import type { Clock } from "../../core/clock.js";
 import { firstIdOf, type BootId, type LogIndex, type NodeId } from "../../core/ids.js";
@@ -16,7 +16,9 @@ import type { PendingRequest } from "./request.js";
 import type { Replica } from "../consensus/replica.js";
 import type { Transport } from "../transport.js";
 
-/** Long enough for several round trips within a data center, but too short for people to notice. */
+/**
+ * Maximum delay of a read. Long enough for several round trips within a data center, but too short for users to notice.
+ */
 const WAIT_MS = 25;
 
 interface Waiting {
@@ -60,7 +62,7 @@ export class CurrentReads {
     const { consensus, visibleIndex } = this.#options;
     const visible = visibleIndex();
     if (afterIndex > visible) return false;
-    // Without a reachable leader there is no one to ask, so waiting would not help.
+    // Do not wait if no leader is reachable, because there is no one to ask for the commit index.
     return this.#dueIndex <= visible || (!consensus.isLeading && this.#otherLeader === undefined);
   }
 
@@ -125,8 +127,8 @@ export class CurrentReads {
   }
 
   /**
-   * Sends the request at the end of the turn, when no more reads can join it. The transport could otherwise flush it
-   * before the turn ends.
+   * Requests the leader's commit index at the end of the turn, so that the request covers all of this turn's reads. If
+   * it were queued now, the transport might flush it before the turn ends.
    */
   #ask(): void {
     this.#asked++;
@@ -136,7 +138,7 @@ export class CurrentReads {
       this.#isLeaving = false;
       const { transport, consensus } = this.#options;
       const leader = this.#otherLeader;
-      // The request then expires together with the reads that are waiting for it.
+      // With no leader to ask, send nothing. The request expires when the reads waiting for it time out.
       if (leader === undefined) return;
       transport.send(leader, { kind: "commitQuestion", ...consensus.header, question: this.#asked });
     });

@@ -11,14 +11,17 @@ import type { Replica } from "../consensus/replica.js";
 
 /** How long each replica in turn gets to commit leftover entries before the next one tries. */
 const FINISH_MS = 3_000;
-/** The shorter wait used when the entries' leader is gone or may have restarted, because they may lock items (T8). */
+/**
+ * Replaces `FINISH_MS` when the leader that proposed the entries is gone or may have restarted. It is shorter because
+ * those entries may lock items (T8).
+ */
 const FINISH_ORPHANED_MS = 200;
 
 /** Where to handle a request that only the leader can serve. */
 export type Lead =
   /** This replica is the leader or is campaigning. */
   | "here"
-  /** Try another replica, namely `hint` if it is known. */
+  /** Try another replica, preferably `hint`. */
   | { readonly hint: NodeId | undefined };
 
 type LeadershipContext = Pick<NodeContext, "self" | "transport" | "settings" | "shouldYield" | "elections">;
@@ -28,11 +31,14 @@ export class Leadership {
   readonly #consensus: Replica;
   /** The role at the last call to `count`. */
   #was: "campaigning" | "leading" | undefined;
-  /** The ballot whose owner has said that it no longer leads. */
+  /** A ballot whose holder has reported that it is no longer the leader. */
   #declined: Ballot = BALLOT_NONE;
-  /** The ballot whose owner's link broke. If that node restarted, it is reachable again but no longer leads. */
+  /**
+   * The ballot we were following when the link to its holder broke. If that node restarted, it may be reachable again
+   * without being the leader.
+   */
   #interrupted: Ballot = BALLOT_NONE;
-  /** When the entries after this commit index started waiting for a leader. */
+  /** When we first saw uncommitted entries after this commit index. */
   #unfinished: { readonly commitIndex: LogIndex; readonly sinceMs: number } | undefined;
   /** Number of times we have asked another voter to take over. Used to rotate through the voters. */
   #abdications = 0;
@@ -52,7 +58,7 @@ export class Leadership {
     this.#was = isLeading ? "leading" : isCampaigning ? "campaigning" : undefined;
   }
 
-  /** Whether this replica has no vote, is still recovering its log, or should leave the work to others. */
+  /** Whether this replica cannot vote, is still recovering its log, or should let another voter lead. */
   get isIneligible(): boolean {
     const { canVote, isRecoveringTail, configuration } = this.#consensus;
     return !canVote || isRecoveringTail || this.#context.shouldYield(configuration);
@@ -62,7 +68,10 @@ export class Leadership {
     return isVoter(this.#consensus.configuration, this.#context.self) && !this.isIneligible;
   }
 
-  /** Campaigns for a newly arrived request, unless the request should go to another replica. */
+  /**
+   * Decides where a new request should be handled. Starts a campaign if this replica may lead and no other leader is
+   * reachable.
+   */
   lead(nowMs: number): Lead {
     if (this.#consensus.isLeading || this.#consensus.isCampaigning) return "here";
     const { self, transport } = this.#context;
@@ -75,7 +84,7 @@ export class Leadership {
     return "here";
   }
 
-  /** Campaigns again for the waiting requests, unless they should go to another replica. */
+  /** Decides where the waiting requests should be handled. Starts another campaign unless they should be redirected. */
   seek(nowMs: number): Lead {
     if (this.#consensus.isLeading || this.#consensus.isCampaigning) return "here";
     const { self, transport } = this.#context;
@@ -100,8 +109,8 @@ export class Leadership {
   }
 
   /**
-   * Campaigns, when it is our turn, to commit the entries left by a failed leader or the configuration that a move is
-   * waiting for.
+   * Starts a campaign, even without client requests, if a failed leader left uncommitted entries or a move is waiting
+   * for its configuration to be committed. Voters take turns (see `#mayFinish`).
    */
   finish(nowMs: number): void {
     const consensus = this.#consensus;
@@ -111,8 +120,8 @@ export class Leadership {
   }
 
   /**
-   * Hands over the ballot because our disk has stalled or we have no vote, while others may still expect us to lead.
-   * Each call tries the next voter, until one takes over.
+   * Asks another voter to take over while peers may still treat us as the leader. Called when our disk has stalled or
+   * we cannot vote. Each call tries the next voter, until one takes over.
    */
   giveWay(nowMs: number): void {
     const { self, transport } = this.#context;
@@ -143,9 +152,9 @@ export class Leadership {
   }
 
   /**
-   * Whether it is our turn to commit a failed leader's entries. The first reachable voter goes first. If it lacks the
-   * entries or has no vote, the others try in order, because a replica that lost its data may be waiting for their
-   * outcome (R16).
+   * Whether it is our turn to campaign to commit a failed leader's entries. The first reachable voter tries first. It
+   * may lack the entries or be unable to vote, so the others follow in order. The entries must not stay undecided,
+   * because a replica that lost its data may be waiting for their outcome (R16).
    */
   #mayFinish(nowMs: number): boolean {
     const { self, transport } = this.#context;
@@ -154,7 +163,8 @@ export class Leadership {
     if (lastIndex > commitIndex && this.#unfinished?.commitIndex !== commitIndex)
       this.#unfinished = { commitIndex, sinceMs: nowMs };
     const { sinceMs } = this.#unfinished ?? { sinceMs: nowMs };
-    // No quorum is reachable, as happens just after startup. A campaign would only time out and delay the next one.
+    // Do not campaign while no quorum is reachable, as happens just after startup. The campaign would only time out and
+    // delay the next one.
     if (!isQuorum(configuration, (id) => here.includes(id))) return false;
     const mayBeOrphaned =
       this.#otherLeader === undefined || sameBallot(this.#consensus.promised, this.#interrupted);

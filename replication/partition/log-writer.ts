@@ -28,7 +28,7 @@ export class LogWriter {
   write({ write, sendAfterWrite }: Output, turn: Turn): void {
     if (write === undefined) {
       if (sendAfterWrite.length === 0) return;
-      // The messages depend on writes of earlier turns, which may not be durable yet.
+      // The messages depend on writes from earlier turns, so hold them until those writes are durable.
       if (this.#writing === undefined) this.#send(sendAfterWrite);
       else this.#writing.afterDurable.push(() => this.#send(sendAfterWrite));
       return;

@@ -34,7 +34,10 @@ export class Overlay {
     return this.#lockCount > 0;
   }
 
-  /** Range deletions are skipped, because their rows are never read again (a dropped table's id is not reused). */
+  /**
+   * Adds an entry's effects. Range deletions are skipped, because the deleted rows are never read again (a dropped
+   * table's id is not reused).
+   */
   add(index: LogIndex, effects: readonly Effect[]): void {
     for (const effect of effects) {
       if (effect.end !== undefined || isNeverRead(effect.key[0]!)) continue;
@@ -58,7 +61,10 @@ export class Overlay {
     else this.#drop(count);
   }
 
-  /** Allocates a new map, which is cheaper than clearing the old one. `pending.ts` gives a second reason. */
+  /**
+   * Drops all effects. Allocating a new map is cheaper than clearing the old one, and avoids the garbage collection
+   * problem described in `pending.ts`.
+   */
   clear(): void {
     if (this.#order.length === 0) return;
     this.#order = [];

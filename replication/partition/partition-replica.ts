@@ -195,7 +195,10 @@ export class PartitionReplica {
     return this.#locks.values();
   }
 
-  /** Returns the partition's agreed time as a Unix timestamp in milliseconds (X16). */
+  /**
+   * Returns the latest Unix timestamp, in milliseconds, that the clocks of a majority of the partition's voters have
+   * passed (X16).
+   */
   agreedMs(): number | undefined {
     return this.#context.agreedTime.of(this.consensus.configuration);
   }
@@ -294,7 +297,7 @@ export class PartitionReplica {
         break;
       default:
         this.consensus.receive(from, message, now);
-        // The slower follower's reply changes nothing, so do not schedule a turn for it.
+        // Do not schedule a turn for an acknowledgment that changes nothing, such as the slower follower's.
         if (message.kind === "accepted" && !this.consensus.hasOutput) return;
     }
     this.#context.wake(this);
@@ -327,8 +330,8 @@ export class PartitionReplica {
   }
 
   /**
-   * Settles every waiting request. Call only if no more turns will run, because later writes would not see those in
-   * flight.
+   * Settles every waiting request. Call only if no more turns will run, because later writes would not see the effects
+   * of writes still in flight.
    */
   giveUpRequests(): void {
     this.#lost();
@@ -478,7 +481,8 @@ export class PartitionReplica {
   }
 
   /**
-   * True while the replica does not know what it has promised or accepted. A transfer would restore its vote too early.
+   * True while the replica does not know what it has promised or accepted. No transfer starts in this state, because it
+   * would restore the vote too early.
    */
   get hasLostMemory(): boolean {
     return this.#voteRecovery.hasLostMemory;

@@ -23,13 +23,15 @@ export class Positions {
     this.#recoveryEpoch = recoveryEpochOf(consensus.configuration);
   }
 
-  /** Returns the position of the entry at `index`, or of the last change up to it. */
+  /** Returns the position in the partition's history that corresponds to log index `index`. */
   at(index: LogIndex): Position {
     const { recoveryEpoch, index: end } = this.#previousEpochEnd;
     return { recoveryEpoch: index <= end ? recoveryEpoch : this.#recoveryEpoch, index };
   }
 
-  /** Call after the replica has adopted a configuration and before its log grows. */
+  /**
+   * Records a change of recovery epoch. Call after the replica has adopted a configuration and before its log grows.
+   */
   configured(): void {
     const recoveryEpoch = recoveryEpochOf(this.#consensus.configuration);
     if (recoveryEpoch === this.#recoveryEpoch) return;

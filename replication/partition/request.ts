@@ -14,7 +14,7 @@ export interface Request extends PartitionRequest {
   readonly beganMs: number;
   /** On the monotonic clock. */
   readonly deadlineMs: number;
-  /** Records a write's log index. Set only on the coordinator. */
+  /** The client's session, which records a write's log index. Set only on the coordinator. */
   readonly session: Session | undefined;
   readonly trace: RequestTrace | undefined;
   /** See `ReadOptions`. Set only on the coordinator. */
@@ -30,7 +30,7 @@ export type AttemptResult =
   | { readonly kind: "done"; readonly result: Uint8Array; readonly index?: LogIndex }
   /** A final error for the client. This attempt had no effect, and another replica would refuse it too. */
   | { readonly kind: "refused"; readonly error: CoveyError }
-  /** Nothing was proposed. Another replica may serve the request, namely `hint` if it is known. */
+  /** Nothing was proposed, so the request can be retried on another replica, preferably `hint`. */
   | { readonly kind: "elsewhere"; readonly hint: NodeId | undefined }
   /** This attempt or an earlier one may or may not take effect (R10, R11). A retry must use the same operation id. */
   | { readonly kind: "unknown"; readonly why: string };

@@ -1,7 +1,7 @@
 /**
- * The strong reads pending at one replica. A read waits in up to three stages: for the ballot, for a majority to
- * confirm it (R7), and for the entries that it must see to be applied. A write's negative result is also a strong read,
- * except that the result is known before the ballot is confirmed.
+ * The strong reads pending on one replica. A read waits in up to three stages: until this replica is the leader, until
+ * a majority confirms its ballot (R7), and until the entries that the read must see are applied. A write's negative
+ * result is also handled as a strong read, except that the result is known before the ballot is confirmed.
  */
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { Pending, takeWhere } from "./pending.js";
@@ -55,13 +55,13 @@ export class StrongReads {
 
   /**
    * Settles a write with a negative result once the ballot is confirmed and `dependsOn` is committed. Returns false if
-   * this replica may not serve it.
+   * this replica cannot serve strong reads.
    */
   addResult({ request, settle }: PendingRequest, result: Uint8Array, dependsOn: LogIndex): boolean {
     return this.#confirm({ request, settle, result }, dependsOn);
   }
 
-  /** Adds the reads that were waiting for the ballot to its next read round. */
+  /** Adds the reads that were waiting for this replica to become the leader to the next read round. */
   ballotOpened(): void {
     for (const read of this.#waiting.splice(0)) this.#confirmOrWait(read);
   }
@@ -88,7 +88,7 @@ export class StrongReads {
     for (const { settle } of reads) settle({ kind: "elsewhere", hint: this.#replica.leader });
   }
 
-  /** Redirects the reads that are waiting for the ballot. */
+  /** Redirects the reads that are waiting for this replica to become the leader. */
   sendElsewhere(hint: NodeId | undefined): void {
     for (const { settle } of this.#waiting.splice(0)) settle({ kind: "elsewhere", hint });
   }
@@ -102,7 +102,7 @@ export class StrongReads {
   expire(nowMs: number): void {
     const late = ({ request }: StrongRead): boolean => request.deadlineMs <= nowMs;
     const expired = [...takeWhere(this.#waiting, late), ...this.#confirming.takeAll(late)];
-    // The coordinator owns the deadline, so it builds the error about unreachable replicas.
+    // Redirect instead of failing. The coordinator enforces the deadline and reports that the replicas are unreachable.
     for (const { settle } of expired) settle({ kind: "elsewhere", hint: undefined });
   }
 

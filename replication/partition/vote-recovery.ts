@@ -1,6 +1,6 @@
 /**
- * Restores a replica's vote after its disk has lost, or may have lost, promises and entries. In both cases it asks all
- * other voters for their promise and log end (voter-state-query.ts).
+ * Restores a replica's vote after its disk has lost, or may have lost, promises and entries. In both cases the replica
+ * asks all other voters for their promise and log end (voter-state-query.ts).
  *
  * - If the store is known to have lost writes, a transfer replaces its data (R16).
  * - If the last journal record is damaged, the replica keeps its data and follows the leader. It stays out of elections
@@ -36,7 +36,7 @@ export class VoteRecovery {
       this.#inquiry = new VoterStateQuery(context, consensus, { forgotten });
   }
 
-  /** True until a replica that is known to have lost writes has replies from all other voters. */
+  /** True while a replica that is known to have lost writes is still waiting for replies from the other voters. */
   get hasLostMemory(): boolean {
     return this.#options.forgotten && this.#inquiry !== undefined;
   }
@@ -63,7 +63,9 @@ export class VoteRecovery {
     this.#inquiry?.heard(from, message);
   }
 
-  /** Call about once a second. Returns true if the replica's state changed. */
+  /**
+   * Applies the other voters' replies once enough have arrived, and returns true if it did. Call about once a second.
+   */
   maintain(): boolean {
     const { consensus, catchUp, forgotten } = this.#options;
     if (!forgotten && !consensus.isRecoveringTail) this.#inquiry = undefined;

@@ -2,22 +2,24 @@
  * Recovers upper bounds on a replica's promise and log end after it has lost them, because its records are unreadable
  * or its store lost synced writes.
  *
- * Such a replica must not vote (R16). It could help an older ballot commit entries unknown to the newer leader that it
- * had promised. It could also help elect a leader that lacks an entry committed with this replica's vote. The other
- * voters know enough to prevent both, provided that *all* of them are asked after the loss:
+ * Such a replica must not vote (R16). It could break a forgotten promise and help an old leader commit entries that the
+ * new leader does not know about. It could also help elect a leader that lacks an entry committed with this replica's
+ * vote. The other voters know enough to prevent both, provided that *all* of them are asked after the loss:
  *
- * - A candidate persists its own ballot before sending any Prepare (R1), and promises never decrease. So one of their
- *   promises is at least as high as ours was. The exception is a promise to ourselves, but ballots from before a
- *   restart are never resumed. Promising the highest one is therefore safe.
- * - An entry committed with our vote is in at least one of their logs, and stays there. So nothing beyond their
- *   greatest log end, by (last ballot, last index), depends on us, and a snapshot that reaches that end is complete.
+ * - A candidate persists its own ballot before sending any Prepare (R1), and promises never decrease. So some other
+ *   voter's promise is at least as high as ours was. The exception is a promise to our own ballot, but ballots from
+ *   before a restart are never resumed. It is therefore safe to adopt the highest promise reported.
+ * - An entry committed with our vote is in at least one other voter's log, and stays there. So no entry beyond the most
+ *   advanced of their logs, by (last ballot, last index), depends on us, and a snapshot that reaches the end of that
+ *   log is complete.
  *
- * A majority would not be enough, because it might exclude the one voter that matters. A voter that has also lost its
- * state says so. Its ballots are never resumed either, and an entry committed with its vote and ours is in a third log,
- * as long as the affected voters are a minority.
+ * Asking only a majority could miss the one voter that has the promise or entry. A voter that has also lost its state
+ * reports that instead. Its ballots are never resumed either, and an entry committed with its vote and ours is in a
+ * third log, as long as the affected voters are a minority.
  *
  * The query is a Prepare with a ballot that cannot be promised, and the refusal carries the promise and log end. A
- * replica that has lost its own state grants this ballot instead, which is safe because no one can campaign with it.
+ * replica that has lost its own state signals this by granting the ballot, which is safe because no one can campaign
+ * with it.
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { NodeId } from "../../core/ids.js";
@@ -44,7 +46,8 @@ export class VoterStateQuery {
   readonly #hasForgotten: boolean;
 
   /**
-   * `forgotten` is false if only the last journal record is damaged, in which case nothing may have been lost (R39).
+   * `forgotten` is true if this replica's promise or log end is unknown. It is false if only the last journal record is
+   * damaged, in which case the replica's state may still be complete (R39).
    */
   constructor(
     context: Pick<NodeContext, "self" | "boot" | "transport">,
@@ -57,7 +60,10 @@ export class VoterStateQuery {
     this.#question = { round: 0, nodeId: context.self, boot: context.boot };
   }
 
-  /** Handles a Prepare. Ignores real ballots, and replies to a recovery query that we have lost our state too. */
+  /**
+   * Replies to another replica's recovery query, reporting that we have lost our state too. Ignores a Prepare with a
+   * real ballot.
+   */
   asked(from: NodeId, { partition, epoch, ballot }: Prepare): void {
     if (ballot.round !== 0) return;
     const nothing = { promised: BALLOT_NONE, ...EMPTY_LOG, commitIndex: 0 };
@@ -66,7 +72,8 @@ export class VoterStateQuery {
   }
 
   /**
-   * Records a voter's reply. If it has promised one of our ballots, tells it to take over instead of waiting for us.
+   * Records a voter's reply. If the voter has promised one of our ballots, asks it to take over instead of waiting for
+   * us to lead.
    */
   heard(from: NodeId, message: Promised): void {
     const { ballot, granted, promised, lastBallot, lastIndex, partition, epoch } = message;
@@ -87,7 +94,8 @@ export class VoterStateQuery {
    * undefined. Call about once a second.
    */
   recover(): VoterState | undefined {
-    // During a move there are two voter sets, and the voters that lost their state could be a majority of either.
+    // During a move, wait if any voter has lost its state. There are two voter sets then, and the affected voters could
+    // be a majority of either.
     const isMoving = this.#consensus.configuration.voters.length > 1;
     const mustWait = isMoving && (this.#hasForgotten || this.#forgetful.size > 0);
     const memory = mustWait ? undefined : this.#greatestOf(this.#others);

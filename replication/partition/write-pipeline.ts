@@ -200,16 +200,17 @@ export class WritePipeline {
     this.sendElsewhere();
   }
 
-  /** Redirects the writes that are waiting for the ballot. */
+  /** Redirects the writes that are waiting for this replica to become the leader. */
   sendElsewhere(hint?: string): void {
     for (const { settle } of this.#waiting.splice(0)) settle({ kind: "elsewhere", hint });
   }
 
-  /** Settles the writes that are past their deadline, and retries those that came too early. */
+  /** Settles the writes that are past their deadline, and retries those whose evaluation returned `tooEarly`. */
   expire(nowMs: number): void {
     const expired = ({ request }: PendingRequest): boolean => request.deadlineMs <= nowMs;
     for (const write of this.#early.splice(0)) this.#admit(write);
-    // These were never sent. The coordinator owns the deadline, so it builds the error about unreachable replicas.
+    // These writes were never proposed, so redirect them. The coordinator enforces the deadline and reports that the
+    // replicas are unreachable.
     for (const { settle } of takeWhere(this.#waiting, expired))
       settle({ kind: "elsewhere", hint: undefined });
     const uncommitted = this.#proposed.takeAll(({ write }) => expired(write)).map(({ write }) => write);
@@ -270,7 +271,7 @@ export class WritePipeline {
       if (before !== undefined) return this.#replayResult(write, before);
       if (operations.mayHaveLostWrites(beganMs)) return this.#settle(write, this.#unknownOutcome(FORGOTTEN));
     }
-    // The request has timed out, so no one is waiting for the result.
+    // Skip a request that has timed out, because no one is waiting for the result.
     if (deadlineMs <= nowMs) return this.#settle(write, { kind: "elsewhere", hint: undefined });
     let dependsOn = 0;
     const values = mapKeys.map((mapKey, position) => {
@@ -302,8 +303,8 @@ export class WritePipeline {
     const { result } = evaluation;
     if (result.length > PAYLOAD_BYTES_MAX) return this.#refuseOversized(write, "result", result);
     const mayComeAgain = retry && operationId !== "";
-    // Logging a transient refusal would make it permanent. Returning it unlogged is wrong too, because an earlier
-    // attempt could still arrive and execute.
+    // Report an unknown outcome when a retry is refused for a transient reason. Logging the refusal would make it
+    // permanent, and returning it unlogged would be wrong if an earlier attempt later arrived and executed.
     if (evaluation.kind === "result" && evaluation.isTransient === true && mayComeAgain)
       return this.#settle(write, this.#unknownOutcome(REFUSED_FOR_NOW));
     if (evaluation.kind === "result" && (!mayComeAgain || evaluation.isPermanent === true)) {
@@ -320,7 +321,7 @@ export class WritePipeline {
       result,
       effects,
     });
-    // No follower could ever accept it, and every later entry would wait behind it.
+    // Refuse an entry that is too large to send. It could never reach a follower and would block every later entry.
     if (entry.length > PAYLOAD_BYTES_MAX) return this.#refuseOversized(write, "log entry", entry);
     if (consensus.propose(entry) !== index)
       throw new FailedAssertion("R6", `a write was not logged at index ${index}`, this.#options.partition);
@@ -364,9 +365,9 @@ export class WritePipeline {
   }
 
   /**
-   * Fails only this write. Decoding and evaluating have no side effects, so the partition can continue, whereas
-   * stopping the node would let retries crash each new leader in turn. The failure is not in the log, so another
-   * attempt may still take effect (R11).
+   * Fails only this write after the state machine throws. Decoding and evaluating have no side effects, so the
+   * partition can continue. If the node stopped instead, retries would crash each new leader in turn. The outcome is
+   * reported as unknown, because the failure is not logged and another attempt may still take effect (R11).
    */
   #failWrite(write: PendingRequest, error: unknown): true {
     this.#options.onBug(error);

@@ -1,26 +1,29 @@
 /**
- * Estimates the earliest time at which a message that was just read can have arrived. Normally that is now. After a
- * freeze (the process was stopped, swapped out or blocked), it is the last time that the process ran. A request that
- * waited in a socket for minutes must not get a fresh deadline (R11).
+ * Estimates the earliest time at which a message that was just read could have arrived. Normally that is the current
+ * time. After a freeze (the process was stopped, swapped out or blocked), it is the last time the process ran, because
+ * a request that waited in a socket for minutes must not get a fresh deadline (R11).
  *
  * The process periodically records that it is running. One event-loop pass accepts connections and the next one reads
  * them, so the timestamp from before a freeze stays in effect for a few more passes.
  *
- * The monotonic clock stops while a machine is suspended, so a suspension is detected by a jump of the wall clock. A
+ * The monotonic clock stops while a machine is suspended, so a suspension is detected by a jump in the wall clock. A
  * jump can also mean that someone set the clock. Some requests are then refused unnecessarily, which is safe.
  */
 import type { Clock } from "../../core/clock.js";
 
 /** How often an idle process records that it is running. */
 const MARK_MS = 250;
-/** Number of pauses for which a freeze stays in effect. Each is long enough for one event-loop pass. */
+/**
+ * The timestamp from before a freeze stays in effect for this many waits of `PAUSE_MS`. Each wait allows at least one
+ * event-loop pass.
+ */
 const PAUSES = 5;
 const PAUSE_MS = 50;
 /** Shorter delays count as load, not as a freeze. */
 const FREEZE_MS = 1_000;
 /**
- * Wall-clock jump that indicates a suspension. It is shorter than the clients' retry window and longer than normal
- * clock corrections.
+ * A wall-clock jump larger than this counts as a suspension. The threshold is below the clients' retry window and above
+ * normal clock corrections.
  */
 const JUMP_MS = 60_000;
 
@@ -46,15 +49,18 @@ export class Arrivals {
   }
 
   /**
-   * Returns the earliest monotonic time at which the current message can have arrived. That is now, unless there was a
-   * freeze.
+   * Returns the earliest monotonic time at which the current message could have arrived. This is the current time
+   * unless the process was recently frozen.
    */
   earliestMs(): number {
     this.#mark();
     return this.#frozenMs ?? this.#markMs;
   }
 
-  /** Counts suspensions. A request that started under a lower count may be older than its deadline implies. */
+  /**
+   * Number of suspected suspensions so far. If it has changed since a request started, the request may be older than
+   * its deadline implies.
+   */
   get suspensions(): number {
     this.#mark();
     return this.#suspensions;

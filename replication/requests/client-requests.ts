@@ -1,7 +1,7 @@
 /**
- * Runs the requests of this node's clients. Each is tried at one replica after another until it completes or times out.
- * Retrying is safe, because reads have no side effects and every write carries an operation id that identifies a second
- * attempt (R11).
+ * Executes this node's client requests, trying each replica in turn until the request completes or times out. Retrying
+ * is safe, because reads have no side effects and every write carries an operation id that lets replicas detect a
+ * duplicate (R11).
  */
 import {
   expired,
@@ -52,7 +52,8 @@ export class ClientRequests {
     const { requestTimeoutMs, arrivalMs, operationWindowMs } = this.options.settings;
     const { operationId, retry = false } = options;
     const deadlineMs = this.#deadline(options.deadlineMs);
-    // A newly generated id cannot have an earlier attempt.
+    // Treat the write as a retry only if the caller supplied the id, since a newly generated id has no earlier
+    // attempts.
     const mayBeOld = retry && operationId !== undefined;
     return this.#serve({
       partition,
@@ -111,7 +112,7 @@ export class ClientRequests {
   }
 
   #serve(request: Request): Promise<Uint8Array> {
-    // Check even for local requests, so that all nodes respond the same way.
+    // Enforce the size limit even for local requests, so that all nodes respond the same way.
     if (request.command.length > PAYLOAD_BYTES_MAX) {
       const error = new OversizedError("ValidationException", "The request", request.command.length);
       this.options.onCommandBug(request.partition, error);
@@ -178,9 +179,9 @@ class ClientRequest implements WatchedRead {
   /** Makes one attempt, and schedules a retry if needed. */
   attempt(): void {
     if (this.isDone) return;
-    // A stopped node would never process the reply.
+    // Fail if the node has stopped, because it would never process the reply.
     if (this.#node.isStopped) return this.#fail(this.#unavailable());
-    // The process may have been frozen while the request waited (R11).
+    // Fail if the deadline has passed or the machine was suspended while the request waited (R11).
     const { arrivals, clock, forwarding } = this.#node.options;
     if (arrivals.suspensions !== this.#suspensions || this.request.deadlineMs <= clock.monotonicMs())
       return this.#fail(expired());
@@ -208,7 +209,8 @@ class ClientRequest implements WatchedRead {
         return this.#fail(attempt.error);
       case "unknown":
         this.#mayHaveHappened = attempt.why;
-        // That attempt may still be in a queue somewhere, and must not be evaluated again later (R11).
+        // Mark further attempts as retries. This attempt may still be queued somewhere, and must not take effect after
+        // a later one has completed (R11).
         this.request = { ...this.request, retry: true };
         return this.#later();
       case "elsewhere":
@@ -230,9 +232,9 @@ class ClientRequest implements WatchedRead {
   }
 
   /**
-   * Rejects the request. If one of this node's attempts may have taken effect, the outcome is unknown regardless of the
-   * last error (R10). Likewise, a refusal due to a full queue or a missing leader says nothing about the client's own
-   * earlier attempts (R11).
+   * Rejects the request. If any attempt by this node may have taken effect, the outcome is reported as unknown,
+   * whatever the last error was (R10). The same applies when a retry is refused because of a full queue or a missing
+   * leader, since the client's earlier attempts may have succeeded (R11).
    */
   #fail(error: CoveyError): void {
     this.isDone = true;
@@ -265,7 +267,7 @@ class ClientRequest implements WatchedRead {
     const { partition, operation, consistency } = this.request;
     if (operation === "write" || consistency === "eventual") return false;
     const { replicaOf, quorumReads } = this.#node.options;
-    // If we are the leader and no majority replies to us, a quorum read would fail too.
+    // Skip the fallback if we are the leader. If a majority does not reply to us, a quorum read would fail too.
     if (replicaOf(partition)?.consensus.isLeading === true) return false;
     quorumReads.watch(this);
     return true;

@@ -23,9 +23,9 @@ import { FailedAssertion } from "../consensus/assertion.js";
 const HOPS = 2;
 
 /**
- * Reads are refused while more than this many bytes are queued for the requesting node. At twice this size the link is
- * reset (node/peer), which fails every request between the two nodes. Writes are never refused this way, because their
- * reply reports the outcome.
+ * Forwarded reads are throttled while more than this many bytes are queued for the requesting node. At twice this size
+ * the link is reset (node/peer), which fails every request between the two nodes. A write's reply is always sent,
+ * because the write may already have taken effect and the requester needs its outcome.
  */
 const READ_WAITING_BYTES_MAX = MESSAGE_BYTES_MAX;
 
@@ -79,8 +79,8 @@ export class Forwarding {
   }
 
   /**
-   * Tries the request at `target`. Calls `settle` exactly once, possibly synchronously, and at the latest when the
-   * deadline passes or the link breaks. `hops` decreases each time the request is forwarded.
+   * Attempts the request on `target`. Calls `settle` exactly once, possibly synchronously, and no later than when the
+   * deadline passes or the link breaks. `hops` is how many more times the request may be forwarded.
    */
   tryAt(target: NodeId, request: Request, settle: Settle, hops: number = HOPS): void {
     const { self, clock, transport } = this.#options;
@@ -172,7 +172,8 @@ export class Forwarding {
       const part = request.trace.begin(request.operation, { partition: request.partition });
       replica.serve({ ...request, trace: part }, withSpanEnd(part, settle));
     } catch (error) {
-      // Stop the node here, because the caller would turn this into an error response and continue.
+      // Stop the node here on a failed assertion. Otherwise the caller would turn it into an error response and carry
+      // on.
       if (error instanceof FailedAssertion) this.#options.fail(error);
       throw error;
     }

@@ -17,9 +17,9 @@ import { votersOf, type Configuration } from "../../ring/configuration.js";
  */
 const READS_MAX = 256;
 /**
- * We do not reply while more than this many bytes are queued for the requesting node. Its reads are then slow because
- * of large results, not a failed leader, and three copies of each result would add to the backlog until the links
- * broke.
+ * Quorum read requests from a node are ignored while more than this many bytes are queued for it. Its reads are then
+ * slow because of large results, not a failed leader, and sending three copies of each result would grow the backlog
+ * until the links broke.
  */
 const WAITING_BYTES_MAX = 4 * 1024 * 1024;
 
@@ -55,14 +55,17 @@ export class QuorumReads {
   readonly #context: NodeContext;
   readonly #configurationOf: (partition: PartitionId) => Configuration;
   readonly #replicaOf: (partition: PartitionId) => PartitionReplica | undefined;
-  /** Reads that have not been due for a quorum read yet, ordered by due time. */
+  /** Reads still in their initial wait for the leader, ordered by due time. */
   #watched: Watched[] = [];
-  /** Reads that have been due at least once. */
+  /** Reads whose initial wait for the leader has expired. */
   #overdue: Watched[] = [];
   /** When each node last served a strong read, on the monotonic clock. */
   readonly #repliedMs = new Map<NodeId, number>();
   readonly #asked = new Map<number, { readonly read: WatchedRead; readonly tally: QuorumRead }>();
-  /** Derived from the boot id, so that replies from before a restart are not mistaken for current ones. */
+  /**
+   * The last request id. Ids derive from the boot id, so that replies from before a restart are not mistaken for
+   * current ones.
+   */
   #lastId: number;
 
   constructor(options: {
@@ -78,7 +81,8 @@ export class QuorumReads {
 
   /**
    * Starts a quorum read if the read is still pending after a delay, and repeats it with the delay doubling each time.
-   * Replies to earlier attempts are discarded, so with a fixed delay a slower quorum could never succeed.
+   * Each attempt discards the replies to the previous one, so with a fixed delay, voters that take longer than the
+   * delay could never complete a read.
    */
   watch(read: WatchedRead): void {
     const { clock, settings } = this.#context;
@@ -114,7 +118,8 @@ export class QuorumReads {
 
   /**
    * Whether the leader has recently served other reads. If so, it is alive but busy, and querying three nodes would
-   * only add load. It may still be cut off from this partition's voters, so a read waits for only one extra period.
+   * only add load. Only the first quorum read is skipped for this reason, because the leader may still be cut off from
+   * this partition's voters.
    */
   #isBusy(leader: NodeId | undefined, nowMs: number): boolean {
     const repliedMs = leader === undefined ? undefined : this.#repliedMs.get(leader);
@@ -161,7 +166,7 @@ export class QuorumReads {
     const isCrowded = (): boolean => transport.waitingBytes(to) > WAITING_BYTES_MAX;
     if (replica === undefined || isCrowded()) return;
     replica.readPart(command, (part) => {
-      // The configuration may have changed during the read (R31).
+      // Check the epoch again, because the configuration may have changed during the read (R31).
       if (part === undefined || this.#configurationOf(partition).epoch !== epoch || isCrowded()) return;
       transport.send(to, { ...about, ...part });
     });

@@ -21,7 +21,7 @@ export function leaderOf(
   leader: NodeId | undefined,
   { self, transport }: RoutingView,
 ): NodeId | undefined {
-  // The remembered leader may be from an older configuration and no longer hold the partition.
+  // Ignore a remembered leader that is no longer a voter. It may date from an older configuration.
   const isLeader = leader !== undefined && isVoter(configuration, leader);
   if (isLeader && (leader === self || transport.isLinked(leader))) return leader;
   return votersOf(configuration).find((nodeId) => nodeId === self || transport.isLinked(nodeId));

@@ -67,7 +67,7 @@ export function leafOf(key: Uint8Array): number {
   return tokenOf(key) >>> (32 - LEAF_BITS);
 }
 
-/** Whether `bytes` has the length of a result of `leaves`. */
+/** Whether `bytes` has the right length for a tree encoded by `leaves()`. */
 export function isLeaves(bytes: Uint8Array): boolean {
   return bytes.length === LEAF_COUNT * LEAF_BYTES;
 }

@@ -175,9 +175,10 @@ export class ScrubSource {
   }
 
   /**
-   * Whether the open snapshot should be closed for a new scrub. An older scrub from the same node has been abandoned.
-   * Another node's scrub continues only if that node is the leader, which runs the scrubs whenever there is one.
-   * Otherwise its final message may have been lost, or it may never learn that it was deposed.
+   * Whether the open snapshot should be closed for a new scrub. A node's newer scrub always replaces its older one. A
+   * different node's snapshot is kept only if that node is the leader, since scrubs are the leader's job. A snapshot
+   * held for any other node may be stale: its final message may have been lost, or the node may not know that it is no
+   * longer the leader.
    */
   #isSuperseded(view: View, from: NodeId, scrubId: number): boolean {
     if (view.from === from) return !isRecentId(scrubId, view.scrubId);
@@ -197,8 +198,8 @@ export class ScrubSource {
   }
 
   /**
-   * Returns undefined if the replica is closed meanwhile, because a short page would count as a vote that the remaining
-   * rows are absent.
+   * Reads the next page of rows in the requested leaves. Returns undefined if the replica is closed meanwhile, because
+   * a short page would wrongly suggest that the remaining rows do not exist.
    */
   async #nextRows(view: View, { leaves, afterKey }: ScrubRowsRequest): Promise<RowPage | undefined> {
     const { scrubPace: pace, settings } = this.#context;
@@ -237,7 +238,7 @@ export class ScrubSource {
       const wrong = rows.filter(
         ({ key }, i) => isScrubbed(key) && !isTouched(key) && sameBytes(compared[i], present[i]),
       );
-      // A transfer that started meanwhile replaces everything anyway.
+      // Skip the repair if a transfer has started meanwhile, because it replaces all rows anyway.
       if (pause.ended || wrong.length === 0) return;
       await store.write(
         wrong.map(({ key, value }) => (value.length > 0 ? { family, key, value } : { family, key })),
@@ -294,7 +295,7 @@ async function* scrubbedPages(
   }
 }
 
-/** Restricts repairs to the scrubbed key ranges, whatever a peer sends. */
+/** Whether the key is in a scrubbed range. Repairs from a peer are ignored for any other key. */
 function isScrubbed(key: Uint8Array): boolean {
   return SCRUBBED_RANGES.some(({ gte, lt }) => compareBytes(key, gte) >= 0 && compareBytes(key, lt) < 0);
 }

@@ -35,7 +35,10 @@ import type { ScrubSource } from "./scrub-source.js";
 const ATTEMPTS = 3;
 /** Delay before scrubbing a partition again after a scrub failed or found differences. */
 const RETRY_MS = 60_000;
-/** Size charged per row. It also keeps the row count of a message within the transport's limit. */
+/**
+ * Overhead added to each row's size when batching repairs. It also keeps a message's row count within the transport's
+ * limit.
+ */
 const ROW_OVERHEAD_BYTES = 100;
 
 /** The result of one scrub. */
@@ -174,13 +177,17 @@ export class Scrub {
     this.#dueMs.set(partition, this.#context.clock.monotonicMs() + byMs);
   }
 
-  /** Whether this node runs the partition's scrubs. The leader does or, if there is none, the first reachable voter. */
+  /**
+   * Whether this node runs the partition's scrubs. They are run by the leader or, if there is none, by the first
+   * reachable voter.
+   */
   #runsScrubs({ consensus }: ScrubbedReplica): boolean {
     if (!consensus.canVote || consensus.configuration.voters.length > 1) return false;
     if (consensus.isLeading) return true;
     const { self, transport } = this.#context;
     const { leader } = consensus;
-    // The others defer to the last leader, even if it has restarted and no longer leads.
+    // The last leader keeps running scrubs even if it has restarted and no longer leads, because the other replicas
+    // still defer to it.
     if (leader === self) return true;
     if (leader !== undefined && transport.isLinked(leader)) return false;
     const first = votersOf(consensus.configuration).find((id) => id === self || transport.isLinked(id));
@@ -291,9 +298,9 @@ export class Scrub {
   }
 
   /**
-   * Handles a row on which all voters replied but no majority agrees. Quarantines the last voter that is not the
-   * leader, so that a transfer replaces its data. Only one is quarantined, because the others must still form a quorum.
-   * Afterwards two replicas agree and form a majority.
+   * Breaks a tie when all voters replied but no majority agrees on a row. Quarantines the last voter that is not the
+   * leader, so that a transfer replaces its data. Only one voter is quarantined, because the others must still form a
+   * quorum. After the transfer, two replicas agree and form a majority.
    */
   async #breakTie(scrub: ScrubRun, replicas: readonly NodeId[], voters: readonly NodeId[]): Promise<void> {
     const loser = voters.findLast((nodeId) => nodeId !== this.#context.self);

@@ -69,7 +69,7 @@ export class SystemGroupFollower implements SystemGroup {
     const partition = this.#replication.systemPartition;
     const version = decodeOutcome(await this.#replication.write(partition, encodeChanges(changes), {}));
     if (version === undefined || (await this.#reach(version))) return version;
-    // The write is committed, so it must not be reported as refused (R10).
+    // The write is committed but not yet visible here. Report an unknown outcome, not a refusal (R10).
     throw unknownOutcome(partition, notApplied(version));
   }
 
@@ -99,7 +99,7 @@ export class SystemGroupFollower implements SystemGroup {
       keys === undefined || this.#hasMissedChanges ? this.#reload(view) : this.#reread(view, keys),
     );
     this.#hasMissedChanges = changes === undefined;
-    // This method is called again when the transfer finishes.
+    // A transfer interrupted the read. This method is called again when the transfer finishes.
     if (changes === undefined) return;
     for (const [key, record] of changes) {
       if (record === undefined) this.#records.delete(key);

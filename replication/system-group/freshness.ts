@@ -11,7 +11,10 @@ import { pause } from "../../core/pause.js";
 const RENEW_AFTER_MS = 1_000;
 const AGE_MAX_MS = 5_000;
 const RETRY_MS = 100;
-/** Measured in timer ticks, so that time spent frozen does not count. */
+/**
+ * The node counts as cut off after this many timer ticks without a successful refresh. Counting ticks excludes time
+ * that the process spent frozen.
+ */
 const CUT_OFF_TICKS = 10;
 const TICK_MS = 1_000;
 
@@ -76,7 +79,8 @@ export class Freshness {
 
   async #run(): Promise<void> {
     while (!this.#isStopped) {
-      // A caller that arrives during this refresh needs the next one.
+      // Release only the callers that are already waiting. Any that arrive during this refresh must wait for the next
+      // one.
       const waiters = [...this.#waiting];
       const began = { monotonicMs: this.#clock.monotonicMs(), wallMs: this.#clock.wallMs() };
       try {

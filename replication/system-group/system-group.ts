@@ -22,7 +22,7 @@ export interface SystemChange {
   readonly value?: Uint8Array | undefined;
   /**
    * The key of a counter record. The group increments the counter and prefixes `value` with the new number. Changes
-   * that share a counter do not conflict, because callers do not specify an expected number.
+   * that share a counter do not conflict, because the counter's version is not checked.
    */
   readonly numberedBy?: string | undefined;
 }
@@ -67,7 +67,7 @@ export interface SystemGroup {
   compareAndSet(changes: readonly SystemChange[]): Promise<number | undefined>;
   /** Resolves when this node's copy reflects everything committed before the call. */
   refresh(): Promise<void>;
-  /** The lowest version that every reachable member is known to have. */
+  /** Returns the highest version that every reachable member is known to have applied. */
   versionEverywhere(): number;
   /** Calls `listener` after each change to this node's copy. Returns a function that unsubscribes it. */
   onChange(listener: (keys: readonly string[]) => void): () => void;

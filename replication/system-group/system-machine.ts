@@ -1,6 +1,7 @@
 /**
  * The system group's state machine: a small map of named records, changed by compare-and-set. Counters are incremented
- * here at the leader, because with compare-and-set all but one of many concurrent callers would have to retry.
+ * here on the leader, because if callers used compare-and-set for them, all but one concurrent caller would have to
+ * retry.
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import type { Effect, PartitionMachine, PartitionView, WriteCommand } from "../machine.js";

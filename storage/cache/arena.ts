@@ -22,7 +22,7 @@ const SPACE = 2;
 const KEY_BYTES = 3;
 const VALUE_BYTES = 4;
 const USES = 5;
-/** The stamp is a 64-bit float, which is why all sizes and addresses are even. */
+/** The stamp is a 64-bit float. To keep it aligned, all sizes and addresses are an even number of words. */
 const STAMP = 6;
 const HEADER = 8;
 /** In `SLOT`, marks a removed entry. In `VALUE_BYTES`, marks an entry without a value. */
@@ -34,7 +34,10 @@ const BUDGET_BYTES_PER_BUCKET = 1_024;
 const GHOSTS_PER_BUCKET = 2;
 const SMALL_SHARE = 0.1;
 const USES_MAX = 3;
-/** Limits how many words one `set` requeues in the main queue, which bounds its running time. */
+/**
+ * Maximum number of words that a single `set` may move to the back of the main queue. This bounds the running time of
+ * `set`.
+ */
 const REQUEUED_WORDS_MAX = 128 * 1_024;
 /** Headroom given to an entry when it is resized, so that it can keep growing. */
 const GROWTH = 1.125;
@@ -129,8 +132,9 @@ export class Arena {
   }
 
   /**
-   * Stores a copy of the name and value, which must not point into this arena. `stamp` can be any number. An entry
-   * larger than the small queue is not stored, but still removes any existing entry with that name.
+   * Copies the key `name` and its value into the arena. Neither may be a view of the arena's own memory. `stamp` can be
+   * any number. An entry larger than the small queue is not stored, but any existing entry for that key is still
+   * removed.
    */
   set(name: EntryKey, value: Uint8Array | undefined, stamp: number): void {
     const size = HEADER + wordsFor(name.length + (value?.length ?? 0));

@@ -9,7 +9,10 @@ export class CachedStore implements Store {
   readonly partitionCount: number;
   readonly nodeFamily: Family;
   readonly systemFamily: Family;
-  /** Exposed for synchronous reads. The owner must stop it if the store fails outside a write. */
+  /**
+   * Exposed for synchronous reads. If the store fails for any reason other than a failed write, the owner must call
+   * `cache.stop()`.
+   */
   readonly cache: RowCache;
   readonly #store: Store;
 

@@ -1,5 +1,5 @@
 /**
- * Records which keys exist in the known ranges of one collection (M4). The rows themselves are cached individually.
+ * Records which keys exist in the cached ranges of one collection (M4). The rows themselves are cached individually.
  *
  * A list is a sorted sequence of marks. Each mark describes the range from its key (inclusive) to the next mark or the
  * end of the collection. The range before the first mark is unknown. Keys are stored without the collection's common

@@ -7,7 +7,7 @@ export class Ring {
   readonly #end: number;
   #head: number;
   #tail: number;
-  /** End address of the older blocks after the tail has wrapped around, and otherwise 0. */
+  /** Once the tail has wrapped around, the address at which the older blocks end. 0 if it has not wrapped. */
   #wrappedAt = 0;
 
   constructor(start: number, end: number) {

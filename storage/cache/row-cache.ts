@@ -2,9 +2,9 @@
  * An in-memory cache of a store's rows. A hit returns exactly what the store would return at that moment (M1 to M5 in
  * docs/protocol.md).
  *
- * Mutations are numbered in the order they are submitted to the store, and each entry is stamped with the mutation
- * number as of which it is correct. An entry is served only if that mutation is known to be visible in the store and no
- * later range deletion affects it.
+ * Mutations are numbered in the order they are submitted to the store. Each entry is stamped with a mutation number,
+ * and reflects the store's state after that mutation. An entry is served only if that mutation is known to be visible
+ * in the store and no later range deletion affects the entry.
  */
 import { compareBytes } from "../../core/bytes.js";
 import type { Family, Mutation, Range, Row } from "../store.js";
@@ -29,7 +29,7 @@ export interface CacheStats {
   readonly bytes: number;
 }
 
-/** Limits how much data a write to a cached collection has to copy. */
+/** Maximum size of a collection's key list. This limits how much data a write to a cached collection has to copy. */
 const LIST_BYTES_MAX = 32 * 1_024;
 /** Keys are hashed into this many slots. A collision only prevents a read from being cached. */
 const WRITTEN_SLOTS = 8_192;
@@ -54,14 +54,14 @@ export class RowCache {
    * not cached.
    */
   readonly #clearedAt: (Float64Array | undefined)[];
-  /** Number of the last mutation, indexed by the hash of the row or collection. */
+  /** Number of the latest mutation to each row or collection, indexed by the hash of its key. */
   readonly #writtenAt = new Float64Array(WRITTEN_SLOTS);
   #lastMutation = 0;
   #visible = 0;
   #isOn: boolean;
   #hits = 0;
   #misses = 0;
-  /** Notes to store when the current `lend` call returns. Undefined outside `lend`. */
+  /** Notes (see `noteOf`) to store when the current `lend` call returns. Undefined outside `lend`. */
   #deferredNotes: Row[] | undefined;
 
   constructor(partitionCount: number, { budgetBytes, layout }: RowCacheOptions) {
@@ -146,8 +146,9 @@ export class RowCache {
     }
   }
 
-  // A note is a value that a higher layer derived from a row. Notes share the cache's budget, but writes do not
-  // invalidate them, so the reader must check that a note matches its version of the row.
+  // Returns the note cached under `key`, if any. A note is a value that a higher layer derived from a row. Notes share
+  // the cache's budget, but writes do not invalidate them, so the caller must check that the note matches its version
+  // of the row.
 
   noteOf(key: Uint8Array): Uint8Array | undefined {
     const entry = this.#arena.find(new EntryKey(NOTES_SPACE, key));
@@ -228,7 +229,8 @@ export class RowCache {
   }
 
   /**
-   * Invalidates all of the family's entries for each record kind that the range overlaps, without visiting them (M3).
+   * Handles a range deletion by invalidating, in constant time per record kind, all of the family's entries of every
+   * kind that the range overlaps (M3).
    */
   #clear(family: Family, gte: Uint8Array, lt: Uint8Array): void {
     if (family >= this.#partitionCount) return;

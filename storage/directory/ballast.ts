@@ -3,7 +3,7 @@
  *
  * RocksDB needs free space to open, because it flushes its log to table files before deleting the log. When a write
  * fails on a full disk, the ballast is deleted and the process exits (R15), which leaves room for the next start. The
- * ballast is recreated by the first start that finds twice its size free.
+ * ballast is recreated at startup once the free space is at least twice its size.
  *
  * The contents are random, because a file system may not allocate any space for zeros or holes.
  */

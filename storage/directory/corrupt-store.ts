@@ -42,8 +42,9 @@ export async function setAside(directory: string, sync: FileSync): Promise<void>
 }
 
 /**
- * Moves another node's entire store into a subdirectory and returns the new path. It may hold the only copy of some
- * data, so it is never deleted automatically. `number` must not have been used before.
+ * Moves a store that belongs to another node into a subdirectory and returns the new path. That store may hold the only
+ * copy of some data, so it is never deleted automatically. `number` becomes part of the subdirectory's name and must be
+ * unique.
  */
 export async function setForeignAside(directory: string, number: number, sync: FileSync): Promise<string> {
   const aside = join(directory, `${FOREIGN_NAME}-${number}`);

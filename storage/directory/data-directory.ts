@@ -4,10 +4,10 @@
  * The identity is a small JSON file that is replaced atomically and synced on every open. It is kept outside the store,
  * because opening the store requires the partition count, which is known only after the cluster has formed.
  *
- * A store that may have lost acknowledged writes is *distrusted*. Its node must not promise, accept or serve quorum
- * reads until it has been rebuilt. The identity file records this across restarts. This module detects one cause, a
- * machine crash while running with `os` durability (R14). `store-admission.ts` detects another, by comparing the store
- * generation with the one recorded here.
+ * A store that may have lost acknowledged writes is *distrusted*. Until the store has been rebuilt, its node must not
+ * promise ballots, accept entries or serve quorum reads. The identity file records this across restarts. This module
+ * distrusts a store if the machine crashed while running with `os` durability (R14). `store-admission.ts` does so if
+ * the store's generation is behind the one recorded here.
  */
 import { chmod, readdir, readFile, rm, type FileHandle } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -52,8 +52,8 @@ const identitySchema = z.object({
   key: z.string().optional(),
   storeId: z.string().min(1),
   /**
-   * How many times the directory has been opened, including this time. Numbers repeat after an older copy is restored
-   * (R38).
+   * How many times the directory has been opened, including this time. The count can repeat if an older copy of the
+   * directory is restored (R38).
    */
   bootCount: z.int().min(1),
   /** Absent until the node joins a cluster. */
@@ -73,7 +73,7 @@ const identitySchema = z.object({
    * directory.
    */
   retired: z.literal(true).optional(),
-  /** An operator has accepted the store's data loss, so the next open uses the store as it is. */
+  /** An operator has accepted the store's data loss, so the next open uses the store as is. */
   lossAccepted: z.literal(true).optional(),
   /** How the latest run was started, and whether it shut down cleanly. */
   run: z.object({
@@ -91,10 +91,11 @@ export interface DataDirectoryOptions {
   readonly path: string;
   /** The durability that the store will be opened with. */
   readonly durability: Durability;
-  /** Generates random ids for the node, the store and each start. */
+  /** Generates random node ids, store ids and start ids. */
   readonly newId: () => string;
   /**
-   * Generates the key of a new directory, from which the node id is then derived. By default the directory has no key.
+   * Generates the key for a new directory. The node id is then derived from that key. If omitted, the directory has no
+   * key.
    */
   readonly newKey?: () => NodeKey;
   readonly fileSync?: FileSync;
@@ -110,7 +111,9 @@ export class DataDirectory implements GenerationRecord {
   readonly #sync: FileSync;
   readonly #lock: FileHandle;
   #identity: Identity;
-  /** May be ahead of the identity file, which is safe because the store records it too. */
+  /**
+   * The current store generation. It may be ahead of the identity file, which is safe because the store records it too.
+   */
   #storeGeneration: number;
   #startGeneration = 0;
   /** Serializes writes to the identity file. */
@@ -270,15 +273,15 @@ export class DataDirectory implements GenerationRecord {
 
   /**
    * Durably records that an operator has accepted the data loss (R33). The store is trusted again, and the next open
-   * uses it as it is.
+   * uses it as is.
    */
   async acceptLoss(): Promise<void> {
     await this.#change({ distrusted: undefined, damagedTail: undefined, lossAccepted: true });
   }
 
   /**
-   * Durably records that the store was opened at generation `startGeneration` and is now at the next one. Also clears an
-   * accepted loss, which applies to only one start.
+   * Durably records that the store was opened at generation `startGeneration` and is now at `startGeneration + 1`. Also
+   * clears `lossAccepted`, which is valid for only one start.
    */
   async recordStart(startGeneration: number): Promise<void> {
     this.#storeGeneration = startGeneration + 1;
@@ -287,7 +290,8 @@ export class DataDirectory implements GenerationRecord {
   }
 
   /**
-   * Notes a generation that is already durable in the store. It is written to the identity file with the next change.
+   * Remembers a generation that is already durable in the store. The identity file picks it up the next time it is
+   * written.
    */
   noteGeneration(generation: number): void {
     this.#storeGeneration = generation;
@@ -343,7 +347,8 @@ async function prepare(path: string, sync: FileSync): Promise<void> {
   const foreign = entries.find((entry) => !NOT_FOREIGN.has(entry));
   if (foreign !== undefined && !entries.includes(FILE_NAME)) throw new ForeignDirectoryError(path, foreign);
   await chmod(path, 0o700).catch((cause: NodeJS.ErrnoException) => {
-    // The root of a mounted volume may belong to another user. The store's subdirectory is private anyway.
+    // Ignore EPERM, because the root of a mounted volume may belong to another user. The store's subdirectory is
+    // private anyway.
     if (cause.code !== "EPERM") throw new DirectoryNotWritableError(path, cause);
   });
 }

@@ -9,11 +9,12 @@ import { join } from "node:path";
 import { tryLock } from "fs-native-extensions";
 import { DirectoryInUseError, DirectoryNotWritableError } from "../errors.js";
 
-/** The lock's name in the data directory. */
+/** Name of the lock file in the data directory. */
 export const LOCK_NAME = "lock";
 
 /**
- * Returns the lock file; closing it releases the lock. Never delete the file: another process could then lock a new one.
+ * Locks the directory and returns the lock file's handle. Closing the handle releases the lock. Never delete the file,
+ * or another process could create and lock a new one.
  *
  * Throws `DirectoryInUseError` or `DirectoryNotWritableError`.
  */

@@ -74,7 +74,8 @@ export class DiskHeartbeat {
       .writeDurably(this.#file.fd, BEAT, 0)
       .finally(() => (this.#askedMs = undefined))
       .catch((cause: unknown) => {
-        // A full disk is still responsive. Some file systems need free space even to overwrite the same bytes.
+        // Ignore a full disk, which is still responsive. Some file systems need free space even to overwrite existing
+        // bytes.
         if (isDiskFull(cause)) return;
         this.#cancel();
         this.#options.onFailure(cause);

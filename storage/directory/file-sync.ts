@@ -19,8 +19,8 @@ export interface FileSync {
 }
 
 /**
- * Flag for `open`. O_DSYNC is known to be equivalent to fdatasync only on Linux. On macOS it does not flush the drive's
- * cache.
+ * The `open` flag for files used with `writeDurably`. It is O_DSYNC only on Linux, where that is known to be equivalent
+ * to fdatasync. On macOS, O_DSYNC does not flush the drive's cache.
  */
 export const DURABLE_WRITES = process.platform === "linux" ? fs.constants.O_DSYNC : 0;
 
@@ -33,7 +33,8 @@ export const systemFileSync: FileSync = {
       fs.write(descriptor, bytes, 0, bytes.length, position, (error, written) => {
         if (error !== null) reject(error);
         else if (written === 0) reject(new Error(`wrote none of ${bytes.length} bytes`));
-        // A short write reports no error. Writing the rest reveals the cause, such as a full copy-on-write file system.
+        // After a short write, write the remaining bytes. That surfaces the underlying error, such as a full
+        // copy-on-write file system.
         else if (written < bytes.length)
           resolve(systemFileSync.writeDurably(descriptor, bytes.subarray(written), position + written));
         else resolve(DURABLE_WRITES === 0 ? systemFileSync.fdatasync(descriptor) : undefined);

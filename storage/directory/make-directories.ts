@@ -10,7 +10,8 @@ import { dirname } from "node:path";
  * parent exists, as /proc does.
  */
 export async function makeDirectories(path: string): Promise<string | undefined> {
-  // Check first, because another node may create the parent just after `mkdir` fails.
+  // Check for the parent before calling `mkdir`, because another node could create it between a failed `mkdir` and a
+  // later check.
   const hasParent = existsSync(dirname(path));
   try {
     await mkdir(path, { mode: 0o700 });

@@ -4,17 +4,17 @@
  * The store generation is recorded both in the store itself and in covey.json. The writes happen in this order, so that
  * a crash between any two steps is harmless:
  *
- *   1. covey.json: mark the store as distrusted if it is not sound.
+ *   1. covey.json: mark the store as distrusted if it is missing, foreign or an older copy.
  *   2. The store: write this node's store id and a generation above all known ones, and sync.
  *   3. covey.json: write that generation, and sync.
  *   4. Only now may replicas vote.
  *
- * There are no false alarms, because covey.json never has a generation before the store does (2 before 3). A crash
- * between 2 and 3 leaves the store ahead of covey.json, which counts as sound. So does the very first open, when
+ * There are no false alarms, because a generation is always written to the store before covey.json. A crash between
+ * steps 2 and 3 leaves the store ahead of covey.json, which passes the check. So does the very first open, when
  * covey.json has no generation yet.
  *
- * No loss goes unnoticed either. Any store that has voted is recorded in covey.json (3 before 4), so its absence is
- * detected. And a problem is recorded (1) before the new generation hides it (2).
+ * No loss goes unnoticed either. A store is recorded in covey.json (step 3) before it can vote (step 4), so a missing
+ * store is detected. Any problem is recorded (step 1) before the new generation overwrites the evidence (step 2).
  */
 import type { StoreId } from "../../core/ids.js";
 import {
@@ -44,7 +44,7 @@ export interface GenerationRecord extends StoreStart {
   /** The reason that the store may not vote, or undefined if it may. */
   readonly distrusted: string | undefined;
   distrust(reason: string): Promise<void>;
-  /** Records that this start covers all generations up to `startGeneration`, and that the store is now at the next one. */
+  /** Records that the store was opened at `startGeneration` and is now at `startGeneration + 1`. */
   recordStart(startGeneration: number): Promise<void>;
   /** Notes a new generation without syncing it, since the store has already recorded it. */
   noteGeneration(generation: number): void;
@@ -75,8 +75,8 @@ export async function admitStore(store: Store, generationRecord: GenerationRecor
 }
 
 /**
- * Distrusts the store when another node remembers a later generation than this start found, which means that the whole
- * data directory is an older copy.
+ * Marks the store as distrusted because the whole data directory is an older copy. Call it when another node remembers
+ * a higher generation than the one found at startup.
  */
 export async function distrustOlderCopy(generationRecord: GenerationRecord): Promise<void> {
   await generationRecord.distrust(REASONS.older);
@@ -84,8 +84,8 @@ export async function distrustOlderCopy(generationRecord: GenerationRecord): Pro
 
 /**
  * Advances the boot count and store generation past the values that another node remembers, so that this node no longer
- * looks like an older copy. Use it only if the store is distrusted, was distrusted at startup, or has had its loss
- * accepted.
+ * looks like an older copy. Call it only if the store is distrusted now, was distrusted at startup, or an operator has
+ * accepted its data loss.
  */
 export async function advancePast(
   store: Store,
@@ -96,7 +96,10 @@ export async function advancePast(
   await beginAfter(store, generationRecord, remembered.generation);
 }
 
-/** The generation must never decrease, or a node that remembers a higher one would treat the store as an older copy. */
+/**
+ * Starts a new generation above both `known` and the recorded one. The generation must never decrease, or a node that
+ * remembers a higher one would treat the store as an older copy.
+ */
 async function beginAfter(store: Store, generationRecord: GenerationRecord, known: number): Promise<void> {
   const generation = Math.max(known, generationRecord.storeGeneration);
   await writeGeneration(store, generationRecord.storeId, generation + 1);

@@ -21,8 +21,8 @@ export type StoreFinding = "sound" | "missing" | "foreign" | "older";
 export const GENERATION_KEY = new TextEncoder().encode("generation");
 
 /**
- * Compares the record found in a store with the one remembered outside it. A remembered generation of 0 means that the
- * store was never opened, so nothing can be missing.
+ * Compares the generation record found in a store with the one kept outside it. A remembered generation of 0 means that
+ * the store has never been opened, so a missing record is expected.
  */
 export function checkStore(found: StoreGeneration | undefined, remembered: StoreGeneration): StoreFinding {
   if (found === undefined) return remembered.generation === 0 ? "sound" : "missing";
@@ -42,14 +42,14 @@ export interface StoreStart {
   readonly startGeneration: number;
 }
 
-/** The latest store generation that another node has seen, and the start that reported it. */
+/** The latest store generation that another node has seen from this node, and the id of the run that reported it. */
 export interface RememberedGeneration extends StoreGeneration {
   readonly startId: string;
 }
 
 /**
- * Whether this start found a lower generation than an earlier start had reached, which means that the data directory is
- * an older copy.
+ * Whether the generation found at startup is lower than one that an earlier run reported, which means that the data
+ * directory is an older copy.
  */
 export function isOutdated(start: StoreStart, remembered: RememberedGeneration | undefined): boolean {
   if (remembered?.storeId !== start.storeId || remembered.startId === start.startId) return false;

@@ -23,7 +23,10 @@ const CHECKPOINT_BYTES = 8 * 1024 * 1024;
 const DONE = Promise.resolve();
 
 export interface CommitTarget extends BatchTarget {
-  /** Removes the previous run's salt from the database. Called once, before `apply`. */
+  /**
+   * Removes the previous run's journal salt from the database, so that the old journal records are no longer replayed.
+   * Called once, before `apply`.
+   */
   releaseJournal(): Promise<void>;
   /** Makes all previously applied writes durable. Calls must not overlap. */
   sync(): Promise<void>;
@@ -51,7 +54,7 @@ export class GroupCommit {
   #leftToCheckpoint = 0;
   readonly #syncs = new Rounds(() => this.#sync(), this.fail.bind(this));
   readonly #checkpoints = new Rounds(() => this.#checkpoint(), this.fail.bind(this));
-  /** Later writes also wait for this promise, so that writes resolve in order. */
+  /** Resolves when the last backlog has been flushed. Later writes wait for it too, so that writes resolve in order. */
   #backPressure = DONE;
   #hasBegun = false;
   #closed = false;
@@ -126,8 +129,8 @@ export class GroupCommit {
   }
 
   /**
-   * Starts this run's journal. The order of the steps ensures that the database never has a salt that is missing from
-   * the journal (J6). This is delayed until the first write, so that until then a reopen can still detect a lost
+   * Starts this run's journal. The old salt is removed and synced first, so that the database never refers to a salt
+   * that the journal lacks (J6). This runs only on the first write, so that until then a reopen can still detect a lost
    * journal.
    */
   async #begin(): Promise<void> {

@@ -1,6 +1,6 @@
 /**
- * The journal file. All its blocks are written when it is created, so that later writes change no metadata that the
- * file system would have to sync.
+ * The journal file. It is filled completely when it is created, so that later writes change no metadata that the file
+ * system would have to sync.
  */
 import { constants } from "node:fs";
 import { open, readFile, stat, type FileHandle } from "node:fs/promises";
@@ -11,9 +11,15 @@ import { unlessMissing } from "../directory/missing-file.js";
 import type { JournalMedium } from "./journal.js";
 import { blankSectors, hasDamagedSector } from "./sectors.js";
 
-/** At full load, each half fills in a quarter of a second, which is enough time for a checkpoint. */
+/**
+ * Size of the journal. At full load, each half takes a quarter of a second to fill, which is enough time for a
+ * checkpoint.
+ */
 const FILE_BYTES = 8 * 1024 * 1024;
-/** Larger groups are checkpointed, which costs less than writing them twice. */
+/**
+ * Maximum size of a journal record. A larger group of writes is made durable by a checkpoint instead, which is cheaper
+ * than writing it twice.
+ */
 const RECORD_BYTES_MAX = 512 * 1024;
 
 export class JournalFile implements JournalMedium {

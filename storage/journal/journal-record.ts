@@ -20,7 +20,7 @@ import { hasDamagedSector, payloadBytesIn, payloadOf, sectorBytesFor, spreadOver
 export const BLOCK_BYTES = 4096;
 export const SALT_BYTES = 8;
 const HEAD_BYTES = SALT_BYTES + 8;
-/** Upper bound on the size of a record, write or mutation, excluding keys and values. */
+/** Upper bound on the framing overhead of a record, write or mutation, in bytes. */
 const OVERHEAD_BYTES_MAX = 32;
 
 const Kind = { put: 0, delete: 1, deleteRange: 2 } as const;

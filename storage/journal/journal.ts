@@ -1,10 +1,10 @@
 /**
  * The journal makes a group of writes durable with a single write to a fixed-size file (ADR 0011). It has to keep a
- * write only until a checkpoint has made it durable in the database.
+ * write only until a checkpoint has made that write durable in the database.
  *
  * The two halves of the file are filled alternately. Invariants:
  * - A half is overwritten only after all its writes have been checkpointed (J2).
- * - No write is recorded until a checkpoint has stored this run's salt (J3).
+ * - No write is recorded until a checkpoint has stored this run's salt, the random tag on each of its records (J3).
  * - After `begin`, the file always holds an intact record with that salt, because a record never overwrites its
  *   predecessor (J6).
  */
@@ -23,7 +23,8 @@ export interface JournalMedium {
   /** Buffer for encoding records, at most half the size of `bytes`. */
   readonly memory: Buffer;
   /**
-   * Called once, before the first write. Afterwards every sector is valid, but earlier records may have been erased.
+   * Prepares the medium. Called once, before the first write. Afterwards every sector is valid, but earlier records may
+   * have been erased.
    */
   open(): Promise<void>;
   /** Resolves when the blocks are on stable storage. */
@@ -39,7 +40,7 @@ export class Journal {
   /** Sequence numbers of the latest write in the active half and in the other half. */
   #newest = 0;
   #newestInOther = 0;
-  /** Undefined before the first checkpoint of this run. */
+  /** Sequence number of the latest checkpointed write. Undefined before the first checkpoint of this run. */
   #checkpointed: number | undefined;
 
   constructor(medium: JournalMedium, salt: Uint8Array) {
@@ -103,9 +104,9 @@ export interface Replay {
 }
 
 /**
- * Returns the journal's writes to replay on a database that has all writes up to `sequence` (J4). A record is written
- * only after all earlier writes are durable, so a gap indicates damage, never just a crash. A file with no records from
- * the run also indicates damage (J6).
+ * Returns the writes to replay on a database that already has all writes up to `sequence` (J4). A record is written
+ * only after all earlier writes are durable, so a gap always indicates damage rather than a crash. So does a file that
+ * has no records with this salt (J6).
  */
 export function replayOf(file: Buffer, salt: Uint8Array, sequence: number): Replay {
   const records = findRecords(file, salt);
@@ -117,9 +118,10 @@ export function replayOf(file: Buffer, salt: Uint8Array, sequence: number): Repl
     if (record.first > next) return { writes, hasGap: true, hasDamagedTail: false };
     for (const mutations of record.writes.slice(next - record.first)) writes.push(mutations);
   }
-  // The next record would be either right after the last one or at the start of the other half.
+  // Look for a damaged record wherever the next record would have been written: right after the last one, or at the
+  // start of the other half.
   const halfBytes = file.length / 2;
-  // Empty records can share a sequence number, in which case any of them may be the last.
+  // Empty records can share a sequence number, so check after each one that could be the last.
   const places = records
     .filter((record) => record.first === last.first && record.writes.length === last.writes.length)
     .flatMap(({ end }) => [end, end <= halfBytes ? halfBytes : 0]);

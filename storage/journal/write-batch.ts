@@ -5,7 +5,10 @@ import type { Family, Mutation, Range } from "../store.js";
 export class WriteBatch {
   /** In write order. An entry is undefined if a later mutation replaced it. */
   readonly #mutations: (Mutation | undefined)[] = [];
-  /** Position of the latest put or delete, keyed by the hash of its key. String keys would cost five times as much. */
+  /**
+   * Maps the hash of a key to the position of its latest put or delete. Using the keys as strings would cost five times
+   * as much.
+   */
   readonly #positions = new Map<number, number>();
   readonly #rangeDeletions: Mutation[] = [];
 
@@ -28,8 +31,8 @@ export class WriteBatch {
   }
 
   /**
-   * Returns the latest put or delete of the key, or undefined if the batch does not affect it. Returns "unknown" if a
-   * range deletion or hash collision is involved.
+   * Returns the latest put or delete of the key, or undefined if the batch does not affect the key. Returns "unknown"
+   * if a range deletion covers the key or its hash collides with another key's.
    */
   find(family: Family, key: Uint8Array): Mutation | "unknown" | undefined {
     for (const range of this.#rangeDeletions)

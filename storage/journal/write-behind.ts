@@ -1,20 +1,23 @@
 /**
- * Buffers writes so that the database receives a few large batches. Readers cannot see the delay (J5), because a read
- * is either served from the pending writes or waits until they are applied. A batch is applied when it is full or when
- * a flush is requested, which checkpoints do about once a second.
+ * Buffers writes so that the database receives a few large batches. The delay is invisible to readers (J5), because a
+ * read is either served from the pending writes or waits until they are applied. A batch is applied when it is full or
+ * when it is flushed. Checkpoints flush about once a second.
  */
 import type { Family, Mutation, Range, Reader, Row } from "../store.js";
 import { Deferred } from "./deferred.js";
 import { WriteBatch } from "./write-batch.js";
 
-/** Passing a batch to the database blocks the main thread for about a microsecond per mutation. */
+/**
+ * Limits the batch size, because passing a batch to the database blocks the main thread for about a microsecond per
+ * mutation.
+ */
 const BATCH_MUTATIONS_MAX = 1024;
 const BATCH_BYTES_MAX = 1024 * 1024;
 /** Writers wait for the database when more than this many batches are queued. */
 const BATCHES_MAX = 8;
 
 export interface BatchTarget {
-  /** Reads the writes that have been applied. */
+  /** Reads from the database, so it sees only writes that have been applied. */
   readonly reader: Reader;
   /**
    * Applies the mutations atomically and in order, and records that the database has all writes up to `sequence`. Calls
@@ -42,7 +45,7 @@ export class WriteBehind implements Reader {
   readonly #queue: QueuedBatch[] = [];
   #applying: Promise<void> | undefined;
 
-  /** `onFailure` must call `abort`. */
+  /** `onFailure` receives the error if a batch cannot be applied, and must call `abort`. */
   constructor(target: BatchTarget, onFailure: (cause: unknown) => void) {
     this.#target = target;
     this.#onFailure = onFailure;
@@ -75,7 +78,7 @@ export class WriteBehind implements Reader {
     return batch.applied.promise;
   }
 
-  /** Calls `take` at the moment when the database has all writes queued so far and no later ones. */
+  /** Calls `take` after the database has applied all writes queued so far, but before it applies any later ones. */
   async atBarrier<T>(take: () => T): Promise<T> {
     const batch = this.#queue.at(-1);
     if (batch === undefined) return take();

@@ -11,7 +11,7 @@ import { join } from "node:path";
 
 const LOG_BYTES_MAX = 16 * 1024 * 1024;
 
-/** RocksDB starts a new log on every open and would otherwise keep a thousand old ones. */
+/** Number of old info logs to keep. RocksDB starts a new log on every open and would otherwise keep a thousand. */
 const OLD_LOGS_KEPT = 2;
 
 /** How much of the end of the log to search for errors. */

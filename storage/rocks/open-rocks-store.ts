@@ -70,8 +70,8 @@ const BALLAST_BYTES_DEFAULT = 128 * 1024 * 1024;
 const BACKGROUND_JOBS = 2;
 
 /**
- * Limits at or above this are treated as unlimited, since even terabytes of data need fewer files. With a limit, every
- * read pays for an extra table lookup.
+ * An `openFilesMax` at or above this is treated as unlimited, since even terabytes of data need fewer files. Any finite
+ * limit adds a table lookup to every read.
  */
 const OPEN_FILES_ALL = 65_536;
 
@@ -162,9 +162,12 @@ function afterFailure(options: RocksStoreOptions, cause: unknown): void {
   options.onFailure?.(told);
 }
 
-/** RocksDB uses the same code for all I/O errors, so we classify them by message. */
+/**
+ * Converts an error from opening RocksDB into a storage error. RocksDB uses the same code for all I/O errors, so they
+ * are classified by message.
+ */
 function openError(directory: string, cause: unknown): unknown {
-  // The database has column families that we did not request. It has not been modified.
+  // EINVAL means that the database has more column families than we requested. The failed open leaves it unmodified.
   if ((cause as NodeJS.ErrnoException).code === "EINVAL") return new StoreForeignError(directory, cause);
   const message = messageOf(cause);
   if (message.includes("LOCK: ")) return new DirectoryInUseError(directory, cause);

@@ -2,15 +2,15 @@
  * Combines individual reads into batches. Per key, a batch of 32 costs a quarter as much as separate reads, whose cost
  * is mostly the round trip to the thread pool.
  *
- * The reads of one turn form a batch. While `BATCHES_IN_FLIGHT_MAX` batches are in flight, new reads accumulate for the
- * next one, so batches grow naturally with load.
+ * Reads issued in the same event-loop turn form one batch. While `BATCHES_IN_FLIGHT_MAX` batches are in flight, new
+ * reads accumulate for the next one, so batches grow naturally with load.
  */
 import type { ReadRequest } from "./native-batches.js";
 import type { Family } from "../store.js";
 
 /** Maximum keys per batch. A larger batch would tie up a thread and delay later reads. */
 const BATCH_KEYS_MAX = 512;
-/** Fewer than the pool's four threads, because writes and syncs need threads too. */
+/** Kept below the thread pool's size of four, because writes and syncs need threads too. */
 const BATCHES_IN_FLIGHT_MAX = 2;
 
 export interface ReadBatcherOptions {

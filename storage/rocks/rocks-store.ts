@@ -45,14 +45,14 @@ import type { WalSync } from "./wal-sync.js";
 const UPKEEP_PARTS = 8;
 
 /**
- * While the store is idle, only every Nth upkeep checks the disk. Some checks are still needed, because a RocksDB
- * compaction may be running and can fail.
+ * While the store is idle, only one in this many upkeep runs checks the disk. The checks cannot stop entirely, because
+ * a background compaction may still fail.
  */
 const IDLE_UPKEEPS = 10;
 
 export interface RocksStoreParts {
   readonly db: RocksDB;
-  /** The families of `Store`, followed by `default`. */
+  /** The column families in `Family` order, followed by RocksDB's `default` family. */
   readonly families: readonly RocksDB.ColumnFamily[];
   /** The database directory, which contains the log files. */
   readonly database: string;
@@ -74,9 +74,9 @@ export class RocksStore implements Store {
   readonly nodeFamily: Family;
   readonly systemFamily: Family;
   /**
-   * True if recovery ended below the synced watermark, which means that the store has lost acknowledged writes,
-   * possibly including promises. The node must not vote. It must call `DataDirectory.distrust` before its first write,
-   * because a later open may no longer detect the loss.
+   * True if recovery stopped short of the last synced write, which means that the store has lost acknowledged writes,
+   * possibly including Paxos promises. The node must not vote. It must call `DataDirectory.distrust` before its first
+   * write, because a later open may no longer detect the loss.
    */
   readonly recoveredBelowSync: boolean;
   /**
@@ -94,7 +94,7 @@ export class RocksStore implements Store {
   readonly #upkeep: Upkeep;
   /** RocksDB's `default` family, numbered after all the families of `Store`. */
   readonly #ownFamily: Family;
-  /** The salt of this run's journal records. */
+  /** Random tag that distinguishes this run's journal records from those of earlier runs. */
   readonly #salt = randomBytes(SALT_BYTES);
   #writeCount = 0;
   /** Sequence numbers of the latest write applied to RocksDB and the latest write synced there. */
@@ -128,7 +128,8 @@ export class RocksStore implements Store {
         sync: () => this.#sync(),
       },
       journal: new Journal({ bytes, memory, open: () => journalFile.open(), write }, this.#salt),
-      // Start no lower than the watermark, or writes after a data loss would count as synced before they are.
+      // Never number writes below the watermark. Otherwise, after data loss, new writes would appear to be synced when
+      // they are not.
       sequence: Math.max(recovery.position.sequence, watermark.recorded),
       onFailure: parts.onFailure,
     });
@@ -268,7 +269,8 @@ export class RocksStore implements Store {
     this.#writer.add(positionRecord(this.#ownFamily, position));
     await this.#writer.apply();
     this.#applied = position.sequence;
-    // Record this after applying the batch, because a flush that ran earlier did not include it.
+    // Pin the log file only after the batch has been applied. A flush that ran in the meantime would clear the pin
+    // without including this batch.
     for (const { family } of mutations) this.#walBound.written(family, walNumber);
     this.#walBound.written(this.#ownFamily, walNumber);
     this.#bytesSinceUpkeep += mutationBytes(mutations);

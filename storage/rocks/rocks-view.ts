@@ -37,7 +37,8 @@ export class RocksView implements Snapshot {
 
   async scan(family: Family, range: Range): Promise<Row[]> {
     if (range.limit <= 0 || compareBytes(range.gte, range.lt) >= 0) return [];
-    // Use a separate session, because the iterator reads its column family from the session only after this turn.
+    // Give each scan its own session. The iterator reads the session's column family asynchronously, and other reads
+    // switch the family of the shared session.
     const session = this.#session.session({ columnFamily: this.#families[family]! });
     this.#openScans++;
     return scanRange(session, range, () => {

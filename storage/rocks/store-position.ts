@@ -1,6 +1,6 @@
 /**
- * The position record that is written with every batch. It stores RocksDB's latest sequence number and identifies the
- * journal records that may follow (ADR 0011).
+ * The position record, which is written with every batch. It holds the sequence number of the latest write in RocksDB,
+ * and the salt of the journal records that may need replaying (ADR 0011).
  */
 import type { JournalFile } from "../journal/journal-file.js";
 import { replayOf, type Replay } from "../journal/journal.js";

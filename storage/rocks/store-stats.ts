@@ -6,7 +6,7 @@ import type RocksDB from "rocksdb-native";
 const PROPERTIES = {
   memtableBytes: "rocksdb.cur-size-all-mem-tables",
   tableFileBytes: "rocksdb.live-sst-files-size",
-  /** Indexes and filters, which stay in memory. */
+  /** Memory used by indexes and filters. */
   tableReaderBytes: "rocksdb.estimate-table-readers-mem",
   pendingCompactionBytes: "rocksdb.estimate-pending-compaction-bytes",
 } as const;

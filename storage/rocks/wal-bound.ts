@@ -21,7 +21,7 @@ export interface WalBoundOptions {
 
 export class WalBound {
   readonly #options: WalBoundOptions;
-  /** Per family, the oldest log file that may contain one of its unflushed writes, or 0 if it has none. */
+  /** For each family, the number of the oldest log file that may contain its unflushed writes, or 0 if it has none. */
   readonly #pinned: Float64Array;
 
   constructor(options: WalBoundOptions) {
@@ -45,8 +45,8 @@ export class WalBound {
     let neededBytes = files.reduce((sum, { bytes }) => sum + bytes, 0);
     for (const [i, family] of pinned.entries()) {
       if (neededBytes <= this.#options.walBytesMax) return;
-      // Reset before flushing, because a write during the flush goes to the family's next buffer and must pin a file
-      // again.
+      // Clear the pin before flushing. A write that arrives during the flush goes to a new write buffer, so it must be
+      // able to pin a log file again.
       this.#pinned[family] = 0;
       await this.#options.flush(family);
       const oldest = i + 1 < pinned.length ? this.#pinned[pinned[i + 1]!]! : Infinity;

@@ -1,13 +1,13 @@
 /**
- * Syncs RocksDB's write-ahead log externally, because rocksdb-native has no sync option (R14).
+ * Syncs RocksDB's write-ahead log from outside RocksDB, because rocksdb-native has no sync option (R14).
  *
  * RocksDB starts a new log file whenever it flushes a column family, which can happen at any time and without notice.
  * Each sync therefore does two things concurrently: it calls fdatasync on every log file known to be in use, and it
  * asks RocksDB for the current file. If that file is new, the sync also opens and syncs all files up to it, and then
  * syncs the directory to persist their names.
  *
- * A file is closed only by a sync that started after the file was known to be no longer current. An earlier sync is not
- * enough, because writes may land in the file during its fdatasync, just before RocksDB switches to a new file.
+ * Once RocksDB is seen to have switched to a newer file, the old file is synced one more time before we close it. An
+ * earlier sync is not enough, because writes may land in the file during that fdatasync, just before the switch.
  */
 import { open, readdir, type FileHandle } from "node:fs/promises";
 import { join } from "node:path";
@@ -36,7 +36,7 @@ export class WalSync {
     this.#sync = sync;
   }
 
-  /** All future writes go to this log file or a later one. */
+  /** Number of the current log file at the last check. All future writes go to this file or a later one. */
   get currentNumber(): number {
     return this.#files.at(-1)?.number ?? 0;
   }

@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { expect, it } from "vitest";
 import { SigningKey } from "../../access/signatures/signing-key.js";
 
-// "get-vanilla" of AWS's test suite for Signature Version 4.
+// The "get-vanilla" case from the AWS Signature Version 4 test suite.
 const key = new SigningKey(
   "wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY",
   "20150830/us-east-1/service/aws4_request",

@@ -3,7 +3,7 @@ import { NODES_MAX } from "../../bench/options.js";
 import { planNodes, PORTS } from "../../cli/local-cluster/plan.js";
 import { freePlacement } from "../support/free-placement.js";
 
-// Probing this many ports could steal one from a node that another test is starting.
+// Mock the free-port check, because probing this many ports could steal one from a node that another test is starting.
 vi.mock("../../cli/local-cluster/free-ports.js");
 
 it("gives different ports to clusters whose nodes are not listening yet", async () => {

@@ -122,7 +122,7 @@ export async function run(options: RunOptions): Promise<RunResult> {
       verdict: [...(report.verdict ?? []), ...atRest, ...documents],
     };
   } finally {
-    // The watch is still running if there was a violation.
+    // Stop the topology watch, which is still running if there was a violation.
     await Promise.allSettled([watch?.stop()]);
     await cluster.remove();
   }
@@ -167,7 +167,7 @@ class TopologyTrack {
 
   constructor(cluster: Cluster, members: readonly string[], say: (line: string) => void) {
     this.#running = this.#run(cluster, members, say);
-    // `stop` reports any errors.
+    // Suppress the unhandled rejection here. `stop` rethrows the error.
     this.#running.catch(() => undefined);
   }
 

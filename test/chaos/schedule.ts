@@ -8,7 +8,7 @@ export interface PlannedFault {
   readonly seed: number;
 }
 
-/** Longer than the time it takes to declare an unresponsive node dead. */
+/** Range of fault durations. Even the shortest is long enough for an unresponsive node to be declared dead. */
 const HOLD_MS = { least: 7_000, most: 14_000 };
 
 /** Yields every fault once in random order, then reshuffles and repeats. */

@@ -1,6 +1,6 @@
 /**
- * Checks that no acknowledged write is lost (I3). Each must be in the agreed log, and every replica must have applied
- * it by the end of the run.
+ * Checks that no acknowledged write is lost (I3). Each one must appear in the committed log, and every replica must
+ * have applied it by the end of the run.
  */
 import type { FinishedWrite, LoggedOperation } from "./operations.js";
 import { InvariantViolation } from "./violation.js";

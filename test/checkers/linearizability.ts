@@ -115,7 +115,8 @@ function windowsOf(history: readonly HistoryEntry[]): Indexed[][] {
 class WindowSearch {
   readonly #entries: readonly Indexed[];
   /**
-   * An operation with an unknown outcome never returns, so its window is the last one and needs only one valid order.
+   * True if the window contains an operation with an unknown outcome. Such an operation never returns, so no window
+   * follows this one and the search can stop at the first valid order.
    */
   readonly #isLast: boolean;
   readonly #done: Uint8Array;
@@ -141,13 +142,17 @@ class WindowSearch {
     this.#search(state, 0);
   }
 
-  /** Returns true if the search can stop. */
+  /**
+   * Tries every valid order of the remaining operations, starting in `state`. Returns true if the whole search can
+   * stop.
+   */
   #search(state: State, from: number): boolean {
     const count = this.#entries.length;
     let first = from;
     while (first < count && this.#done[first] === 1) first++;
     const earliestReturnMs = this.#earliestReturnMs(first);
-    // All completed operations are ordered. The rest have unknown outcomes and may never have happened.
+    // Every completed operation has been placed, so this is a valid end state. The remaining operations have unknown
+    // outcomes and may never have happened.
     if (earliestReturnMs === Infinity) {
       this.endStates.add(state);
       return this.#isLast;

@@ -1,7 +1,7 @@
 /**
  * Checks that each partition has at most one committed entry per index, and that a replica's commit index never
- * decreases between restarts (I12). During the run, every applied entry is compared with the first entry applied at
- * that index.
+ * decreases unless the node restarts (I12). During the run, every applied entry is compared with the first entry
+ * applied at that index.
  */
 import { InvariantViolation } from "./violation.js";
 

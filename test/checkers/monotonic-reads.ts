@@ -1,13 +1,17 @@
 /**
- * Checks that eventual reads from one replica are monotonic between restarts. A read must not return less than any read
- * that completed before it began. Only works for values that never decrease, such as counters.
+ * Checks that eventual reads from one replica are monotonic as long as the replica does not restart. A read must not
+ * return a lower value than any read that completed before it began. Only works for values that never decrease, such as
+ * counters.
  */
 import { InvariantViolation } from "./violation.js";
 
 export class MonotonicReads {
   readonly #shown = new Map<string, number>();
 
-  /** Returns the lowest value that a read starting now may return. `reader` identifies one run of the replica. */
+  /**
+   * Returns the lowest value that a read starting now may return. `reader` identifies the replica, and must change when
+   * the replica restarts.
+   */
   floor(reader: string, key: string): number {
     return this.#shown.get(`${reader}/${key}`) ?? 0;
   }

@@ -1,8 +1,8 @@
 /**
- * Checks that a partition never has two simultaneous majorities under different epochs (I11). Both could commit without
- * knowing about each other.
+ * Checks that a partition never has two simultaneous majorities under different epochs (I11). Each majority could
+ * otherwise commit entries without the other knowing.
  *
- * Nodes are polled one at a time, so a sweep is not an atomic snapshot. However, epochs only increase, so a node that
+ * A sweep polls the nodes one at a time, so it is not an atomic snapshot. However, epochs only increase, so a node that
  * reports the same epoch in two sweeps had that epoch the whole time in between. Only those nodes are counted.
  */
 import type { NodeId } from "../../core/ids.js";

@@ -17,7 +17,10 @@ export class OwnWrites {
     return this.#acknowledged.get(`${node}/${key}`) ?? 0;
   }
 
-  /** Throws InvariantViolation if `value` is below `least`, which must be taken when the read starts. */
+  /**
+   * Checks the result of a read. Throws InvariantViolation if `value` is below `least`, which the caller must obtain
+   * before sending the read.
+   */
   shown(node: string, key: string, value: number | null, least: number): void {
     if ((value ?? 0) < least)
       throw new InvariantViolation(

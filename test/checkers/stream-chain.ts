@@ -44,8 +44,9 @@ export class StreamChain {
   }
 
   /**
-   * Records a page that a reader received. The page must contain every record from just past `after` to its own last
-   * record, or to the end of the shard if `isWhole` is set. Throws InvariantViolation.
+   * Records a page that a reader received, and checks it for gaps. The page must include every known record between
+   * `after` (exclusive) and the page's last record, or through the end of the shard if `isWhole` is set. Throws
+   * InvariantViolation.
    */
   read(
     shardId: string,

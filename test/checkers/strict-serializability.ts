@@ -24,8 +24,8 @@ export interface Transaction {
   /** Unique within the history. */
   readonly name: string;
   /**
-   * Reads and checks see the state before the writes. A writing transaction must append to a list or set only one
-   * register.
+   * Reads and checks see the state from before the transaction's own writes. A transaction that writes must either
+   * append to at least one list or set exactly one register.
    */
   readonly steps: readonly Step[];
   readonly outcome: "ok" | "failed" | "unknown";
@@ -44,7 +44,10 @@ export type Lists = ReadonlyMap<string, readonly string[]>;
 /** The length of each list and the value of each register, by key. */
 type State = Readonly<Record<string, number | string | undefined>>;
 
-/** A prefix of a serial order. It contains the transactions before `next`, except those in `open`. */
+/**
+ * The beginning of a candidate serial order. It consists of the history's transactions before index `next`, except
+ * those in `open`, which have not been placed yet.
+ */
 interface Prefix {
   readonly state: State;
   readonly next: number;
@@ -91,7 +94,8 @@ function resolve(transaction: Transaction, lists: Lists): Transaction {
   if (outcome !== "unknown") return transaction;
   if (keys.length > 0)
     return { ...transaction, outcome: found.length > 0 ? "ok" : "failed", returned: Infinity };
-  // Drop the condition, so that the search only has to try this write right before a transaction that observes it.
+  // Drop the write's condition. The search then only needs to try the write immediately before a transaction that
+  // observes it.
   return { ...transaction, steps: transaction.steps.filter(isWrite), returned: Infinity };
 }
 
@@ -112,7 +116,10 @@ function checkReadCommitted(read: Transaction, history: readonly Transaction[]):
   }
 }
 
-/** `history` must be sorted by call time. */
+/**
+ * Searches for a valid serial order, and throws InvariantViolation if there is none. `history` must be sorted by call
+ * time.
+ */
 function search(history: readonly Transaction[], lists: Lists): void {
   const keys = [...new Set(history.flatMap(({ steps }) => steps.map(({ key }) => key)))];
   const tried = new Set<string>();
@@ -132,7 +139,10 @@ function search(history: readonly Transaction[], lists: Lists): void {
   throw violation(`no order explains ${stuck.join("\n  or ")}\n  after ${JSON.stringify(longest.state)}`);
 }
 
-/** Opens every transaction that was called before the first open one returned, since any of them may come next. */
+/**
+ * Adds to `open` every transaction that was called before the earliest return among the open transactions. Any of them
+ * may come next in the order.
+ */
 function withConcurrent(prefix: Prefix, history: readonly Transaction[]): Prefix {
   const open = [...prefix.open];
   let firstReturn = Math.min(...open.map(({ returned }) => returned));
@@ -148,7 +158,7 @@ function withConcurrent(prefix: Prefix, history: readonly Transaction[]): Prefix
 function candidates({ state, open }: Prefix, lists: Lists): Transaction[] {
   const certain = open.filter(({ outcome }) => outcome === "ok").sort((a, b) => a.returned - b.returned);
   const possible = certain.filter(({ name, steps }) => steps.every((step) => fits(step, name, state, lists)));
-  // If any valid order exists, then there is one that starts with this read.
+  // Try only this read. If any valid order exists, then there is one in which the read comes next.
   const read = possible.find(({ steps }) => !steps.some(isWrite));
   if (read !== undefined) return [read];
   const needed = new Map<string, Transaction>();

@@ -1,4 +1,5 @@
-// Addresses that stop responding without closing the connection, as those of deleted pods do.
+// Tests the client against addresses that stop responding without closing the connection, as happens when a pod is
+// deleted.
 import { promises as dns } from "node:dns";
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";

@@ -13,7 +13,7 @@ import { startDatabaseFixture, type DatabaseFixture } from "../node/grpc/databas
 
 const tableName = "accounts";
 const ATTEMPTS = 4;
-/** The request is executed, but its response is lost. */
+/** A fault in which the request is executed but its response is lost. */
 const LOST = unknownOutcome(0, "lost");
 
 const at = (id: string) => ({ tableName, key: { id } });

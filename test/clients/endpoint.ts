@@ -6,7 +6,9 @@ export function sdkClient(endpoint: string, options: { readonly maxAttempts?: nu
   return new DynamoDBClient({ endpoint, region: "us-east-1", credentials, ...options });
 }
 
-/** Returns a document client with typical settings. `wrapNumbers` returns numbers as text, with full precision. */
+/**
+ * Returns a document client with typical settings. With `wrapNumbers`, it returns numbers as text, at full precision.
+ */
 export function documentClient(
   endpoint: string,
   unmarshallOptions: { readonly wrapNumbers?: boolean } = {},

@@ -1,6 +1,6 @@
 /**
  * Goal: nodes detect a rolled-back data directory from their records of each other's stores, and never revoke a store's
- * vote for any other reason. Method: in-memory stores whose nodes query each other directly, on a manual clock.
+ * vote for any other reason. Method: nodes with in-memory stores query each other directly, on a manual clock.
  */
 import { expect, test } from "vitest";
 import type { Clock } from "../../core/clock.js";
@@ -142,7 +142,7 @@ test("nodes poll each other immediately after a write, and rarely otherwise", as
   await a.write();
   for (const node of [a, b]) await node.turn();
   expect(generationAtB()).toBe(a.identity.storeGeneration);
-  // Unsolicited updates can be lost.
+  // Drop the updates that `a` pushes. `b` must still catch up by polling.
   a.isConnected = false;
   await a.write();
   for (let i = 0; i < 10; i++) for (const node of [a, b]) await node.turn();
@@ -152,7 +152,7 @@ test("nodes poll each other immediately after a write, and rarely otherwise", as
 class Node {
   readonly identity: SimulatedIdentity;
   isReachable = true;
-  /** Whether this node's unsolicited updates reach the others. */
+  /** Whether the updates that this node pushes reach the other nodes. */
   isConnected = true;
   hasEnded = false;
   questions = 0;
@@ -218,7 +218,10 @@ class Node {
     });
   }
 
-  /** Keeps the rest of the data directory, including the store generation recorded at the last start. */
+  /**
+   * Replaces the store with an empty one. The rest of the data directory is kept, including the store generation
+   * recorded at the last start.
+   */
   loseStore(): void {
     this.identity.storeGeneration = this.identity.startGeneration + 1;
     this.#store = new MemoryStore({ partitionCount: 1 });

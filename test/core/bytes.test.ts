@@ -2,7 +2,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { bytesToMapKey, compareBytes, prefixEnd } from "../../core/bytes.js";
 
-/** Uses only a few byte values near the signed and unsigned limits, so that common prefixes are frequent. */
+/**
+ * Generates byte arrays from just a few values near the signed and unsigned limits, so that they often share a prefix.
+ */
 const bytes = fc
   .array(fc.constantFrom(0x00, 0x01, 0x7f, 0x80, 0xfe, 0xff), { maxLength: 4 })
   .map((list) => Uint8Array.from(list));

@@ -18,7 +18,7 @@ const TableName = "Large";
 const STREAM = { StreamSpecification: { StreamEnabled: true, StreamViewType: "NEW_AND_OLD_IMAGES" } };
 const range = (length: number): number[] => Array.from({ length }, (_, i) => i);
 const keyOf = (sk: number, pk = "p") => ({ pk: { S: pk }, sk: { N: `${sk}` } });
-/** 2.4 MB of JSON. */
+/** A string of control characters that takes 2.4 MB as JSON. */
 const controls = (character = "\u0001") => ({ S: character.repeat(ITEM_BYTES_MAX - 100) });
 /** Each number counts as 3 bytes in DynamoDB but takes 135 bytes of JSON. */
 const numbers = (length: number) => ({ L: Array.from({ length }, () => ({ N: "1E125" })) });
@@ -212,7 +212,7 @@ describe("a transaction whose table gets 20 indexes and a stream after its prepa
     const { node, outcome } = await run([...small, ...large]);
     await outcome;
     expect(await rowCount(node, RecordKind.lock)).toBe(0);
-    // Each record has two rows.
+    // Each stream record is stored as two rows.
     expect(await rowCount(node, RecordKind.stream)).toBe(2 * 8);
     await expectIndexCounts(node, Array(20).fill(8));
   });

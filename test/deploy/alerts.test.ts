@@ -84,7 +84,8 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
   },
   CoveyReplicaBehind: one(`covey_hints_oldest_age_seconds{${node}}`, always(4_000), always(60)),
   CoveyReplicasIncomplete: one(`covey_partitions_incomplete{${node}}`, always(2), always(0)),
-  // While partitions move, the node that is scraped first always appears to be behind.
+  // While partitions move, the node that is scraped first always appears to be one epoch behind. That must not fire the
+  // alert.
   CoveyTopologiesDiffer: {
     given: { [`covey_topology_epoch{${node}}`]: "7+1x60" },
     ...one(`covey_topology_epoch{${other}}`, always(6), "6+1x60"),
@@ -134,7 +135,7 @@ describe("alert rules", () => {
         ],
       })),
     );
-    // JSON is valid YAML.
+    // promtool expects YAML, but JSON is valid YAML.
     const file = join(directory, "tests.yaml");
     writeFileSync(file, JSON.stringify({ rule_files: [rulesFile], evaluation_interval: "5m", tests }));
     execFileSync("promtool", ["test", "rules", file], { stdio: "pipe" });

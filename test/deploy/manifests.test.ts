@@ -126,7 +126,7 @@ describe("the Kubernetes manifests", needs("kubectl"), () => {
     expect(new Set(verbs)).toEqual(new Set(["create"]));
     const holders = objects.filter((object) => JSON.stringify(object).includes("covey-cluster-secret"));
     expect(holders.map(({ kind }) => kind).sort()).toEqual(["Job", "Job", "StatefulSet"]);
-    // The kubelet never updates a subPath mount.
+    // Do not allow subPath mounts, because the kubelet never updates them.
     expect(JSON.stringify(objects)).not.toContain("subPath");
     expect(JSON.stringify(holders)).toContain('"--protect"');
   });
@@ -187,7 +187,8 @@ it("nodes accept their settings in compose.yaml", () => {
   const { services } = parse(readFileSync(join(DEPLOY, "compose.yaml"), "utf8"), { merge: true }) as {
     services: Record<string, { environment: Record<string, string>; volumes: string[]; build?: object }>;
   };
-  // Docker Compose builds services concurrently, and only the first build can write an image of a given name.
+  // Only one service may build the image. Docker Compose builds services concurrently, and only the first build can
+  // write an image with a given name.
   expect(Object.values(services).filter(({ build }) => build !== undefined)).toHaveLength(1);
   for (const name of ["node-1", "node-2", "node-3"]) {
     const { environment, volumes } = services[name]!;

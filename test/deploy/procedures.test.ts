@@ -9,7 +9,8 @@ const guide = readFileSync(join(DEPLOY, "../docs/operations.md"), "utf8");
 it("a deleted StatefulSet is created again from its copy, because an autoscaled overlay has no replica count", () => {
   const next = [...guide.matchAll(/delete statefulset .*\n(.*)/g)].map(([, line]) => line!.trim());
   expect(next).toEqual(["kubectl create -f statefulset.yaml"]);
-  // `kubectl create` would record `replicas` in this annotation, and the next apply would remove it.
+  // The guide must remove this annotation before copying the StatefulSet. Otherwise the next `kubectl apply` would
+  // reset an autoscaled cluster to one pod.
   expect(guide).toMatch(/last-applied-configuration- &&\n.*patch statefulset covey --dry-run/);
 });
 

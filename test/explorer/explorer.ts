@@ -1,7 +1,7 @@
 /**
  * A bounded model checker that explores every order in which a few replicas can receive messages, campaign, crash and
- * take writes. A message may be delayed indefinitely or lost. A committed entry must never change in any reachable
- * world (I12).
+ * accept writes. A message may be delayed indefinitely or lost. A world is the combined state of all replicas and
+ * in-flight messages. A committed entry must never change in any reachable world (I12).
  */
 import { nextInteger, type Random } from "../../core/random.js";
 import { NodeStates, type Input, type Loss, type NodeState } from "./node-states.js";
@@ -22,7 +22,7 @@ export interface Exploration {
   readonly worlds: number;
   /** False if the search reached a limit before it had explored every world. */
   readonly complete: boolean;
-  /** Number of worlds in which at least two ballots have committed entries. */
+  /** Number of worlds whose committed entries come from at least two different ballots. */
   readonly worldsWithTwoBallots: number;
   readonly violation: { readonly message: string; readonly steps: readonly string[] } | undefined;
 }
@@ -49,7 +49,9 @@ export function explore(options: ExplorerOptions): Exploration {
   return new Explorer(options).run();
 }
 
-/** Takes `count` random walks of up to `depthMax` steps, to sample deep worlds. */
+/**
+ * Takes `count` random walks of up to `depthMax` steps each, to reach worlds that are too deep for exhaustive search.
+ */
 export function randomWalks(options: ExplorerOptions, random: Random, count: number): Exploration {
   return new Explorer(options).randomWalks(random, count);
 }
@@ -162,7 +164,7 @@ class Explorer {
     const left = world.budgets[budget] ?? 0;
     if (left === 0) return;
     const budgets = { ...world.budgets, [budget]: left - 1 };
-    // Each write has different text, so it needs its own name.
+    // Include the write's text in the step name, because steps are memoized by name and every write has different text.
     const unique = input.kind === "write" ? `${name} ${input.text}` : name;
     yield () => this.#step({ ...world, budgets }, world, node, unique, input);
   }

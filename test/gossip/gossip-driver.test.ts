@@ -9,7 +9,7 @@ import { Keyring } from "../../gossip/wire/keyring.js";
 import type { MemberState } from "../../gossip/wire/member.js";
 import { recordOf } from "./swim/local-member.js";
 
-/** At most a tenth of the defaults, because these tests run in real time. */
+/** Timings of at most a tenth of the defaults, because these tests run in real time. */
 const FAST = {
   probeIntervalMs: 100,
   probeTimeoutMs: 40,
@@ -119,7 +119,7 @@ test("nodes of one keyring join, one with another key does not and is reported",
     seeds: [...seedsOf(first), ...seedsOf(second)],
   });
   await until(() => expect(third.members().length).toBeGreaterThanOrEqual(2));
-  // The second node seals with a key that no other node has, so all its packets are rejected.
+  // The second node encrypts with a key that no other node has, so all its packets are rejected.
   await until(() => {
     expect(events).toContainEqual(expect.objectContaining({ kind: "packetRefused", reason: "unknownKey" }));
   });

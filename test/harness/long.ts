@@ -1,4 +1,7 @@
-/** `npm run test:long [name] -- [--seed N] [arguments]`: tests that take too long for `npm test`, with a fresh seed. */
+/**
+ * Implements `npm run test:long [name] -- [--seed N] [arguments]`, which runs the tests that take too long for `npm
+ * test`. Each run uses a fresh seed by default.
+ */
 import { spawnSync } from "node:child_process";
 import { freshSeed, wholeNumber } from "../simulator/seeds/seed-arguments.js";
 import { orUsage } from "../simulator/seeds/usage.js";
@@ -8,7 +11,7 @@ interface LongTest {
   readonly command: (seed: string) => readonly [program: string, ...args: string[]];
 }
 
-/** The paths are relative to test/end-to-end. */
+/** Returns a command that runs these tests. The paths are relative to test/end-to-end. */
 function endToEnd(...paths: readonly string[]): LongTest["command"] {
   return () => ["vitest", "run", ...paths.map((path) => `test/end-to-end/${path}`)];
 }

@@ -3,5 +3,5 @@
 /** Whether tests run their long versions. */
 export const IS_LONG = process.env["TEST_LONG"] === "1";
 
-/** The seed of every random choice that selects a test case. */
+/** Seed for all random choices of test cases. */
 export const SEED = Number(process.env["TEST_SEED"] ?? 1);

@@ -13,7 +13,7 @@ import { Network } from "../support/network/network.js";
 
 declare module "vitest" {
   interface TaskMeta {
-    /** The unmet requirements, worded to follow "needs". */
+    /** The unmet requirements, phrased to complete the sentence "this test needs …". */
     missing?: string;
   }
 }
@@ -21,7 +21,7 @@ declare module "vitest" {
 /** Returns the missing requirement, or undefined if it is met. */
 type Check = () => string | undefined;
 
-/** Older versions cannot render the components in deploy/. */
+/** Minimum major version of Kustomize. Older versions cannot render the components in deploy/. */
 const KUSTOMIZE_MAJOR_MIN = 5;
 
 const linux: Check = () => (process.platform === "linux" ? undefined : "Linux");
@@ -40,7 +40,7 @@ const CHECKS = {
   kubectl: () => (kustomizeMajor() >= KUSTOMIZE_MAJOR_MIN ? undefined : "kubectl 1.27 or newer"),
   faketime: () => (faketimeLibrary("libfaketime") === undefined ? "Debian's libfaketime" : undefined),
   gcc: () => linux() ?? (findsCHeaders() ? undefined : "gcc with the C library's headers"),
-  // Root in a container often cannot mount disks or create namespaces, so these two checks try to.
+  // These two checks actually mount a disk and create a namespace, because even root often cannot do so in a container.
   "loop disks": () =>
     root() ??
     programs("mkfs.ext4", "mkfs.xfs", "xfs_io") ??
@@ -54,8 +54,8 @@ const CHECKS = {
 export type Requirement = keyof typeof CHECKS;
 
 /**
- * Options for `describe` or `it` that skip the tests if a requirement is not met, and list them in the summary of the run.
- * With TEST_SKIPS=fail, which `.ci/run` sets, it throws instead.
+ * Returns options for `describe` or `it` that skip the tests if a requirement is not met. Skipped tests are listed in
+ * the run's summary. Throws instead if TEST_SKIPS=fail, which `.ci/run` sets.
  */
 export function needs(...requirements: readonly Requirement[]): TestOptions {
   const missing = findMissing(requirements);
@@ -79,7 +79,7 @@ function programs(...names: readonly string[]): string | undefined {
 
 function probe(permission: string, create: () => { remove(): Promise<void> }): string | undefined {
   try {
-    // A guard process finishes the removal even if this process exits first.
+    // There is no need to wait, because a guard process finishes the removal even if this process exits first.
     void create().remove();
     return undefined;
   } catch (error) {
@@ -91,7 +91,7 @@ function findsCHeaders(): boolean {
   return spawnSync("gcc", ["-E", "-"], { input: "#include <dlfcn.h>\n" }).status === 0;
 }
 
-/** 0 if there is no kubectl, or it is too old to report the version. */
+/** Returns the major version of kubectl's built-in Kustomize, or 0 if kubectl is missing or too old to report it. */
 function kustomizeMajor(): number {
   const { status, stdout } = spawnSync("kubectl", ["version", "--client", "--output=json"], {
     encoding: "utf8",

@@ -1,6 +1,6 @@
 /**
- * Implements `npm test`, after the build. Real-time tests mostly wait, but are sensitive to CPU contention. So the
- * CPU-bound checks run alongside them at low priority, using the idle time. Their output is printed last.
+ * Implements `npm test`, after the build. Real-time tests mostly wait but are sensitive to CPU contention, so the
+ * CPU-bound checks run alongside them at low priority. The checks' output is printed last.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -9,12 +9,15 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { Guard, TemporaryDirectory } from "../support/guard.js";
 
-/** Gives about a tenth of the normal CPU share. With much less, vitest can time out while starting its workers. */
+/**
+ * Gives the background checks about a tenth of the normal CPU share. With much less, vitest can time out while starting
+ * its workers.
+ */
 const NICENESS = 10;
 
 /**
- * Linux may divide CPU time between sessions first (autogroups), and each node runs in its own session. So this script
- * gets its own session and sets that session's niceness.
+ * The script that runs the background checks. It gets its own session and lowers that session's priority, because Linux
+ * may divide CPU time between sessions first (autogroups), and each node runs in its own session.
  */
 const BACKGROUND = `
 exec 2>&1
@@ -27,7 +30,7 @@ const background = spawn("nice", ["-n", `${NICENESS}`, "sh", "-c", BACKGROUND], 
   detached: true,
   stdio: ["ignore", "pipe", "inherit"],
 });
-// Ctrl-C does not reach other sessions, so kill this one on exit.
+// Kill the background session on exit, because Ctrl-C does not reach other sessions.
 const guard = new Guard('kill -TERM "-$1" 2> /dev/null', `${background.pid}`);
 const directory = new TemporaryDirectory("covey-test-");
 const skipSummaryFile = join(directory.path, "skipped");

@@ -1,4 +1,4 @@
-/** Lists the tests that `needs` skipped at the end of a vitest run, with the reasons and how to run them. */
+/** At the end of a vitest run, lists the tests that `needs` skipped, why they were skipped and how to run them. */
 import { writeFileSync } from "node:fs";
 import type { Reporter, TestModule } from "vitest/node";
 
@@ -8,14 +8,14 @@ To include those that need root, use a separate clone, because root will own its
 export class SkipReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
     const summary = summarize(modules);
-    // run.ts prints the file after the output of its other tasks.
+    // Write to a file if run.ts asks for one. It prints the file after the output of its other tasks.
     const file = process.env["TEST_SKIP_SUMMARY_FILE"];
     if (file === undefined) process.stdout.write(summary);
     else writeFileSync(file, summary);
   }
 }
 
-/** Empty if no test was skipped for a missing requirement. */
+/** Returns the summary text, which is empty if no test was skipped for a missing requirement. */
 function summarize(modules: readonly TestModule[]): string {
   const counts = new Map<string, number>();
   for (const module of modules) {

@@ -1,4 +1,4 @@
-/** Mutants that make cached rows diverge from the store, or read them when that is not allowed. */
+/** Mutants that make cached rows diverge from the store, or that serve reads from the cache when they must not. */
 import type { Mutant } from "./mutant.js";
 
 const ARENA = "storage/cache/arena.ts";

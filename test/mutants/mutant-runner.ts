@@ -25,7 +25,10 @@ const FOLDERS = [
   "test/simulator",
   "test/explorer",
 ];
-/** Timeout for mutants that loop forever. Hard-to-catch mutants can take minutes on a busy machine. */
+/**
+ * Timeout that stops a mutant that loops forever. It is long because a hard-to-catch mutant can take minutes on a busy
+ * machine.
+ */
 const RUN_MS_MAX = 900_000;
 
 /** File contents, keyed by repository path. */
@@ -73,8 +76,8 @@ export class MutantRunner {
   }
 
   /**
-   * Runs a mutant. It counts as caught only if the unmodified code passes the first seed that the mutant fails. Throws
-   * if a patch does not apply.
+   * Runs seeds against a mutant until one fails. The mutant counts as caught only if the unmodified code passes that
+   * same seed. Throws if a patch does not apply.
    */
   async judge(mutant: Mutant, range: SeedRange): Promise<Verdict> {
     const directory = await this.#make(mutant);

@@ -7,7 +7,10 @@ import type { Simulation } from "../simulator/seeds/seed-run.js";
 export interface Patch {
   /** Path relative to the repository root. */
   readonly file: string;
-  /** Must occur exactly once in the file. If it does not, the code has changed and the mutant needs updating. */
+  /**
+   * The text to replace. It must occur exactly once in the file. If it does not, the code has changed and the mutant
+   * needs updating.
+   */
   readonly from: string;
   readonly to: string;
 }
@@ -20,8 +23,8 @@ export interface Mutant {
   /** The simulation (or the explorer) that should catch this mutant. Defaults to `log`. */
   readonly foundBy?: Simulation | "explorer";
   /**
-   * For a mutant that few seeds catch: a seed that did, which is tried first. Changing a simulation changes what each
-   * seed does, so if this one no longer works, the run searches the range as usual.
+   * A seed that is known to catch this mutant, for mutants that few seeds catch. It is tried first. If it no longer
+   * works because the simulation has changed, the runner falls back to the usual range of seeds.
    */
   readonly seed?: number;
 }

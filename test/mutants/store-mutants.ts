@@ -3,7 +3,7 @@ import type { Mutant } from "./mutant.js";
 
 const GENERATION = "storage/directory/store-generation.ts";
 
-/** Disables the check by peers, which would also detect most outdated stores. */
+/** Stops peers from detecting an outdated store. That check would otherwise catch most outdated stores by itself. */
 const NOBODY_REMEMBERS = {
   file: GENERATION,
   from: "return remembered.generation > start.startGeneration;",

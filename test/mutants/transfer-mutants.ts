@@ -4,9 +4,9 @@ import type { Mutant, Patch } from "./mutant.js";
 const CATCH_UP = "replication/catch-up/catch-up.ts";
 
 /**
- * The checks on each chunk's applied index and first key also separate overlapping transfers, which would mask the
- * mutants that allow an overlap. These patches limit both checks to the chunks of a single transfer, which is harmless
- * on its own.
+ * Some mutants let two transfers overlap. The checks on each chunk's applied index and first key would reject the
+ * overlap and hide the bug, so these patches make both checks compare only chunks of the same transfer. On their own,
+ * the patches are harmless.
  */
 const CHECKS_PER_TRANSFER: readonly Patch[] = [
   {

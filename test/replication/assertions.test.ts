@@ -1,4 +1,4 @@
-/** Each test plants a bug, and expects that an assertion stops the node before the bug reaches its disk. */
+/** Each test plants a bug and expects an assertion to stop the node before bad state reaches the disk. */
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { BALLOT_NONE, type Ballot } from "../../core/ballot.js";
 import { FailedAssertion } from "../../replication/consensus/assertion.js";

@@ -18,7 +18,7 @@ import type { SimulatedNode } from "../simulator/node.js";
 import { World } from "../simulator/world/world.js";
 import { replaceRow } from "./scrub/flip-bit.js";
 
-/** Leaves room for the rest of the log entry. */
+/** The largest value that still leaves room for the rest of the log entry. */
 const VALUE_BYTES_MAX = PAYLOAD_BYTES_MAX - 100;
 const keyOf = (row: number): Uint8Array => Uint8Array.of(1, row);
 
@@ -50,7 +50,7 @@ const MACHINE: PartitionMachine = {
   read: (command) => Promise.resolve(Buffer.alloc(numberAt(command, 2))),
 };
 
-/** The outbox has less memory than one message needs, as on a node with a low `memoryBytesMax`. */
+/** Creates an outbox with less memory than one message needs, as on a node with a low `memoryBytesMax`. */
 const newOutbox = (): Outbox => new Outbox(DEFAULT_PEER_LIMITS, new MemoryShare("test", MEBIBYTE));
 
 function fits(message: PeerMessage): boolean {
@@ -68,7 +68,7 @@ async function start(settings: Partial<ReplicationSettings> = {}, nodeCount = 3)
     settings: { scrubIntervalMs: 0, ...settings },
     layer: () => ({ machine: MACHINE, onCommandBug, start: () => Promise.resolve() }),
   });
-  /** Kinds of the messages sent that exceeded half the maximum payload size. */
+  /** The kinds of messages that were sent with more than half the maximum payload size. */
   const large = new Set<string>();
   cluster.network.intercept = ({ message }) => {
     const outbox = newOutbox();
@@ -191,7 +191,7 @@ describe("an oversized payload fails immediately and is counted and logged, and 
 test("the largest topology fits in the messages about it, and so does a digest of all its partitions", () => {
   const { members, partitions, replicationFactor, fenced, text } = TOPOLOGY_LIMITS;
   const big = Number.MAX_SAFE_INTEGER;
-  // Ids are generated, but operators choose names and zones, which can contain any character.
+  // Use the worst case for names and zones. Unlike ids, they are chosen by operators and can contain any character.
   const ids = (length: number): string[] => Array.from({ length }, (_, i) => `${i}`.padEnd(text, "x"));
   const name = "\u0001".repeat(text);
   const nodes = ids(members);

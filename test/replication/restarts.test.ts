@@ -1,7 +1,7 @@
 /**
- * Goal: a node never mistakes messages or ids from an earlier start for its current start's (R38). Method: restart the
- * node with the same boot count, as after restoring an older data directory, and replay messages from the previous
- * start.
+ * Goal: a restarted node never mistakes messages or ids from an earlier run for those of the current run (R38). Method:
+ * restart the node with the same boot count, as happens after restoring an older data directory, and replay messages
+ * from the previous run.
  */
 import { beforeEach, expect, test } from "vitest";
 import type { PeerMessage } from "../../replication/messages.js";

@@ -80,7 +80,7 @@ function makeStallable({ disk }: SimulatedNode): void {
   };
 }
 
-/** Returns a function that ends the stall. */
+/** Stalls n1's store reads or writes, and returns a function that ends the stall. */
 function stall(what: keyof typeof stalls): () => void {
   let end!: () => void;
   stalls[what] = new Promise((resolve) => (end = resolve));

@@ -28,7 +28,7 @@ export interface World {
   readonly faultsMax: number;
 }
 
-/** A bug injected into the state machine, to show that the explorer catches the violation of a rule. */
+/** A bug injected into the state machine, to show that the explorer detects when a rule is broken. */
 export interface Mutation {
   beforeStep?(state: BootstrapState, message: BootstrapMessage | undefined): BootstrapState;
   afterRestart?(record: BootstrapRecord): BootstrapRecord;
@@ -40,7 +40,7 @@ export interface Mutation {
 
 export interface Exploration {
   readonly states: number;
-  /** States in which some node has formed a cluster. */
+  /** Number of states in which some node has formed a cluster. */
   readonly formed: number;
   /** The actions that led to two live nodes being in different clusters, one per line. */
   readonly violation?: readonly string[] | undefined;
@@ -119,7 +119,7 @@ export function explore(
   const frontier: { snapshot: Snapshot; trace: Trace | undefined }[] = [
     { snapshot: start, trace: undefined },
   ];
-  // Search depth first, because violations are found soonest in long runs.
+  // Search depth first, because violations tend to show up in long runs.
   for (let entry = frontier.pop(); entry !== undefined; entry = frontier.pop()) {
     for (const [action, successor] of successorsOf(entry.snapshot)) {
       const snapshot = withoutDeadMessages(successor);
@@ -157,7 +157,7 @@ export function explore(
       const number = snapshot.nodes[to]!;
       if (number === ABSENT) continue;
       for (const [action, step] of deliveriesOf(flight, number)) {
-        // Most messages were already delivered and change nothing.
+        // Skip deliveries that change nothing, which is most of them, since messages are never consumed.
         if (step.state === number && step.sends.every((sent) => snapshot.sent.includes(sent))) continue;
         yield [action, moved(snapshot, to, step)];
       }
@@ -169,7 +169,7 @@ export function explore(
     const known = byState.get(number);
     if (known !== undefined) return known;
     const { from, to, message } = flights.values[flight]!;
-    // Only the handling of a prepare depends on which nodes are reachable.
+    // Try each set of reachable nodes for a prepare. No other message depends on reachability.
     const found = (message.kind === "prepare" ? views[to]! : [[]]).map((view, i): Delivery => {
       const act = (core: Bootstrap): BootstrapEffect[] => core.receive(identities[from]!.nodeId, message, 0);
       const step = stepOf(to, number, `${flight} ${i}`, act, { view, message });
@@ -210,7 +210,8 @@ export function explore(
       nodes: snapshot.nodes.with(node, states.of(normal(fresh(mutation.afterRestart?.(record) ?? record)))),
       faults: snapshot.faults + 1,
     });
-    // Restarting with nothing in flight changes nothing.
+    // Only restart a node that has a round or write in progress, unless a mutant changes what a restart does. Otherwise
+    // the restart would change nothing.
     if (state.round !== undefined || state.writing !== undefined || mutation.afterRestart !== undefined) {
       yield [`${nodeId} restarts`, restarted(state.record)];
     }
@@ -226,7 +227,7 @@ export function explore(
 
   /** Drops messages that can no longer have any effect, so that equivalent states are merged. */
   function withoutDeadMessages(snapshot: Snapshot): Snapshot {
-    // We cannot predict how this mutant reacts to old messages.
+    // Keep all messages, because we cannot predict how this mutant reacts to old ones.
     if (mutation.heedsOldMessages === true) return snapshot;
     const stateOf = (node: number): BootstrapState | undefined => states.values[snapshot.nodes[node]!];
     const isPast = (state: BootstrapState | undefined, ballot: Ballot): boolean =>
@@ -236,7 +237,7 @@ export function explore(
     const sent = snapshot.sent.filter((flight) => {
       const { from, to, message } = flights.values[flight]!;
       const state = stateOf(to);
-      // A wiped identity never returns, but one that has not started yet can still receive its messages.
+      // Drop messages to a wiped identity, which never returns. Keep those to an identity that has not started yet.
       if (state === undefined) return !snapshot.nodes.some((later, i) => later !== ABSENT && follows(i, to));
       switch (message.kind) {
         case "formed":

@@ -18,9 +18,11 @@ export interface Stats {
   /** Replicas moved to a node that did not hold the partition, divided by the ideal number. */
   readonly joinMoves: number;
   readonly leaveMoves: number;
-  /** Most partitions for which one node is first, divided by partitionCount / nodes rounded up. */
+  /**
+   * The largest number of partitions for which one node is the first replica, divided by ceil(partitionCount / nodes).
+   */
   readonly firstsOverShare: number;
-  /** First positions changed by the join, divided by the new node's share rounded up. */
+  /** Number of partitions whose first replica changed in the join, divided by the new node's share rounded up. */
   readonly firstsMoved: number;
 }
 
@@ -52,7 +54,8 @@ export function replicasMoved(
 }
 
 /**
- * Returns the sum of all increases in share. Apart from rounding, this is the fewest moves between two fair placements.
+ * Returns the fewest replica moves needed between two fair placements, ignoring rounding. This is the sum of the
+ * increases in the nodes' shares.
  */
 export function idealMoves(
   before: readonly PlacementMember[],

@@ -20,7 +20,7 @@ it("is true only of a node that was decommissioned: others may have data that no
   expect(hasHandedOver("d", leaving, gone)).toBe(true);
   expect(hasHandedOver("d", active, leaving)).toBe(false);
   expect(hasHandedOver("a", leaving, gone)).toBe(false);
-  // The node was declared dead, or the intermediate documents are unknown.
+  // There is no handover if the node was declared dead, or if the topologies in between are unknown.
   expect(hasHandedOver("d", { ...leaving, fenced: [storeId] }, gone)).toBe(false);
   expect(hasHandedOver("d", active, gone)).toBe(false);
   const recovered = { ...gone, lineage: { id: "x", epoch: 9, lost: ["d"] } };

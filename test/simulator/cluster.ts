@@ -29,7 +29,7 @@ export interface ClusterObserver {
   messageHandled(node: SimulatedNode): void;
   /** The node exited because its store failed. */
   stopped(node: SimulatedNode): void;
-  /** The node found corruption in its own replica or in one that it compared with. */
+  /** The node found corruption, either in its own replica or while comparing it with another node's replica. */
   corrupted(node: SimulatedNode, found: Corruption): void;
 }
 
@@ -50,7 +50,7 @@ export interface ClusterOptions {
   /** Size of each node's row cache. By default, the seed selects a large cache, a tiny one or none. */
   readonly cacheBytes?: number;
   readonly machine?: () => PartitionMachine;
-  /** Creates the layer above replication. Replaces `machine`. */
+  /** Creates the layer above replication. If set, the layer's state machine is used instead of `machine`. */
   readonly layer?: (node: SimulatedNode, life: { clock: SimulatedClock; transport: Transport }) => NodeLayer;
   /** Whether peers consider a node to be shutting down. Defaults to false for all nodes. */
   readonly isLeaving?: (nodeId: NodeId) => boolean;

@@ -47,7 +47,8 @@ export function checkRun(cluster: SimulatedCluster, history: History, agreement:
 }
 
 /**
- * Checks each key for linearizability and returns the number of undecided keys. The agreed logs are only a search hint.
+ * Checks each key for linearizability and returns the number of keys for which the search gave up. Positions in the
+ * committed logs are used only to guide the search.
  */
 function checkHistories(history: History, logged: readonly LoggedOperation[]): number {
   const positions = new Map(logged.map(({ operationId, index }) => [operationId, index]));

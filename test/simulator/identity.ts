@@ -18,7 +18,10 @@ export class SimulatedIdentity implements GenerationRecord {
   hasDamagedTail = false;
   isLossAccepted = false;
   #isNextLossAccepted = false;
-  /** Not rolled back when a copy is restored. */
+  /**
+   * Number of times the node has started. Unlike `bootCount`, it is not rolled back when an old copy of the data
+   * directory is restored.
+   */
   #starts = 0;
 
   constructor(nodeId: NodeId) {

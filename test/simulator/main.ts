@@ -16,7 +16,7 @@ import { faultsOf as transferFaults } from "./transfers/transfers-chaos.js";
 
 type FaultsOf = (run: { readonly seed: number; readonly without?: ReadonlySet<number> }) => Fault[];
 
-/** A simulation with `faultsOf` can leave faults out, so its failures can be shrunk. */
+/** The available simulations. Those with `faultsOf` can skip individual faults, so their failures can be shrunk. */
 const SIMULATIONS: Record<Simulation, { readonly summary: string; readonly faultsOf?: FaultsOf }> = {
   log: { summary: "replication under crashes, network faults and disk faults", faultsOf: logFaults },
   transfers: { summary: "faults aimed at snapshot transfers", faultsOf: transferFaults },

@@ -21,7 +21,7 @@ import type { JournalDamage } from "./world/journal-damage.js";
 import { RegisterMachine } from "./world/register-machine.js";
 import { generationOn, openStores, storePeersOf } from "./store-check.js";
 
-/** Poll interval for checking whether a store without a vote has been rebuilt. */
+/** How often a node that may have lost data checks whether its replicas have recovered. */
 const TRUST_MS = 1_000;
 const COPIES_MAX = 3;
 
@@ -226,8 +226,8 @@ export class SimulatedNode {
   }
 
   /**
-   * A storage failure stops the process (R15). It counts as a power cut because the kernel may have dropped unwritten
-   * pages. Any other error is a bug.
+   * Handles a fatal error. A storage failure stops the process (R15), and is simulated as a power cut because the
+   * kernel may have dropped unwritten pages. Any other error is a bug and fails the run.
    */
   #failed(clock: SimulatedClock, error: unknown): void {
     if (clock.stopped) return;

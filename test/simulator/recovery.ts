@@ -33,7 +33,9 @@ const PROBE_MS = 10_000;
 export interface Clients {
   /** Number of clients that have not finished yet. */
   readonly active: number;
-  /** These send a write or a strong read to a partition, and resolve to true if it succeeded. */
+  /**
+   * `probeWrite` sends a write to a partition, and `probeRead` sends a strong read. Both resolve to true on success.
+   */
   probeWrite(random: Random, node: SimulatedNode, partition: number): Promise<boolean>;
   probeRead(node: SimulatedNode, partition: number): Promise<boolean>;
   /** Reads the partition's final state. */
@@ -59,13 +61,14 @@ export class Recovery {
     if (this.#clients.active > 0)
       throw new InvariantViolation("I14", `${this.#clients.active} clients still wait after healing`);
     await this.#world.run(this.#world.nowMs + SETTLE_MS, () => hasConverged(this.#cluster));
-    // A replica that cannot read the end of its log has no vote until the others move past it, which requires writes
-    // (R16).
+    // Send writes while any replica is unable to vote. A replica that cannot read the end of its log may vote again
+    // only after the other replicas' logs have grown past that point (R16).
     for (let i = 0; i < NUDGES_MAX && this.#lacksVotes; i++) {
       await this.#probe();
       await this.#world.run(this.#world.nowMs + NUDGE_MS, () => hasConverged(this.#cluster));
     }
-    // Uncommitted entries may stay in a replica's log until the next write commits or replaces them.
+    // At first, require agreement only on committed entries. Uncommitted entries may stay in a replica's log until the
+    // next write commits or replaces them.
     await this.#converge(() => hasAgreed(this.#cluster));
     await this.#probe();
     await this.#converge(() => hasConverged(this.#cluster));
@@ -157,7 +160,7 @@ export class Recovery {
     checkProgress(probes, PROBE_MS);
   }
 
-  /** Ends every history with a read of the final state. */
+  /** Reads the final state of every partition, so that each key's history ends with a read. */
   async #readEverything(): Promise<void> {
     const node = this.#cluster.nodes[0]!;
     for (const { partition } of this.#cluster.partitions)

@@ -1,6 +1,6 @@
 /**
- * The cluster configuration generated from a seed. Limits are small, so that trimming, transfers and full windows occur
- * within seconds.
+ * The cluster configuration generated from a seed. Limits are small, so that logs get trimmed, transfers start and send
+ * windows fill up within seconds.
  */
 import { nextInteger, type Random } from "../../core/random.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../replication/consensus/replica-settings.js";
@@ -18,8 +18,8 @@ export interface Shape extends Pick<
 }
 
 /**
- * Windows short enough for a freeze to outlast them. `arrivalMs` allows for an undetected freeze of up to a second on
- * each of two nodes along the request's path.
+ * Timeouts that are shorter than a `freeze` fault. `arrivalMs` leaves room for two nodes on a request's path to each
+ * freeze for up to a second without noticing.
  */
 const SHORT_WINDOWS = { requestTimeoutMs: 1_000, operationWindowMs: 6_000, arrivalMs: 2_200 };
 /** Per-node limit on remembered operations. It fills within seconds, which forces early eviction. */
@@ -55,8 +55,8 @@ export function drawShape(random: Random): Shape {
         tailBytesMax: chance(0.5) ? 600 : DEFAULT_REPLICA_SETTINGS.tailBytesMax,
       },
       logBytesKept: chance(0.5) ? 4_000 : 800,
-      // With bit flips, keep all hints. A replica that lacks its log, plus one with a corrupt disk, would leave no
-      // majority.
+      // Keep all hints if bits may flip. Otherwise one replica could be missing log entries while another has a corrupt
+      // disk, which would leave no majority.
       hintBytesMax: flipsBits ? 64_000_000 : chance(0.6) ? 2_000 : chance(0.5) ? 12_000 : 64_000_000,
       chunkBytesMax: chance(0.5) ? 500 : 512 * 1024,
       scrubIntervalMs: SCRUB_MS,

@@ -11,7 +11,8 @@ const CONSULT_MS = 2_000;
 const REPLY_MS = 2;
 
 /**
- * Opens the node's `PeerStoreTracker` and consults its peers. Resolves once the node knows whether its replicas may vote.
+ * Opens the node's `PeerStoreTracker` and asks the peers what they remember about the node's store. Resolves once the
+ * node knows whether its replicas may vote.
  */
 export async function openStores(
   cluster: SimulatedCluster,

@@ -46,8 +46,8 @@ export class Watch implements ClusterObserver {
       families: [...Array(options.partitionCount).keys()],
       onTransfer: (node, disk, family) => {
         this.transfers++;
-        // Undo flips that a transfer copied before a scrub found them. The corrupt row could otherwise win the scrub's
-        // majority vote.
+        // On a node with a healthy disk, undo any bit flips that the transfer copied before a scrub found them.
+        // Otherwise the corrupt row could win the scrub's majority vote.
         if (!this.#corruptible.has(node.nodeId)) disk.unflip(family);
       },
     });
@@ -64,7 +64,8 @@ export class Watch implements ClusterObserver {
         if (!consensus.canVote || partition >= this.#partitionCount) continue;
         const log = this.#agreement.entries(partition).slice(0, appliedIndex);
         const { nodeId } = node;
-        // The state check below would miss a replica that an interrupted transfer left empty.
+        // Check for an unfinished transfer separately. The state check below would miss a replica that such a transfer
+        // left empty.
         if (node.disk.rowsWritten(partition, UNFINISHED_TRANSFER).length > 0)
           throw new InvariantViolation(
             "R16",
@@ -79,7 +80,8 @@ export class Watch implements ClusterObserver {
     this.guard(() => this.#applied.written(node, disk, mutations));
     for (const { family, key, value } of mutations) {
       if (key === INSTALLING_KEY && value !== undefined) this.#onTransferBegun?.(node);
-      // The node's own family comes right after the partitions' families.
+      // Check only writes of hints. They are stored in the node's own family, which is numbered right after the
+      // partitions' families.
       if (family !== this.#partitionCount || value === undefined || key[0] !== HINTS_START[0]) continue;
       const { partition, index } = hintOf(key);
       this.guard(() => this.#agreement.kept(node, partition, index, value));
@@ -102,7 +104,8 @@ export class Watch implements ClusterObserver {
   corrupted({ nodeId }: SimulatedNode, found: Corruption): void {
     const accused = found.kind === "quarantined" ? [nodeId] : found.wrong;
     this.guard(() => {
-      // Check this case separately, because a report may name no node if too few replicas are up to form a majority.
+      // If no disk is corruptible, any report is a failure. The loop below would miss a report that names no node,
+      // which can happen when too few replicas are up to form a majority.
       if (this.#corruptible.size === 0)
         throw new InvariantViolation("I6", `${nodeId} reports ${JSON.stringify(found)}; every disk is sound`);
       for (const one of accused) {

@@ -29,9 +29,9 @@ const BATCH_KEYS = 3;
 /** Number of concurrent increments that a client sends in one burst. */
 const BURST = 16;
 /**
- * Lower bound, regardless of clock skew, on how long a replica waits before it forwards an eventual read (R37). It
- * forwards if it still lacks a write that its node acknowledged. A forwarded read may reach a replica that is behind
- * the one that served the previous read.
+ * Minimum time, regardless of clock skew, that a replica waits before forwarding an eventual read (R37). A replica
+ * forwards the read if it still lacks a write that its own node has acknowledged. The read may then be served by a
+ * replica that is further behind, so slower reads need not be monotonic.
  */
 export const READ_FORWARD_MS = 10;
 /** Maximum delay before a client repeats a successful operation. */
@@ -96,7 +96,7 @@ export class Workload implements Clients {
     return await this.#succeeds(() => this.#readStrong(node, partition, counterKey(partition)));
   }
 
-  /** Ends every history with a read of the final state. */
+  /** Reads the partition's final state, so that each key's history ends with a read. */
   async readEverything(node: SimulatedNode, partition: number): Promise<void> {
     const keys = [...registerKeys(partition), counterKey(partition)];
     const reads = keys.map((key) => this.#readStrong(node, partition, key));
@@ -182,7 +182,7 @@ export class Workload implements Clients {
       const other = this.#anyNode(random);
       if (other === undefined) break;
       const again = await send(other, command);
-      // A definite refusal applies to all attempts (R11).
+      // If a retry definitely fails, then none of the attempts took effect (R11).
       if (again.kind !== "unknown") end = again;
     }
     if (end.kind === "mismatch") throw new Error(`${operationId} was refused as another operation`);
@@ -262,8 +262,8 @@ export class Workload implements Clients {
   }
 
   async #readEventual(node: SimulatedNode, partition: number, key: string): Promise<void> {
-    // A non-voter, or a replica without its data, forwards each read to a different replica, so its reads need not be
-    // monotonic.
+    // Check monotonicity only if this node serves the read itself. A non-voter, or a replica that has lost its data,
+    // may forward each read to a different replica.
     const servesLocally = (): boolean =>
       node.isUp &&
       isVoter(node.driver.configurationOf(partition), node.nodeId) &&

@@ -122,7 +122,7 @@ describe("a sink's worker", () => {
     const deliver: Sink["deliver"] = (records, signal) =>
       records.some(isBad) ? Promise.reject(new Error("status 500")) : made.deliver(records, signal);
     const worker = await start({ ...made, deliver });
-    // Other items in the bad record's shard are blocked behind it.
+    // Not everything is delivered, because the bad record blocks the other items in its shard.
     await expect.poll(() => seen.byItem.size, PATIENT).toBeGreaterThan(5);
     expect(worker.stats().delivered).toBeLessThan(20);
   }, 60_000);

@@ -9,7 +9,7 @@ const store = await openRocksStore({
   partitionCount: 4,
   clock: new SystemClock(),
   ballastBytes: 0,
-  // A low limit, so that flushes and log rotations happen between writes.
+  // Use a low limit, so that flushes and log rotations happen between writes.
   walBytesMax: 64 * 1024,
 });
 

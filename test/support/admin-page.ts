@@ -1,9 +1,12 @@
-/** Longer than any page should take. It only catches nodes that do not respond at all. */
+/**
+ * Timeout for fetching a page. It is far longer than any page should take, so it only catches nodes that do not respond
+ * at all.
+ */
 const TIMEOUT_MS = 60_000;
 
 /**
- * Fetches a page from a node's admin port on a new connection. The node could close an idle keep-alive connection just
- * as the request is sent.
+ * Fetches a page from a node's admin port. Uses a new connection every time, because the node could close an idle
+ * keep-alive connection just as the request is sent.
  */
 export function adminPage(url: string, init: RequestInit = {}): Promise<Response> {
   return fetch(url, {

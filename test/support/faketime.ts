@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 
 /**
- * The path of a library of Debian's libfaketime, which shifts the clock of a process that preloads it. `libfaketimeMT` is
- * the thread-safe one. Returns undefined if the package is not installed.
+ * Returns the path of a library in Debian's libfaketime package, or undefined if the package is not installed.
+ * Preloading the library shifts a process's clock. `libfaketimeMT` is the thread-safe variant.
  */
 export function faketimeLibrary(name: "libfaketime" | "libfaketimeMT"): string | undefined {
   const { status, stdout } = spawnSync("dpkg", ["-L", "libfaketime"], { encoding: "utf8" });

@@ -28,7 +28,7 @@ export class Guard {
   }
 }
 
-/** Retry, because a process that is still exiting may create more files. */
+/** Shell script that deletes a directory. It retries, because a process that is still exiting may create more files. */
 const REMOVE = `for try in 1 2 3 4 5; do rm -rf "$1" && break; sleep 1; done`;
 
 /** A temporary directory that is deleted by `remove` or when this process exits. */

@@ -61,7 +61,9 @@ export class LocalNodes {
   /** Nodes that were started and whose exit has not been observed yet. */
   readonly #children = new Map<number, Child>();
   readonly #removeAtExit = () => this.#removeNow();
-  /** Exit explicitly, because dying from a signal does not emit the `exit` event. */
+  /**
+   * Exits on a signal so that the cleanup runs. A process that is killed by a signal does not emit the `exit` event.
+   */
   readonly #exitOnSignal = () => process.exit(1);
 
   /** Starts a cluster and resolves when every node is ready. Rejects with the not-ready reason and the log tails. */
@@ -128,7 +130,7 @@ export class LocalNodes {
     return this.#plans.map(({ adminPort }) => this.#url(adminPort));
   }
 
-  /** Shared by all nodes. */
+  /** Path of the cluster secret file, which all nodes share. */
   get secretFile(): string {
     return join(this.directory, SECRET_FILE_NAME);
   }

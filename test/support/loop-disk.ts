@@ -50,7 +50,8 @@ export class LoopDisk {
     this.#filler = join(this.path, "filler");
     this.#guard = new Guard(CLEAN_UP, directory);
     try {
-      // A shared mount propagates to other mount namespaces, such as those of test network hosts.
+      // Make the directory a shared mount, so that the disk also appears in other mount namespaces, such as those of
+      // test network hosts.
       run("mount", "--bind", directory, directory);
       run("mount", "--make-shared", directory);
       mkdirSync(this.path);
@@ -75,8 +76,8 @@ export class LoopDisk {
    */
   async restorePower(): Promise<void> {
     await retryWhileBusy(() => run("umount", this.path));
-    // A process that is starting or exiting may still hold the mount in its own namespace. Until it lets go, mounting
-    // would return the old file system, on which every call fails.
+    // Wait until the loop device is released. A process that is starting or exiting may still hold the mount in its own
+    // namespace, and mounting too early would return the old file system, on which every call fails.
     await retryWhileBusy(() => {
       const user = execFileSync("losetup", ["--associated", this.#image], { encoding: "utf8" });
       if (user !== "") throw new Error(`${this.path} is still busy: ${user}`);

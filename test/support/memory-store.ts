@@ -38,7 +38,7 @@ export interface MemoryStoreOptions {
   readonly onFailure?: (cause: unknown) => void;
 }
 
-// Node.js and vitest disagree about the default export of this CommonJS package.
+// Load this CommonJS package with `require`, because Node.js and vitest disagree about its default export.
 const { default: BTree } = createRequire(import.meta.url)("sorted-btree") as typeof sortedBtree;
 
 const LOSABLE_SYNCS_MAX = 4;
@@ -222,7 +222,10 @@ export class MemoryStore implements Store {
     return undo;
   }
 
-  /** `durableNumber` is the write's number if it must be durable, and undefined otherwise. */
+  /**
+   * Waits for the write's hook and for earlier writes, and then marks the write as synced if it is durable.
+   * `durableNumber` is the write's sequence number, or undefined if the write need not be durable.
+   */
   async #settle(
     hook: Promise<void> | undefined,
     earlier: readonly Promise<void>[],
@@ -298,7 +301,7 @@ function emptyRows(): Rows {
   return new BTree<Uint8Array, Uint8Array>(undefined, compareBytes);
 }
 
-/** Returns the tree's own arrays, not copies. */
+/** Returns the rows in a range. The keys and values are the tree's own arrays, not copies. */
 function rowsIn(tree: Rows, { gte, lt, limit, reverse }: Range): Row[] {
   const rows: Row[] = [];
   const entries = reverse === true ? tree.entriesReversed(lt, undefined, true) : tree.entries(gte);
@@ -317,7 +320,7 @@ function copyValue(value: Uint8Array | undefined): Uint8Array | undefined {
   return value === undefined ? undefined : copyOf(value);
 }
 
-/** Avoids `slice`, which shares memory when called on a Buffer. */
+/** Copies the bytes. Avoids `slice`, which shares memory when called on a Buffer. */
 function copyOf(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes);
 }

@@ -365,9 +365,9 @@ export class SingleNode {
   readonly partitions: LocalPartitions;
   readonly database: DatabaseWithJobs;
   readonly feeding: FeedDriver;
-  /** For tests that need automatic index feeding without the other jobs. */
+  /** Runs only the index feed, for tests that need indexes to update automatically without starting the other jobs. */
   readonly feedRunner: JobRunner;
-  /** For tests that create a job themselves. */
+  /** The context for tests that construct their own jobs. */
   readonly jobContext: JobContext;
   /** Log lines from jobs, each with its fields and `message`. */
   readonly logged: object[] = [];

@@ -109,7 +109,9 @@ export class TransactionClients {
     checkStrictlySerializable(this.#history, new Map(lists.map(({ key, names }) => [key, names])));
   }
 
-  /** Every transaction appends to a list, so that the final state shows whether it took effect. */
+  /**
+   * Runs a random write transaction. It always appends to a list, so that the final state shows whether it took effect.
+   */
   async #transact(random: Random, keys: readonly string[]): Promise<void> {
     const name = this.#newName();
     const chosen = new Set([...keys.slice(0, 2 + nextInteger(random, 2)), this.#firstList(keys)]);
@@ -161,7 +163,10 @@ export class TransactionClients {
     return { kind, input, steps };
   }
 
-  /** Sends a write, with retries. A definite refusal of a retry applies to all attempts (R11, T12). */
+  /**
+   * Sends a write, and may retry it while its outcome is unknown. If a retry definitely fails, then none of the
+   * attempts took effect (R11, T12).
+   */
   async #write(random: Random, name: string, call: Call, actions: readonly Action[]): Promise<Reply["end"]> {
     const called = ++this.#moment;
     let reply = await this.#send({ ...call, operationId: name }, random);

@@ -7,10 +7,10 @@ import { checkDocument } from "../documents.js";
 import { IamError } from "../iam-error.js";
 
 export const SESSION_SECONDS = { min: 900, default: 3_600, chainedMax: 3_600, max: 43_200 };
-/** Allowed lead over the agreed time, which lags by one message delay. */
+/** How far a session's issue time may be ahead of `agreedMs`, which lags real time by one message delay. */
 const LEAD_MS_MAX = 1_000;
 const MANAGED_POLICIES_MAX = 10;
-/** Used as the trust policy of a nonexistent role, so the refusal does not reveal which roles exist. */
+/** Stands in for the trust policy of a nonexistent role, so the error message does not reveal which roles exist. */
 const TRUSTS_NOBODY = JSON.stringify({
   Version: "2012-10-17",
   Statement: { Effect: "Allow", Principal: { Service: "nobody.invalid" }, Action: "sts:AssumeRole" },
@@ -43,8 +43,8 @@ export function assumeRole(call: Call): ActionResult {
 }
 
 /**
- * Caps the issue time. With a fast clock, a session would be dated in the future and escape any revocation made before
- * then.
+ * Returns the session's issue time: the local time, capped at just past `agreedMs`. Otherwise a node with a fast clock
+ * would issue future-dated sessions, which would escape any revocation made before that date.
  */
 function timeOfIssue({ nowMs, agreedMs }: Call): number {
   if (agreedMs !== undefined) return Math.min(nowMs, agreedMs + LEAD_MS_MAX);

@@ -31,7 +31,7 @@ export function newEntity<K extends Kind>(call: Call, kind: K): EntityBase & { r
   const tags = kind === "Group" ? [] : requestedTags(call, kind);
   const entity = { kind, id: newIamId(idPrefix, ID_LENGTH), name, path, createdAtMs: call.nowMs, tags };
   call.authorize(call.account.arnOf(entity), tagPermission(tags));
-  // Tags can grant access, so they need their own permission.
+  // Tags can grant access, so setting them requires a separate permission.
   if (tags.length > 0)
     call.authorize(call.account.arnOf(entity), { ...tagPermission(tags), action: `iam:Tag${kind}` });
   refuseTakenName(call, entity);

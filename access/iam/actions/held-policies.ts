@@ -1,4 +1,4 @@
-/** Actions on the inline and attached managed policies of a user, group or role. */
+/** Actions that manage the inline policies and attached managed policies of a user, group or role. */
 import type { ManagedPolicy, PolicyHolder } from "../../identities/entity.js";
 import { notFound, target, type Actions, type Call } from "../action.js";
 import { checkDocument, documentSize } from "../documents.js";

@@ -114,7 +114,7 @@ function namedVersion({ parameters, account }: Call, policy: ManagedPolicy): Pol
   throw new IamError("NoSuchEntity", `Policy ${account.arnOf(policy)} version ${id} does not exist.`);
 }
 
-/** Covey has no permissions boundaries. */
+/** Returns true if the request filters for permissions boundaries. Covey has none, so the result is then empty. */
 function asksForBoundaries({ parameters }: Call): boolean {
   const usage = parameters.choice("PolicyUsageFilter", ["PermissionsPolicy", "PermissionsBoundary"], "");
   return usage === "PermissionsBoundary";

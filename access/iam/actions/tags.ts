@@ -65,7 +65,7 @@ function keysOf(tags: readonly Tag[]): string[] {
   return tags.map(([key]) => key);
 }
 
-/** Tag keys are case-insensitive on users and roles. */
+/** Normalizes a tag key for comparison. Keys are case-insensitive on users and roles. */
 function comparable(kind: Kind, key: string): string {
   return kind === "Policy" ? key : key.toLowerCase();
 }

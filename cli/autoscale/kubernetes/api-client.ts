@@ -92,7 +92,10 @@ function parse(response: string, what: string): unknown {
   }
 }
 
-/** Kubernetes errors are Status objects, but a proxy in between may send anything. */
+/**
+ * Extracts the message from a Kubernetes Status object. Falls back to the raw text, because a proxy may respond with
+ * something other than JSON.
+ */
 function messageOf(response: string): string {
   try {
     return String((JSON.parse(response) as { message?: unknown }).message);

@@ -32,7 +32,7 @@ export class StatefulSet {
     this.#path = `/apis/apps/v1/namespaces/${namespace}/statefulsets/${name}`;
   }
 
-  /** Throws ApiError. */
+  /** Fetches the StatefulSet's current state. Throws ApiError. */
   async read(): Promise<StatefulSetView> {
     const { metadata, spec, status } = schema.parse(await this.#api.ask("GET", this.#path));
     return {
@@ -43,7 +43,9 @@ export class StatefulSet {
     };
   }
 
-  /** Throws ApiError, which is a conflict if the StatefulSet has changed since it was read. */
+  /**
+   * Scales the StatefulSet. Throws ApiError, with `isConflict` set if the StatefulSet has changed since it was read.
+   */
   async setReplicas(replicas: number, { resourceVersion }: StatefulSetView): Promise<void> {
     await this.#api.ask("PUT", `${this.#path}/scale`, {
       apiVersion: "autoscaling/v1",

@@ -1,8 +1,9 @@
 /**
- * Decides the next step purely from the current state of the cluster and the StatefulSet, so a controller that restarts
- * mid-step resumes it. To scale up, it raises `replicas`, and the new node joins and takes its share automatically. To
- * scale down, it decommissions the node with the highest ordinal, since Kubernetes always stops that pod, and lowers
- * `replicas` once the node has left. It takes one step at a time, and none while anything else is changing or broken.
+ * Decides the next scaling step purely from the current state of the cluster and the StatefulSet, so an autoscaler that
+ * restarts mid-step picks up where it left off. To scale up, it raises `replicas`, and the new node joins and takes its
+ * share of partitions automatically. To scale down, it decommissions the node with the highest ordinal, since
+ * Kubernetes always stops that pod, and lowers `replicas` once the node has left. It takes one step at a time, and
+ * waits while anything else is changing or broken.
  */
 import type { Load } from "./load-history.js";
 
@@ -33,7 +34,7 @@ export interface Pods {
   readonly firstOrdinal: number;
   /** True while pods are being updated to a new revision. */
   readonly isRollingOut: boolean;
-  /** The ordinal being decommissioned, until `replicas` is lowered to exclude it. */
+  /** The ordinal of the pod being decommissioned. It stays set until `replicas` is lowered to remove that pod. */
   readonly removing: number | undefined;
 }
 
@@ -42,7 +43,7 @@ export interface Limits {
   readonly max: number;
   /** Target utilization, from 0 to 1. */
   readonly cpu: number;
-  /** 1 means that disks are ignored. */
+  /** Target disk utilization, from 0 to 1. A value of 1 disables the disk check. */
   readonly disk: number;
 }
 
@@ -84,21 +85,24 @@ export function decideWithoutCluster({ replicas }: Pick<Pods, "replicas">, expec
   return { kind: "wait", reason: "there is no cluster yet" };
 }
 
-/** Returns true while a change is in progress, when node load does not reflect client traffic. */
+/**
+ * Returns true while a rollout, move or decommission is in progress. During that time, node load does not reflect
+ * client traffic.
+ */
 export function isChanging({ members, isMoving }: Cluster, { isRollingOut }: Pods): boolean {
   return isRollingOut || isMoving || members.some(({ state }) => state === "leaving");
 }
 
 /**
- * Returns the ordinal to record as being removed. Once that node has left, this record is the only way to distinguish
- * its pod from one whose node has not joined yet. A decommission of the last pod always ends with the pod's removal,
- * regardless of who started it.
+ * Returns the ordinal of the pod to record as being removed, if any. Once its node has left, this record is the only
+ * way to tell the pod apart from one whose node has not joined yet. The last pod is always removed after its node is
+ * decommissioned, no matter who started the decommission.
  */
 export function removalOf({ members }: Cluster, pods: Pods): number | undefined {
   const last = lastOrdinal(pods);
   const there = members.filter(({ ordinal }) => ordinal === last);
   if (there.some(({ state }) => state === "joining")) return undefined;
-  // A member that was replaced or declared lost keeps its pod, which will run a new node.
+  // Ignore fenced members. A member that was replaced or declared lost keeps its pod, which will run a new node.
   if (there.some(({ state, isFenced }) => state === "leaving" && !isFenced)) return last;
   return pods.removing === last ? last : undefined;
 }
@@ -108,7 +112,10 @@ function stopped({ replicas }: Pods): Decision | undefined {
   return replicas === 0 ? { kind: "wait", reason: "the StatefulSet was scaled to 0" } : undefined;
 }
 
-/** Restores members that were scaled away without a decommission, because only they have their latest data. */
+/**
+ * Scales back up if a member's pod was removed without a decommission, because the member may hold data that the
+ * cluster still needs.
+ */
 function restoreScaledAway({ members }: Cluster, { replicas, firstOrdinal }: Pods): Decision | undefined {
   const needed = members.filter(({ isFenced }) => !isFenced).map(({ ordinal }) => ordinal);
   const highest = Math.max(...needed, -1);
@@ -231,7 +238,7 @@ function fitsOnDisk(share: number, limits: Limits, headroom = 1): boolean {
   return limits.disk === 1 || share <= limits.disk * headroom;
 }
 
-/** Never fewer than the replication factor, or partitions would lose replicas. */
+/** Returns the minimum cluster size. It is at least the replication factor, or partitions would lose replicas. */
 function minNodes({ replicationFactor }: Cluster, { min }: Limits): number {
   return Math.max(min, replicationFactor);
 }

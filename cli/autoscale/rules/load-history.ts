@@ -1,7 +1,7 @@
 /**
- * Tracks cluster load since the last membership change. Two windows prevent flapping. Adding a node requires a high
- * average over the short window, and removing one requires that no such average was high during the long window.
- * Samples from a different membership are discarded, so each change is followed by a pause of one window.
+ * Tracks cluster load since the last membership change. Two windows prevent flapping: a node is added when the average
+ * over the short window is high, and removed only if that average stayed low throughout the long window. Samples are
+ * discarded when the membership changes, so scaling pauses until a window has filled again.
  */
 
 /** A node's cumulative usage since it started. See `node/composition/node-load.ts`. */
@@ -36,7 +36,7 @@ export interface Windows {
   readonly downAfterMs: number;
 }
 
-/** A node that throttles a larger share of its requests counts as saturated, regardless of CPU usage. */
+/** A node that throttles more than this fraction of its requests counts as saturated, regardless of CPU usage. */
 const THROTTLED_SHARE_MAX = 0.01;
 
 /**
@@ -59,7 +59,10 @@ export class LoadHistory {
   /** Identifies the set of members that the samples cover. */
   #members = "";
   #sinceMs = 0;
-  /** Samples in the long window, oldest first. `mean` covers the short window ending at that sample, if it was full. */
+  /**
+   * Samples in the long window, oldest first. `mean` is the average over the short window ending at that sample, or
+   * undefined if that window was not full yet.
+   */
   #samples: (Sample & { readonly mean: number | undefined })[] = [];
 
   constructor(windows: Windows) {

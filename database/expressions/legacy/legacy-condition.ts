@@ -37,7 +37,7 @@ interface OperandRule {
   readonly types: readonly AttributeType[];
 }
 
-/** Ordered the way DynamoDB lists the operators. */
+/** Operand rules for each operator, in the order that DynamoDB lists the operators. */
 const OPERANDS = {
   IN: { min: 1, max: Infinity, types: ORDERED },
   NULL: { min: 0, max: 0, types: [] },
@@ -213,7 +213,9 @@ function conditionOn(name: string, operator: Operator, values: readonly Attribut
   }
 }
 
-/** Returns `undefined` for an operator that no index can serve. */
+/**
+ * Converts a legacy operator to a key condition. Returns `undefined` if the operator cannot be used in a key lookup.
+ */
 function sortCondition(operator: Operator, values: readonly AttributeValue[]): SortCondition | undefined {
   switch (operator) {
     case "EQ":

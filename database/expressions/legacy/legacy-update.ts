@@ -15,7 +15,7 @@ interface AttributeUpdate {
 
 const INVALID = "One or more parameter values were invalid: ";
 const SETS: readonly AttributeType[] = ["SS", "NS", "BS"];
-/** Includes lists, because the legacy ADD appends to a list, unlike ADD in an expression. */
+/** Value types that the legacy ADD action accepts. Unlike ADD in an expression, it can append to a list. */
 const ADDABLE: readonly AttributeType[] = [...SETS, "N", "L"];
 const MISMATCH = "Type mismatch for attribute to update";
 

@@ -35,7 +35,10 @@ export interface OutboxStats {
 export class FeedDriver implements Job, OutboxPressure {
   readonly name = "index-feed";
   readonly owner = "anyNode";
-  /** Rows stay in a healthy outbox for one second, so its first row changes between polls. */
+  /**
+   * Longer than the one second that rows stay in a healthy outbox, so finding the same first row in two polls indicates
+   * a stall.
+   */
   readonly pollMs = 1_500;
   readonly jitter = false;
   readonly concurrency = Infinity;
@@ -44,7 +47,7 @@ export class FeedDriver implements Job, OutboxPressure {
   readonly #options: FeedDriverOptions;
   /** The feed for each partition that this node leads. */
   readonly #sources = new Map<PartitionId, SourceFeed>();
-  /** Partitions whose outbox may have rows, each with its first row at the last poll, if any. */
+  /** Partitions whose outbox may have rows. The value is the key of the first row seen at the last poll, if any. */
   readonly #waiting = new Map<PartitionId, Uint8Array | undefined>();
   /** Undefined while the job is stopped. */
   #runner: JobHandle<Task> | undefined;
@@ -58,7 +61,7 @@ export class FeedDriver implements Job, OutboxPressure {
     for (const { partition } of this.#options.local.localPartitions())
       this.#waiting.set(partition, undefined);
     void runner.poll();
-    // Runs in flight are not awaited, because the next leader resends them.
+    // Stop the feeds without waiting for runs in flight. The next leader will resend them.
     return () => {
       this.#runner = undefined;
       for (const source of this.#sources.values()) source.stop();
@@ -66,7 +69,10 @@ export class FeedDriver implements Job, OutboxPressure {
     };
   }
 
-  /** Starts feeding from partitions that this node now leads, and returns the others that may have outbox rows. */
+  /**
+   * Starts a feed for each waiting partition that this node now leads. Returns a task for each of the other waiting
+   * partitions, to check whether its outbox has stalled.
+   */
   find(): readonly Task[] {
     const followed: Task[] = [];
     for (const partition of this.#waiting.keys()) {
@@ -107,7 +113,8 @@ export class FeedDriver implements Job, OutboxPressure {
     if (!this.#waiting.has(partition)) this.#waiting.set(partition, undefined);
     const replica = this.#options.local.localPartition(partition);
     if (replica?.isProposing === true) this.#feed(replica, added);
-    // A feed left over from an earlier term as leader has missed these rows and would wrongly appear idle.
+    // Drop any feed left over from when this node was the leader. It has missed these rows and would wrongly appear
+    // idle.
     else this.#drop(partition);
   }
 

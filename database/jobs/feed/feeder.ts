@@ -1,6 +1,6 @@
 /**
  * Decides which of a partition's outbox changes to send to each target next (X4), and which outbox rows can be deleted
- * (X6).
+ * (X6). A target is a partition that holds index rows, and a run is a batch of changes sent to one target.
  *
  * The outbox is read once from the start, and rows are queued per target until the target has applied them. To keep a
  * slow target from filling memory, its extra rows are skipped and re-read once its queue has drained. Other targets are
@@ -17,10 +17,10 @@ import { comparePositions, POSITION_NONE, type Position } from "../../../core/po
 import type { FedChange, FeedCommand } from "../../commands/feed-command.js";
 import { outboxKey } from "../../records/derived-key.js";
 
-/** A run ends with the entry that reaches either limit. */
+/** Size limits for a run. The log entry that reaches either limit is still included in full. */
 const RUN_CHANGES_MAX = 500;
 const RUN_BYTES_MAX = 256 * 1024;
-/** Once this many bytes are queued across all targets, each target is limited to its minimum. */
+/** Once this many bytes are queued across all targets, each target's queue is capped at `TARGET_BYTES_MIN`. */
 const LOADED_BYTES_MAX = 1024 * 1024;
 /**
  * Queue space guaranteed to each target. A failing target gets no more than this, so that a few failing targets cannot
@@ -77,8 +77,8 @@ class Lane {
   }
 
   /**
-   * Whether this lane waits for its turn. A lane with a full queue would gain nothing by waiting, and a failing lane
-   * would hold up the others.
+   * Whether this lane accumulates rows until its turn instead of sending them immediately. False if it has urgent rows,
+   * if its queue is full (waiting would gain nothing), or if it is failing (it would hold up the other lanes).
    */
   get isGathering(): boolean {
     const isUrgent = comparePositions(this.urgentTo, this.acknowledged) > 0;
@@ -91,7 +91,10 @@ export class Feeder {
   readonly #lanes = new Map<PartitionId, Lane>();
   /** Lanes with rows to send and no run in flight, longest-waiting first. */
   readonly #ready = new Set<Lane>();
-  /** The gathering lane whose run is in flight. Other gathering lanes wait for it. */
+  /**
+   * The lane that currently has its turn, meaning that its deferred rows are in flight. Other lanes with only
+   * deferrable rows wait for it.
+   */
   #turn: Lane | undefined;
   /** The outbox has been read at least once up to this position. */
   #readTo: Position = POSITION_NONE;
@@ -202,7 +205,7 @@ export class Feeder {
     this.#ended(lane);
   }
 
-  /** Records that a run's outcome is unknown, so that it is sent again. */
+  /** Records that a run failed with an unknown outcome. Its changes will be sent again. */
   failed(target: PartitionId): void {
     const lane = this.#laneOf(target);
     lane.hasFailed = true;
@@ -236,7 +239,10 @@ export class Feeder {
     if (lane.queue.length > 0) this.#ready.add(lane);
   }
 
-  /** There is always room for the first entry, and for the rest of a partly loaded entry. */
+  /**
+   * Whether `row` can be added to the lane's queue. An empty queue always accepts a row, and a partly queued log entry
+   * can always be completed.
+   */
   #hasRoom({ queue, queuedBytes, hasFailed }: Lane, row: OutboxRow): boolean {
     const last = queue.at(-1);
     if (last === undefined || comparePositions(last.position, row.position) === 0) return true;
@@ -286,9 +292,11 @@ export class Feeder {
 
 /**
  * Splits a run into commands to send in sequence, each with at most `bytesMax` bytes or a single row. This is needed
- * because one entry can contain many copies of a large item. Only the command with an entry's last row advances the
- * target past that entry (X4). Until then the target also applies duplicates of the entry's rows, which is harmless
- * because it has no later change from this source.
+ * because one log entry can contain many copies of a large item.
+ *
+ * The target's position only moves past an entry with the command that carries the entry's last row (X4). Until then
+ * the target may apply the entry's rows twice, which is harmless because it has not applied any later change from this
+ * source.
  */
 export function splitRun(run: FeedCommand, bytesMax: number): readonly FeedCommand[] {
   const batches = batchesOf(run.changes, ({ key, value }) => key.length + (value?.length ?? 0), bytesMax);
@@ -299,8 +307,8 @@ export function splitRun(run: FeedCommand, bytesMax: number): readonly FeedComma
 }
 
 /**
- * Measures the leading rows, through the end of the entry that reaches either limit. Entries are never split, because
- * the target would skip the remainder as stale.
+ * Returns the count and size of the leading rows, up to the end of the log entry that reaches either limit. An entry is
+ * never split, because the target would skip the remainder as stale.
  */
 function wholeEntries(
   rows: readonly OutboxRow[],
@@ -321,7 +329,7 @@ function later(a: Position, b: Position): Position {
   return comparePositions(a, b) >= 0 ? a : b;
 }
 
-/** Log indexes start at 1, so the result is never negative. */
+/** Returns the preceding position. Log indexes start at 1, so its index is never negative. */
 function justBefore({ recoveryEpoch, index }: Position): Position {
   return { recoveryEpoch, index: index - 1 };
 }

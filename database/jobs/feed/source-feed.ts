@@ -60,7 +60,7 @@ export class SourceFeed {
   #pageRows = PAGE_ROWS_FIRST;
   #isReading = false;
   #isSweeping = false;
-  /** A stopped feed never restarts. */
+  /** True once `stop` has been called. A stopped feed cannot be restarted. */
   isStopped = false;
 
   constructor(options: SourceFeedOptions) {
@@ -97,7 +97,8 @@ export class SourceFeed {
     this.#readPage(after).then(
       (page) => {
         this.#isReading = false;
-        // A replica that is being replaced may be missing rows, so the page cannot be trusted.
+        // Discard the page and stop if this node is no longer the leader, because a replica that is being replaced may
+        // be missing rows.
         if (!this.replica.isProposing) this.stop();
         if (!this.isStopped) this.#take(page);
       },
@@ -110,20 +111,21 @@ export class SourceFeed {
 
   #take(page: OutboxPage): void {
     this.feeder.read(page);
-    // The targets may have already applied some of these rows.
+    // Schedule a sweep if the page contained rows that their targets have already applied.
     if (this.feeder.deletable(1).length > 0) this.#sweepLater();
     this.#send();
     this.#read();
   }
 
   /**
-   * Builds the page that `#readPage` would return, if it would contain exactly the added rows. This avoids a scan,
-   * which would have to wait for the new rows to reach RocksDB (J5).
+   * Builds the next page directly from the added rows, or returns undefined unless `#readPage` would return exactly
+   * those rows. This avoids a scan, which would have to wait for the new rows to reach RocksDB (J5).
    */
   #pageOfAdded(added: readonly Row[]): OutboxPage | undefined {
     const after = this.#isReading ? undefined : this.feeder.caughtUpTo;
     const upTo = this.replica.position;
-    // During an unsafe recovery, rows can be ahead of their replica's position (X11).
+    // Fall back to a scan if the recovery epoch has changed. During an unsafe recovery, rows can be ahead of the
+    // replica's position (X11).
     if (after?.recoveryEpoch !== upTo.recoveryEpoch) return undefined;
     const rows = added
       .toSorted((a, b) => compareBytes(a.key, b.key))
@@ -138,7 +140,7 @@ export class SourceFeed {
 
   async #readPage(after: Position): Promise<OutboxPage> {
     const { replica, clock } = this.#options;
-    // Entries up to this position are fully readable; later ones may be only partly visible.
+    // Read only up to the replica's current position, because later entries may be only partly visible.
     const { position } = replica;
     const gte = outboxPrefix(next(after)).key();
     const lt = outboxPrefix(next(position)).key();
@@ -233,7 +235,10 @@ function outboxRow(key: Uint8Array, value: Uint8Array, { partitions, tables }: S
   };
 }
 
-/** A stale catalog can only affect when a row is sent, never whether it is sent or in what order. */
+/**
+ * Whether the row belongs to an index that is still being built. A stale catalog is harmless here: it can affect when a
+ * row is sent, but not whether it is sent or in what order.
+ */
 function isOfBackfillingIndex(rowKey: Uint8Array, tables: Pick<TableLookup, "byId">): boolean {
   const table = tables.byId(tableIdOfItemKey(rowKey));
   if (table === undefined) return false;

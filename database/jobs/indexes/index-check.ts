@@ -110,7 +110,7 @@ export class IndexCheck {
     });
     const stored = new Array<Uint8Array | undefined>(keys.length).fill(undefined);
     const read = async ([partition, there]: [PartitionId, number[]]): Promise<void> => {
-      // Large items may not all fit in one result.
+      // Repeat until every key has been read, because large items may not all fit in one result.
       for (let left = there; left.length > 0;) {
         const request = { kind: "get", keys: left.map((i) => keys[i]!), clauses: NO_CLAUSES } as const;
         const items = decodeFoundItems(

@@ -46,7 +46,9 @@ export class IndexRepair implements Job<TableTask> {
     return () => (this.#runner = undefined);
   }
 
-  /** Returns whether the table needs a repair after an unsafe recovery. If so, queues one on this node. */
+  /**
+   * Returns true if the table needs a repair after an unsafe recovery, and in that case queues the repair on this node.
+   */
   repairIfNeeded(table: TableDefinition): boolean {
     const isNeeded = this.#needsRepair(table);
     if (isNeeded) this.#runner?.enqueue(tableTask(table, this.#options.partitions));
@@ -96,7 +98,8 @@ export class IndexRepair implements Job<TableTask> {
       const repaired = Math.max(epoch, derived.repaired ?? 0);
       return { ...now, derived: { ...derived, repaired, repairedAtMs: clock.wallMs() } };
     });
-    // An index that this node did not know about may have lost rows too. The second run skips the completed steps.
+    // Run again if the table's indexes changed during the repair, because an index that this node did not know about
+    // may have lost rows too. Completed steps are skipped.
     if (changed.table.id === tableId && !isSame(changed.table)) return await this.repair(tableId, attempt);
     this.#progress.delete(tableId);
   }

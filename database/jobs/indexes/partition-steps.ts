@@ -22,7 +22,9 @@ import { derivedDataOf } from "../../tables/derived-data.js";
 import { sweepRange } from "../../tables/range-sweep.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 
-/** Rows stay in the outbox for a second after they are delivered. */
+/**
+ * Poll interval while waiting for an outbox to drain. Rows stay in the outbox for a second after they are delivered.
+ */
 const ARRIVAL_POLL_MS = 250;
 
 /** Runs `forEachBounded` over all partitions. The results are indexed by partition. */

@@ -65,7 +65,10 @@ export class SchemaChanger implements Job<TableTask> {
       .map((table) => tableTask(table, partitions));
   }
 
-  /** Takes over only a table that has made no progress since the previous poll. */
+  /**
+   * Returns true if the table's schema change has made no progress since the previous poll, in which case this node
+   * takes it over.
+   */
   async isDue({ tableId }: TableTask): Promise<boolean> {
     const table = this.#context.tables.byId(tableId);
     if (table === undefined) return false;
@@ -98,7 +101,10 @@ export class SchemaChanger implements Job<TableTask> {
     if (isBackfilled) await this.#change(table, (now) => withActive(now, added.id));
   }
 
-  /** Resolves to false if the index is no longer wanted. */
+  /**
+   * Backfills the index in every partition and waits for its rows to be delivered. Resolves to false if the index or
+   * table was deleted, or the index became active, in the meantime.
+   */
   async #backfill(table: TableDefinition, { id }: Kept, { pause }: Attempt): Promise<boolean> {
     const { partitions, tables } = this.#context;
     const isWanted = (): boolean => {
@@ -117,8 +123,8 @@ export class SchemaChanger implements Job<TableTask> {
   }
 
   /**
-   * Applies `change` unless the table's indexes or streams have changed since `seen`. The change must not alter which
-   * of them the partitions maintain.
+   * Applies `change` to the catalog, unless the table's indexes or streams have changed since `seen` was read. `change`
+   * must not alter the set of indexes and streams that partitions maintain.
    */
   async #change(seen: TableDefinition, change: (derived: DerivedData) => DerivedData): Promise<void> {
     await this.#context.tables.change(seen.name, ({ table }) => {
@@ -160,8 +166,8 @@ function maintainedIndexesOf({ globalIndexes, expiry }: DerivedData): readonly K
 }
 
 /**
- * Revision 1 counts as adopted, because a partition adopts a new table's indexes and streams when it writes the table's
- * first item.
+ * Whether every partition has adopted the current list of indexes and streams. Revision 1 always counts as adopted,
+ * because a partition adopts a new table's list when it writes the table's first item.
  */
 function isAdopted({ revision, adopted = 1 }: DerivedData): boolean {
   return revision <= adopted;

@@ -5,10 +5,11 @@
  *     1. Partitions whose list of derived data was rolled back adopt it again, and drop indexes that were deleted.
  *     2. Fence: wait until everything the sources have fed so far has arrived, and ignore later duplicates of it.
  *     3. Backfill every item whose row is missing or wrong.
- *     4. Send every row that does not match its item to the item's partition, which decides in log order.
+ *     4. Send every row that does not match its item to the item's partition, which deletes the row if it is still
+ *        wrong.
  *     5. Wait until all these changes have arrived.
  *
- * Both sides are read first, so a correct index costs no writes.
+ * Items and index rows are compared before anything is rewritten, so correct rows cost no writes.
  */
 import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
@@ -35,7 +36,7 @@ import { adoptEverywhere, forEachPartition, sweepDerivedData, untilDelivered } f
 import type { RepairProgress } from "./repair-progress.js";
 
 const PARTITION_CONCURRENCY = 4;
-/** A page's items are read together, and each can be up to 400 KB. */
+/** Kept small, because a page's items are read together and each can be up to 400 KB. */
 const KEYS_PER_PAGE = 25;
 /** Pause after each page to give client requests priority. */
 const PAGE_PAUSE_MS = 5;
@@ -46,10 +47,13 @@ const RECHECK_MS = 1_000;
 export interface TableRepairOptions {
   readonly partitions: Partitions;
   readonly table: TableDefinition;
-  /** Shared with earlier attempts, whose finished steps are skipped. */
+  /** Progress carried over from earlier attempts. Steps that they finished are skipped. */
   readonly progress: RepairProgress;
   readonly pause: (delayMs: number) => Promise<void>;
-  /** Called with the number of missing or wrong rows that a scrub is repairing. No lost log entries explain them. */
+  /**
+   * Called with the number of missing or wrong rows that a scrub has found. Unlike after an unsafe recovery, such rows
+   * are unexpected.
+   */
   readonly onWrongRows: (index: GlobalIndex, count: number) => void;
 }
 
@@ -66,7 +70,7 @@ export class TableRepair {
     await adoptEverywhere(partitions, table);
     if (!progress.isScrub) await this.#restore();
     for (const index of indexesOf(table)) {
-      // An index that is still backfilling is expected to be incomplete.
+      // A scrub skips an index that is still being built, since it is expected to be incomplete.
       if (progress.isScrub && index.state === "building") continue;
       await this.#fence(index);
       await this.#forward(index);
@@ -76,15 +80,16 @@ export class TableRepair {
   }
 
   /**
-   * Redoes work that an unsafe recovery may have rolled back. A partition that lost a sweep has rows of an index that
-   * no longer exists, and one that lost an adoption has an expiry index that does not match its items.
+   * Redoes work that an unsafe recovery may have rolled back. Sweeps the rows of deleted indexes again, and rebuilds
+   * the expiry index, which no longer matches the items in a partition that lost the entry adopting it.
    */
   async #restore(): Promise<void> {
     const { partitions, table } = this.#options;
     const derived = derivedDataOf(table);
     const open = liveDerivedData(derived);
     const { expiry } = open;
-    // The recovery may have undone a schema change's sweep, even for an index that is still listed as closing.
+    // Sweep every id that is not live, including indexes still listed as closing, because the recovery may have undone
+    // an earlier sweep.
     const fed = [...numbersOf(open)].sort((a, b) => a - b);
     await this.#everywhere(async (partition) => {
       let id = FIRST_DERIVED_ID;
@@ -169,9 +174,9 @@ export class TableRepair {
   }
 
   /**
-   * Returns the keys that `find` reports both now and after a delay. A scrub counts a difference as a fault if it is
-   * unchanged even though everything in the source's outbox at the first check has been delivered. `sourceOf` returns
-   * the partition of a key's item.
+   * Runs `find` twice with a delay in between, and returns the keys that differ both times. A scrub also reports a
+   * difference as a fault if it is unchanged after the source has delivered its pending outbox rows. `sourceOf` maps a
+   * key to the partition that holds its item.
    */
   async #twice(
     keys: readonly Uint8Array[],
@@ -218,7 +223,7 @@ export class TableRepair {
     this.#options.progress.noteSent(source, await this.#backfill(source, index, items));
   }
 
-  /** Sends `fill` commands for the items and resolves to the position of the last log entry. */
+  /** Sends `backfill` commands for the items and resolves to the position of the last log entry. */
   async #backfill(
     source: PartitionId,
     { id: derivedId }: GlobalIndex | Expiry,

@@ -17,9 +17,9 @@ export class JobRunner<T extends Task = Task> implements JobHandle<T> {
   readonly #job: Job<T>;
   readonly #context: RunnerContext;
   readonly #tasks: TaskRunner;
-  /** Keyed by task id. A task keeps its slot while it waits for a retry. */
+  /** Running tasks, keyed by task id. A task that is waiting for a retry still counts toward the concurrency limit. */
   readonly #running = new Map<string, Promise<void>>();
-  /** Keyed by task id, oldest first. */
+  /** Tasks waiting to start, keyed by task id, oldest first. */
   readonly #queue = new Map<string, T>();
   /** The poll that is waiting for `find` or `isDue`. */
   #polling: Promise<unknown> | undefined;
@@ -36,7 +36,7 @@ export class JobRunner<T extends Task = Task> implements JobHandle<T> {
     return this.#tasks.stats;
   }
 
-  /** Does nothing if the runner has started already. */
+  /** Starts polling. Does nothing if the runner is already started. */
   start(): void {
     if (!this.#tasks.signal.aborted) return;
     this.#tasks.start();
@@ -92,7 +92,10 @@ export class JobRunner<T extends Task = Task> implements JobHandle<T> {
     });
   }
 
-  /** Avoids creating a promise for synchronous jobs, because some jobs poll twice a second on an idle node. */
+  /**
+   * Finds and schedules the job's tasks. Returns no promise for a synchronous job, to keep polling cheap: some jobs
+   * poll twice a second on an idle node.
+   */
   #poll(): Promise<unknown> | undefined {
     if (this.#polling !== undefined) return this.#polling;
     const found = this.#job.find(this.#tasks.signal);
@@ -113,7 +116,9 @@ export class JobRunner<T extends Task = Task> implements JobHandle<T> {
     this.#schedule(due);
   }
 
-  /** Resolves to undefined if `step` fails. */
+  /**
+   * Resolves to the result of `step`. If `step` fails with a CoveyError, reports the error and resolves to undefined.
+   */
   async #orReport<R>(taskId: string, step: R | Promise<R>): Promise<R | undefined> {
     try {
       return await step;

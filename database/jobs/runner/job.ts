@@ -15,7 +15,7 @@ export interface JobContext {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Record<"warn" | "error", (fields: object, message: string) => void>;
-  /** Whether this node is the partition's first live replica. */
+  /** Whether this node is the first live node in the partition's replica list. */
   readonly isFirstReplica: (partition: PartitionId) => boolean;
 }
 
@@ -35,7 +35,7 @@ export interface Task {
   readonly id: string;
   /** The partition that determines the task's owner. */
   readonly partition: PartitionId;
-  /** The owner should have finished it by now, so this node runs it even if it is not the owner. */
+  /** True if the owner should have finished the task by now. Any node that finds an overdue task runs it. */
   readonly isOverdue?: boolean;
 }
 
@@ -43,7 +43,7 @@ export interface Job<T extends Task = Task> {
   /** Labels the job's metrics and log lines. */
   readonly name: string;
   readonly owner: Owner;
-  /** The interval between calls of `find`. Jitter makes each one up to twice as long. */
+  /** Interval between calls to `find`. Jitter can stretch an interval to twice this length. */
   readonly pollMs: number;
   /** If false, polls exactly every `pollMs` on the process-wide shared timer. Default true. */
   readonly jitter?: boolean;
@@ -56,9 +56,15 @@ export interface Job<T extends Task = Task> {
    * `signal` is aborted when the node is stopping.
    */
   find(signal: AbortSignal): readonly T[] | Promise<readonly T[]>;
-  /** A more expensive check after `find`, only for tasks that this node owns and is not running. Default: true. */
+  /**
+   * Decides whether a task from `find` should run now. May be more expensive than `find`, because it is called only for
+   * tasks that this node owns and is not already running. Defaults to true.
+   */
   isDue?(task: T): Promise<boolean>;
-  /** A CoveyError is logged, counted and retried. Any other error is a bug, and ends the process. */
+  /**
+   * Runs the task. If it throws a CoveyError, the failure is logged and counted and the task is retried. Any other
+   * error is a bug and ends the process.
+   */
   run(task: T, attempt: Attempt): Promise<void>;
   /** Subscribes the job to events when the runner starts. The returned function is called when the runner stops. */
   listen?(runner: JobHandle<T>): () => void;
@@ -71,17 +77,20 @@ export interface Attempt {
   /** Resolves after `delayMs`. Throws ServiceUnavailable as soon as the node is stopping. */
   readonly pause: (delayMs: number) => Promise<void>;
   /**
-   * Records a CoveyError and lets the task continue. The attempt then ends with the first such error. Rethrows other
-   * errors.
+   * Records a CoveyError and lets the task continue. When the task finishes, the attempt fails with the first recorded
+   * error. Rethrows other errors.
    */
   readonly deferFailure: (error: unknown) => void;
 }
 
-/** The runner's interface for event handlers. */
+/** Lets a job's event handlers control its runner. */
 export interface JobHandle<T extends Task> {
-  /** Polls now. Resolves when the tasks that it started have ended. */
+  /** Polls immediately, and resolves once the tasks started by this poll have ended. */
   poll(): Promise<void>;
-  /** Starts the task unless it is running, regardless of owner and concurrency. A stopped runner does not retry it. */
+  /**
+   * Starts the task unless it is already running, ignoring ownership and the concurrency limit. If the runner is
+   * stopped, a failed task is not retried.
+   */
   runNow(task: T): void;
   /** Queues the task regardless of its owner. It is dequeued if a later poll does not find it. */
   enqueue(task: T): void;

@@ -6,28 +6,31 @@ import type { Attempt, JobContext } from "./job.js";
 
 /** Each job logs at most one failure per interval. */
 const LOG_INTERVAL_MS = 60_000;
-/** An attempt that lasts this long is assumed to make progress, so its task no longer counts as failing. */
+/** An attempt that has run this long is assumed to be making progress, so its task no longer counts as failing. */
 const PROGRESS_MS = 60_000;
-/** Work that the job schedules itself counts as given up if it reports nothing for this long. */
+/**
+ * How long to remember a failure passed to `report`. If nothing more is reported in that time, the work is assumed to
+ * be abandoned.
+ */
 const REPORT_MS = 60_000;
 
 export interface JobStats {
   readonly name: string;
-  /** Attempts that have ended, including failures. */
+  /** Number of finished attempts, including failed ones. */
   readonly runs: number;
   readonly failures: number;
-  /** In milliseconds since the epoch; 0 before the first success. */
+  /** Time of the last success in milliseconds since the epoch, or 0 if there has been none. */
   readonly lastSuccessMs: number;
-  /** Duration of the longest current failure streak of any task, or 0 if no task is failing. */
+  /** How long the longest-failing task has been failing, or 0 if no task is failing. */
   readonly failingMs: number;
 }
 
-/** Consecutive failures of one task, on the monotonic clock. */
+/** A task's consecutive failures. Times are on the monotonic clock. */
 interface Streak {
   readonly count: number;
   readonly firstMs: number;
   readonly lastMs: number;
-  /** Until then the streak is kept even if polls do not list its task. */
+  /** The streak is kept until this time, even if polls no longer find its task. */
   readonly keepUntilMs: number;
 }
 
@@ -70,7 +73,7 @@ export class TaskRunner {
   start(): void {
     if (!this.signal.aborted) return;
     this.#controller = new AbortController();
-    // Every paused task adds a listener.
+    // Lift the listener limit, because every paused task adds a listener to the signal.
     setMaxListeners(0, this.signal);
   }
 
@@ -78,7 +81,7 @@ export class TaskRunner {
     this.#controller.abort();
   }
 
-  /** Runs `work` once and leaves its errors to the caller. Failures during shutdown are not counted. */
+  /** Runs `work` once, records the outcome, and rethrows any error. Failures during shutdown are not counted. */
   async run<R>(taskId: string, work: (attempt: Attempt) => Promise<R>): Promise<R> {
     const { signal } = this;
     let deferred: CoveyError | undefined;
@@ -103,7 +106,9 @@ export class TaskRunner {
     }
   }
 
-  /** Like `run`, but resolves to the number of times in a row that the task has failed with a CoveyError: 0 after a success. */
+  /**
+   * Like `run`, but catches a CoveyError. Resolves to the task's number of consecutive failures, or 0 if it succeeded.
+   */
   async attempt(taskId: string, work: (attempt: Attempt) => Promise<void>): Promise<number> {
     const { clock } = this.#context;
     const streaks = this.#streaks;
@@ -129,14 +134,14 @@ export class TaskRunner {
         this.#streaks.delete(taskId);
   }
 
-  /** Records the outcome of work that did not go through `attempt`. Throws an error that is not a CoveyError. */
+  /** Records the outcome of work that did not go through `attempt`. Rethrows errors other than CoveyError. */
   report(taskId: string, error?: unknown): void {
     this.#count(taskId, error);
     if (error === undefined) this.#streaks.delete(taskId);
     else this.#extendStreak(taskId, REPORT_MS);
   }
 
-  /** Returns the new length of the streak. */
+  /** Adds a failure to the task's streak and returns the streak's new length. */
   #extendStreak(taskId: string, keepMs: number): number {
     const nowMs = this.#context.clock.monotonicMs();
     const { count = 0, firstMs = nowMs } = this.#streaks.get(taskId) ?? {};

@@ -205,7 +205,7 @@ function buildResponse(
   reads.forEach((read, i) => {
     const outcome = outcomes[i]!;
     if ("unprocessed" in outcome) return;
-    // Keys that did not fit in the result stay unprocessed.
+    // A partition may return only as many items as fit in one result. The remaining keys are reported as unprocessed.
     outcome.found.forEach((item, j) => found.get(read.asked)!.set(read.positions[j]!, item));
   });
   dropBeyondLimit(found);

@@ -29,8 +29,8 @@ export function tooManyItems(operation: string): CoveyError {
 }
 
 /**
- * Rejects a batch with more tables than the item limit, since each table needs at least one item. Checking this early
- * avoids validating and authorizing every table. `input` is not validated yet.
+ * Rejects a batch that names more than `itemsMax` tables, since each table needs at least one item. Checking this early
+ * avoids validating and authorizing every table. `input` has not been validated yet.
  */
 export function refuseTooManyTables(operation: string, input: unknown, itemsMax: number): void {
   const { RequestItems: tables } = (input ?? {}) as { readonly RequestItems?: unknown };

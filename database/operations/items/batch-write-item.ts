@@ -194,7 +194,8 @@ async function run(
   const part = { ...context, operationId: context.operationId && batchPartId(context.operationId, i) };
   try {
     return await send(write, part, services).catch(async (error: unknown) => {
-      // Retry only this write, because others in the batch may already have taken effect (F3).
+      // If the catalog was stale, retry just this write. The whole batch cannot be rerun, because its other writes may
+      // already have taken effect (F3).
       if (!(await wasCatalogStale(error, part, tables, generation))) throw error;
       return await send(place(write, tables.usable(tableNameOf(write.tableName)), context), part, services);
     });

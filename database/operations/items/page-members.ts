@@ -17,7 +17,7 @@ import { SELECTS } from "../../validation/members.js";
 import type { ExpressionMembers } from "../../validation/request-clauses.js";
 import { withViolationPrefix } from "../../validation/violations.js";
 
-/** A page ends at the row that brings it to this size, measured before filtering. */
+/** Page size limit, measured before filtering. The row that reaches the limit is the last one in the page. */
 export const PAGE_BYTES_MAX = 1024 * 1024;
 
 export interface PageMembers extends ExpressionMembers {
@@ -105,7 +105,10 @@ export function pageResponse(
   ]);
 }
 
-/** Returns the capacity consumed by a page that was read in `steps`. Each step costs at least the minimum. */
+/**
+ * Returns the capacity consumed by a page that was assembled from several reads (`steps`). Each read is charged at
+ * least the minimum cost.
+ */
 export function pageCapacity(
   request: Pick<PageMembers, "ConsistentRead" | "ReturnConsumedCapacity">,
   { table, index }: ReadSource,

@@ -1,7 +1,7 @@
 /**
- * Reads a page in consecutive steps until it hits a limit or runs out of rows. Reading many small steps serially would
- * cost a round trip for every few rows, so steps are read concurrently, and the concurrency doubles after each round
- * that finds few rows. A step that overshoots a limit is read again with the remaining budget.
+ * Fills a page from a sequence of smaller reads, called steps, until it hits a limit or runs out of rows. Running small
+ * steps one by one would cost a round trip for every few rows, so they run in concurrent rounds, and the concurrency
+ * doubles after each round that finds few rows. A step that overshoots a limit is repeated with the remaining budget.
  */
 import { REQUEST_WORK_MAX } from "../../../core/items/work-budget.js";
 import type { PageRequest } from "../../commands/read-request.js";
@@ -9,7 +9,7 @@ import type { Page } from "../../commands/read-result.js";
 import { PAGE_BYTES_MAX } from "./page-members.js";
 
 const STEP_CONCURRENCY_MAX = 16;
-/** A round counts as small if it used less than this fraction of the page's remaining bytes. */
+/** The concurrency doubles if a round uses less than this fraction of the page's remaining bytes. */
 const SMALL_SHARE = 1 / 4;
 
 /** The page's remaining limits. */
@@ -67,7 +67,10 @@ export class PageOfSteps implements Page {
     };
   }
 
-  /** Whether a page that was read with a larger budget reaches or exceeds the current one. */
+  /**
+   * Whether a step's result reaches or exceeds the remaining budget. The step may have been read when more of the
+   * budget was left.
+   */
   overshoots(page: Page): boolean {
     const { limit, bytesMax } = this.budget();
     return (limit > 0 && page.scannedCount >= limit) || page.bytes + page.fetchedBytes >= bytesMax;

@@ -126,7 +126,7 @@ export const query: Operation<QueryRequest> = {
     const { partitions, localReads, meter } = services;
     const partition = partitionOfToken(range.token, partitions.partitionCount);
     const options = readOptions(request, context);
-    // At most one item can match, so omit the last key; there is no next page.
+    // If at most one item can match, there is no next page, so omit the last evaluated key.
     const buildResponse = (page: Page): Uint8Array =>
       pageResponse(request, source, isOneItem ? { ...page, lastKey: undefined } : page, meter);
     return (

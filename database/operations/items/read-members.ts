@@ -21,8 +21,8 @@ export function readOptions(
 }
 
 /**
- * Reads items by key from one partition. Returns as many as fit in one result, and always at least the first. Strong
- * reads respect transaction locks on the items (T14).
+ * Reads items by key from one partition. Returns as many items as fit in one result, but always at least one. Strongly
+ * consistent reads respect transaction locks on the items (T14).
  */
 export async function readItems(
   read: ItemsRead,

@@ -15,7 +15,8 @@ import type { PageMembers, ReadSource } from "./page-members.js";
 
 /**
  * Returns the table and index to read. Throws CoveyError if either does not exist or cannot be read as requested.
- * Another node may have just reported the index as ready, so this refreshes the catalog before rejecting it.
+ * Refreshes the catalog before rejecting an index as missing or not ready, because another node may have just reported
+ * it as ready.
  */
 export async function readSource(request: PageMembers, { tables }: Services): Promise<ReadSource> {
   const { TableName: tableName, IndexName: name } = request;

@@ -123,7 +123,7 @@ function checkSegments({ Segment: segment, TotalSegments: total }: ScanRequest):
   }
 }
 
-/** Segments are equal, contiguous ranges of tokens. */
+/** The token range of one Scan segment. Segments split the token space into equal, contiguous ranges. */
 interface Tokens {
   readonly first: number;
   readonly last: number;
@@ -135,7 +135,8 @@ function segmentTokens({ Segment: segment = 0, TotalSegments: total = 1 }: ScanR
 }
 
 /**
- * For a table Scan, DynamoDB gives a more specific error about the start key than it does for a Query or an index Scan.
+ * Rejects a start key with the wrong number of attributes. This is a separate check because DynamoDB gives a more
+ * specific error for a table Scan than for a Query or an index Scan.
  */
 function refuseOtherAttributes({ key }: TableDefinition, startKey: Item | undefined): void {
   if (startKey === undefined || Object.keys(startKey).length === keyNames(key).length) return;

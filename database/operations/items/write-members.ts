@@ -35,7 +35,10 @@ export const CONDITION_PARAMETERS: ExpressionParameters = {
   legacy: ["Expected", "ConditionalOperator"],
 };
 
-/** Nested on purpose. Spreading these into one flat object added about 50% to the time of a PutItem. */
+/**
+ * A write's item or key, together with its bound expressions. `bound` is deliberately nested, because spreading it into
+ * one flat object made PutItem take about 50% longer.
+ */
 export interface CheckedWrite<Subject> {
   readonly subject: Subject;
   readonly bound: RequestClauses;
@@ -53,7 +56,7 @@ export function checkedWrite<Subject>(
   return { subject, bound: bindRequestClauses(request) };
 }
 
-/** Only UpdateItem supports the other ReturnValues options. */
+/** Rejects any ReturnValues other than NONE and ALL_OLD. Only UpdateItem supports the rest. */
 function refuseNewReturns(returns: Returns = "NONE"): void {
   if (returns === "NONE" || returns === "ALL_OLD") return;
   throw validationError("ReturnValues can only be ALL_OLD or NONE");

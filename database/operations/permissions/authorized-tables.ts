@@ -1,7 +1,7 @@
 /**
- * Enforces authorization on catalog access (P2). The permissions that a request requires depend on its tables' keys,
- * tags and policies, which can change whenever an operation awaits or refreshes the catalog. Operations therefore read
- * the catalog through this class, which reauthorizes the request before exposing a newer generation.
+ * Enforces authorization on catalog access (P2). A request's required permissions depend on table keys, tags and
+ * policies, which can change whenever an operation awaits or refreshes the catalog. Operations therefore read the
+ * catalog through this class, which reauthorizes the request if the catalog has changed.
  */
 import type { Authorize } from "../../../access/permission.js";
 import type { CatalogEntry, TableStatus } from "../../tables/table-catalog.js";

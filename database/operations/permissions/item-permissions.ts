@@ -1,6 +1,6 @@
 /**
- * The policy condition keys of item requests. Their values are computed lazily, by the same functions that the
- * operations use.
+ * Computes the IAM condition keys for item requests. Values are computed lazily, using the same functions as the
+ * operations themselves.
  *
  * A request may include members that its operation ignores, such as `Select` in a GetItem or `Key` in a PutItem, so
  * each operation specifies which members apply.
@@ -28,7 +28,7 @@ export interface Envelope {
 
 /** Describes how a request accesses items. The functions may throw CoveyError if the request is invalid. */
 export interface ItemUse {
-  /** Absent in a Scan (P4). */
+  /** Returns the partition keys that the request accesses. Absent for a Scan (P4). */
   readonly partitionKeys?: ((table: TableDefinition) => PartitionKeys) | undefined;
   /** Returns the top-level attributes that the request names. */
   readonly attributes: (table: TableDefinition) => readonly string[];
@@ -107,7 +107,10 @@ export function selectOf(isProjected: boolean, indexName: string | undefined): s
   return indexName === undefined ? "ALL_ATTRIBUTES" : "ALL_PROJECTED_ATTRIBUTES";
 }
 
-/** A failed condition that returns the item reveals as much as ALL_OLD (P5). */
+/**
+ * Returns the value of the `dynamodb:ReturnValues` condition key. Returning the item when a condition fails counts as
+ * ALL_OLD, because it reveals the same data (P5).
+ */
 export function returnsOf(onSuccess: string | undefined, onFailure: string | undefined): ConditionValue {
   if (onFailure !== "ALL_OLD") return onSuccess ?? "NONE";
   return onSuccess === "ALL_NEW" ? [onSuccess, onFailure] : onFailure;
@@ -141,13 +144,13 @@ function keyTexts(keys: PartitionKeys | undefined, position: number): ConditionV
     if (value === undefined) return undefined;
     const text = value.S ?? value.N ?? value.B;
     if (text === undefined) return null;
-    // Keys are stored as UTF-8, in which every lone surrogate becomes U+FFFD.
+    // Replace lone surrogates with U+FFFD to match the stored key, which is encoded as UTF-8.
     texts.push(text.replace(/\p{Surrogate}/gu, "\ufffd"));
   }
   return texts;
 }
 
-/** `items` has not been validated yet. */
+/** Returns the partition key of each item, or null if any item lacks one. `items` has not been validated yet. */
 function partitionKeysOf({ key }: TableDefinition, items: readonly unknown[]): PartitionKeys {
   const values = items.map((item) => attributeOf(asItem(item), key.partition.name));
   return values.every(Boolean) ? values.map((value) => [canonicalValue(value)]) : null;

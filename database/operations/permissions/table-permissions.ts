@@ -27,7 +27,10 @@ export interface Target {
   readonly isMissing: boolean;
 }
 
-/** Cached because a new ARN string for each request would have to be rehashed to look up its policy statements (P3). */
+/**
+ * Caches each table's target so that its ARN string is reused. A new string would have to be hashed again on every
+ * request to look up the policy statements (P3).
+ */
 const TABLE_TARGETS = new WeakMap<TableDefinition, Target>();
 
 export function targetOf({ tables, config }: Services, nameOrArn: string, indexName?: string): Target {
@@ -66,14 +69,17 @@ export function permissionOn(
   };
 }
 
-/** Builds the `needs` function for an operation on a whole table. */
+/** Builds the `permissions` function for an operation on a whole table. */
 export function onTable(
   action: Action,
 ): (request: { readonly TableName: string }, services: Services) => readonly OperationPermission[] {
   return (request, services) => [permissionOn(action, targetOf(services, request.TableName))];
 }
 
-/** Builds the `needs` function for an operation that is not about one table, such as ListTables or DescribeLimits. */
+/**
+ * Builds the `permissions` function for an operation that is not specific to one table, such as ListTables or
+ * DescribeLimits.
+ */
 export function onAllTables(
   action: Action,
 ): (request: unknown, services: Services) => readonly OperationPermission[] {

@@ -24,9 +24,9 @@ import { tableNameOfArn } from "../resource-arn.js";
 export const RESOURCE_ARN: Shape = { kind: "string", required: true, lengthMin: 1, lengthMax: 1283 };
 export const REVISION_ID: Shape = { kind: "string", lengthMin: 1, lengthMax: 255 };
 
-/** Includes whitespace. */
+/** Maximum size of a policy document, including whitespace. */
 const POLICY_BYTES_MAX = 20 * 1024;
-/** Combined limit for a table and its streams, which share one catalog record. */
+/** Maximum number of policies across a table and its streams, which all share one catalog record. */
 const POLICIES_MAX = 8;
 
 export interface PolicyChange {
@@ -72,7 +72,8 @@ export function checkPolicy(json: string, arn: string, services: Services): void
  * Throws CoveyError.
  */
 export async function boundPolicy(json: string, services: Services): Promise<string> {
-  // A principal may have just been created or recreated through another node.
+  // Refresh the users and roles first, because a principal may have just been created or re-created through another
+  // node.
   if (namesPrincipals(json)) await services.tables.refresh();
   const account = services.account();
   const problem = missingPrincipalProblem(json, account);
@@ -95,7 +96,10 @@ export function newPolicy(
   return { json, revisionId: String(createdAtMs + revision) };
 }
 
-/** Sets the policy, or deletes it if `json` is undefined. Resolves to that policy's revision id. Throws CoveyError. */
+/**
+ * Sets the policy, or deletes it if `json` is undefined. Resolves to the revision id of the policy that was set or
+ * deleted. Throws CoveyError.
+ */
 export async function changePolicy(
   operation: string,
   { ResourceArn: arn, ExpectedRevisionId: expected }: PolicyChange,
@@ -141,7 +145,7 @@ function revisionMismatch(table: string, expected: string, actual: string | unde
   return `Requested update for policy with revision id ${expected}, but ${found}.`;
 }
 
-/** `detail` is the resource's ARN or a description of the revision mismatch. */
+/** Builds a PolicyNotFoundException. `detail` is the resource's ARN or a description of the revision mismatch. */
 export function policyNotFound(detail: string): CoveyError {
   return new CoveyError(
     "PolicyNotFoundException",

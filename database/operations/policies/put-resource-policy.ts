@@ -38,7 +38,7 @@ export const putResourcePolicy: Operation<PutResourcePolicyRequest> = {
   permissions(request, services) {
     const permission = policyPermission(NAME, request.ResourceArn, services);
     if (request.ConfirmRemoveSelfResourceAccess === true) return [permission];
-    // Validate first, or a malformed policy would be reported as locking out its author.
+    // Validate the policy first. Otherwise a malformed policy would be reported as locking the caller out.
     checkPolicy(request.Policy, permission.resource, services);
     // Missing principals are reported later, so that an unauthorized caller cannot learn which ones exist.
     const resourcePolicy = bindPrincipals(request.Policy, services.account());

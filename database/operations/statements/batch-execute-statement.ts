@@ -45,7 +45,7 @@ interface BatchExecuteStatementRequest {
   readonly ReturnConsumedCapacity?: ReturnConsumedCapacity;
 }
 
-/** A statement after planning. One that fails does not stop the others. */
+/** The result of planning one statement. A failed statement does not stop the rest of the batch. */
 type Planned =
   | { readonly kind: "failed"; readonly error: CoveyError }
   | { readonly kind: "read"; readonly table: string; readonly read: SelectRequest }
@@ -60,7 +60,7 @@ interface Outcome {
   readonly error?: CoveyError;
 }
 
-/** All other errors are reported as InternalServerError. */
+/** Maps error codes to per-statement error codes. Any code not listed is reported as InternalServerError. */
 const CODES: Readonly<Partial<Record<ErrorCode, string>>> = {
   ValidationException: "ValidationError",
   ResourceNotFoundException: "ResourceNotFound",
@@ -118,14 +118,16 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
       const part = { ...partOf(context, i), sharedBy: planned.length };
       const outcome = await run(one, capacity, part, services);
       if (one.kind === "failed") return outcome;
-      // Retry only this statement, because others may already have taken effect (F3).
+      // If the catalog was stale, retry just this statement. The whole batch cannot be rerun, because its other
+      // statements may already have taken effect (F3).
       const isStale = await outcomeOf(() => wasCatalogStale(outcome.error, part, tables, generation));
       if (isStale instanceof CoveyError) return { ...outcome, error: isStale };
       return isStale
         ? await run(await plan(statements[i]!, capacity, services), capacity, part, services)
         : outcome;
     });
-    // Nothing took effect, so fail the whole request. The client retries that automatically.
+    // If every statement failed transiently and had no effect, fail the whole request so that the client retries it
+    // automatically.
     if (outcomes.every(({ error }) => isUnprocessed(error))) throw outcomes[0]!.error!;
     const capacities = mergeCapacities(outcomes.map(({ capacity }) => capacity));
     const responses: Uint8Array[] = [];

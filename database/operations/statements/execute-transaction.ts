@@ -95,7 +95,10 @@ export const executeTransaction: Operation<ExecuteTransactionRequest> = {
     }),
 };
 
-/** Unlike in TransactWriteItems, a missing table cancels the transaction. */
+/**
+ * Parses the statements and looks up their tables. Unlike in TransactWriteItems, a missing table cancels the
+ * transaction.
+ */
 function resolve(statements: readonly TransactStatement[], services: Services): readonly Resolved[] {
   const parsed = statements.map(({ Statement: text }, i) => atStatement(i, () => parseStatement(text)));
   const tables = parsed.map((one) => tableOf(one, services));
@@ -159,7 +162,7 @@ function place(
   return checkAction(action, context, services)();
 }
 
-/** An INSERT's condition can only fail because the item already exists. */
+/** Reports a failed INSERT condition as DuplicateItem, because that condition fails only if the item already exists. */
 function toPartiqlReason(reason: CancellationReason, { parsed }: Resolved): CancellationReason {
   if (parsed.statement.kind !== "insert" || reason.Code !== "ConditionalCheckFailed") return reason;
   return { ...reason, Code: "DuplicateItem", Message: "Duplicate primary key exists in table" };

@@ -1,7 +1,7 @@
 /**
- * The pagination token of a SELECT. It is the base64url encoding of a digest of the statement and parameters, followed
- * by the storage key of the last row read. The token is invalid for any other statement. A forged token can only change
- * the starting point within the same rows.
+ * The pagination token of a SELECT. It holds a digest of the statement and its parameters, followed by the storage key
+ * of the last row read, all encoded as base64url. The token is invalid for any other statement. Forging one only
+ * changes where the read starts; it cannot reach other rows.
  */
 import { createHash } from "node:crypto";
 import type { AttributeValue } from "../../../core/items/attribute-value.js";

@@ -18,7 +18,7 @@ const TOKEN_MAX = 0xffffffff;
 const TOKEN_BYTES = 4;
 
 export interface RowPlan {
-  /** A scan has a single range, and its `token` is the first token to read. */
+  /** The key ranges to read, in order. A scan has a single range, whose `token` is the first token to read. */
   readonly ranges: readonly QueryRange[];
   /** Offset of the token in each row key. Set only for a scan. */
   readonly tokenAt?: number;

@@ -103,8 +103,9 @@ export async function select(
 }
 
 /**
- * Range reads ignore locks. So if a range is a single key, as with `id IN (…)` or a key plus another condition, a
- * strong read first applies any decided transaction that still locks the item (T14).
+ * Applies any decided transaction that still locks an item that a strongly consistent SELECT names by its full key
+ * (T14). Statements such as `id IN (…)`, or a key plus another condition, run as range reads, which would otherwise
+ * ignore the lock.
  */
 async function finishDecidedTransactions(
   { ranges }: RowPlan,
@@ -162,7 +163,10 @@ export function transactionGetOf(
   );
 }
 
-/** Returns `undefined` unless the statement names exactly one item. */
+/**
+ * Converts a SELECT to a Get request. Returns `undefined` unless the WHERE clause consists of exactly one full primary
+ * key.
+ */
 function getOf(
   table: TableDefinition,
   { where, values }: CheckedSelect,
@@ -180,7 +184,9 @@ function getOf(
   };
 }
 
-/** Resolves to `undefined` unless the statement names exactly one item. */
+/**
+ * Runs a single-item SELECT as a GetItem. Resolves to `undefined` if the statement does not identify exactly one item.
+ */
 async function selectNamedItem(
   request: SelectRequest,
   source: ReadSource,
@@ -265,7 +271,10 @@ interface Directions {
   readonly reverse: boolean;
 }
 
-/** Rows can only be returned in key order. Throws ValidationException for any other ORDER BY. */
+/**
+ * Converts ORDER BY to read directions. Rows can only be returned in key order, so any other ordering throws
+ * ValidationException.
+ */
 function directionsOf(
   { order, where }: SelectStatement,
   { table, index }: ReadSource,
@@ -303,7 +312,10 @@ function keyedRows({ partitions }: KeyRanges, { reversePartitions, reverse }: Di
   return { ranges, reverse };
 }
 
-/** Applies `show` to every item. Each piece holds the comma-separated JSON of one or more items. */
+/**
+ * Converts each item to its output form with `show`. Each element of `pieces` holds the comma-separated JSON of one or
+ * more items.
+ */
 async function shownItems(
   pieces: readonly Uint8Array[],
   show: (item: Item) => Item,

@@ -1,5 +1,5 @@
 /**
- * Builds the output items of a SELECT. Each path becomes a top-level attribute named after its last name: `m.a` is
+ * Builds the output items of a SELECT. Each path becomes a top-level attribute named after its last component: `m.a` is
  * returned as `a`, and `m.l[0]` as `l[0]`.
  *
  * The replica applies the usual projection, which keeps maps nested and compacts lists. We therefore request whole
@@ -18,7 +18,10 @@ export interface SelectedPaths {
   readonly show: ((item: Item) => Item) | undefined;
 }
 
-/** Throws ValidationException when two paths overlap or have the same name. */
+/**
+ * Builds the projection and the output conversion for a SELECT's paths. Throws ValidationException if two paths overlap
+ * or would have the same output name.
+ */
 export function selectedPaths(nodes: readonly PathNode[]): SelectedPaths {
   const paths = nodes.map(({ elements }) => elements as Path);
   const names = paths.map(shownName);

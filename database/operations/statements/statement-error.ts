@@ -1,6 +1,6 @@
 /**
- * Statements run as other operations, whose error messages mention expressions that the client never wrote. These rules
- * convert them to PartiQL's messages.
+ * Rewrites error messages in PartiQL's wording. Statements are translated into other operations, whose errors would
+ * otherwise mention expressions that the client never wrote.
  */
 import { CoveyError } from "../../../core/errors.js";
 import { NOT_NUMERIC } from "../../../core/items/decimal.js";

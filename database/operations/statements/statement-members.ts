@@ -29,7 +29,7 @@ export function canonicalParameters(parameters: readonly unknown[] = []): readon
   }
 }
 
-/** Undefined if `text` is not a valid statement. */
+/** Parses `text`, or returns undefined if it is not a valid statement. */
 function validStatement(text: unknown): Statement | undefined {
   if (typeof text !== "string" || text.length > STATEMENT_LENGTH_MAX) return undefined;
   try {
@@ -41,8 +41,8 @@ function validStatement(text: unknown): Statement | undefined {
 }
 
 /**
- * Parses `texts` and returns the valid statements. This also runs on rejected requests, so it stops at the per-request
- * statement limit.
+ * Parses `texts` and returns the valid statements. Parses at most `ACTIONS_MAX` of them, because this also runs on
+ * requests that fail validation.
  */
 export function validStatements(texts: readonly unknown[]): readonly Statement[] {
   return texts.slice(0, ACTIONS_MAX).flatMap((text) => validStatement(text) ?? []);
@@ -52,7 +52,10 @@ export function tablesOfStatements(texts: readonly unknown[]): readonly string[]
   return [...new Set(validStatements(texts).map(({ table }) => table))];
 }
 
-/** A single SELECT makes the request a read, because a request that mixes reads and writes is rejected entirely. */
+/**
+ * Classifies a request as a read if it contains any SELECT, and as a write otherwise. This is safe because a request
+ * that mixes reads and writes is rejected entirely.
+ */
 export function effectOfStatements(requests: readonly (RawInput | null)[]): "read" | "write" {
   const isSelect = (request: RawInput | null): boolean =>
     validStatement(request?.["Statement"])?.kind === "select";

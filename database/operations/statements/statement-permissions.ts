@@ -49,7 +49,7 @@ export function statementPermissions(
     try {
       parsed = parseStatement(request.Statement);
     } catch (error) {
-      // The statement cannot run anyway, and the operation will report the parse error.
+      // An unparsable statement needs no permissions. It cannot run, and the operation will report the parse error.
       if (error instanceof CoveyError) return [];
       throw error;
     }
@@ -68,8 +68,8 @@ export function statementPermissions(
 }
 
 /**
- * Unlike Scan, a scanning SELECT has no separate action that a policy could deny, so its keys are unknown rather than
- * absent (P4).
+ * Describes how a SELECT accesses items. If it scans, its partition keys are reported as unknown (null), not absent as
+ * for Scan, because a policy has no separate action with which to deny a scanning SELECT (P4).
  */
 function selectUseOf(
   parsed: ParsedStatement<SelectStatement>,

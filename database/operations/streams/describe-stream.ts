@@ -86,7 +86,10 @@ export const describeStream: Operation<DescribeStreamRequest> = {
   },
 };
 
-/** A stream change is in progress until every member knows about it and every partition has adopted it. */
+/**
+ * Returns the stream's status. It stays ENABLING or DISABLING until every node knows about the change and every
+ * partition has applied it.
+ */
 function statusOf(table: TableDefinition, stream: TableStream, { tables }: Services): string {
   const isKnown = tables.statusOf(tables.described(table.name)) === "ACTIVE";
   const isDone = isKnown && isStreamSettled(derivedDataOf(table), stream);

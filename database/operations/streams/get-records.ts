@@ -79,7 +79,7 @@ export const getRecords: Operation<GetRecordsRequest> = {
     const last = page.records.at(-1);
     if (last !== undefined)
       meter.streamed(table.name, clock.wallMs() - decodeStreamRecordHead(last.head).timeMs);
-    // Continue after the last record returned, never from the end of one replica's copy of the stream (X14).
+    // Resume after the last record returned. Never skip ahead to the end of this replica's copy of the stream (X14).
     const next = last === undefined ? from : pointAfter(last.point);
     let isOver = stream.disabledAtMs !== undefined && page.isAtEnd && !page.isFed;
     if (isOver) {

@@ -80,7 +80,10 @@ function checkStartPosition(request: GetShardIteratorRequest, nowMs: number): vo
   if (timestamp !== undefined && timestamp * 1000 > nowMs) throw invalid("Timestamp cannot be in the future");
 }
 
-/** `ask` returns the position of the first record at or after a time, or the end of the shard if no time is given. */
+/**
+ * Returns the position at which a new iterator starts. `ask` looks up the first record at or after a given time, or the
+ * end of the shard if no time is given.
+ */
 async function startOf(
   request: GetShardIteratorRequest,
   ask: (timeMs?: number) => Promise<StreamSeekResult>,
@@ -104,7 +107,10 @@ async function startOf(
   return from;
 }
 
-/** Reads from the leader, so that the result reflects every record written before the request. */
+/**
+ * Finds the shard position for `timeMs`, or the end of the shard if it is undefined. Reads from the leader, so the
+ * result reflects every record written before the request.
+ */
 async function placeAt(
   asked: { readonly found: FoundStream; readonly partition: number; readonly timeMs: number | undefined },
   { deadlineMs, session, trace }: RequestContext,

@@ -58,7 +58,7 @@ export function recordsJson(records: readonly StreamPageRecord[], shard: Shard):
   return pieces;
 }
 
-/** Deterministic, so a record has the same id on every read and every node. */
+/** Derives a record's event id from its position, so the id is the same on every read and every node. */
 function eventId({ arn, shard }: Shard, sequenceNumber: string): string {
   const hash = createHash("sha256").update(`${arn} ${shard} ${sequenceNumber}`).digest("hex");
   return hash.slice(0, EVENT_ID_LENGTH);

@@ -1,6 +1,7 @@
 /**
- * A sequence number is the digit 1, the recovery epoch (10 digits), the log index (15) and the record's number within
- * the entry (3). A shard's first and last numbers are constants, so reporting them needs no partition read.
+ * A sequence number is the digit 1, followed by the recovery epoch (10 digits), the log index (15 digits) and the
+ * record's number within the log entry (3 digits). A shard's starting and ending sequence numbers are constants, so
+ * they can be reported without reading the partition.
  */
 import { validationError } from "../../../core/errors.js";
 import { STREAM_END, STREAM_START, type StreamPoint } from "../../records/stream-record.js";

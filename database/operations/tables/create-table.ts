@@ -25,7 +25,10 @@ interface CreateTableRequest extends TableSpec, TableSettings {
   readonly ResourcePolicy?: string;
 }
 
-/** Per-cluster limit, matching DynamoDB's default per account and region. Concurrent creates may exceed it. */
+/**
+ * Maximum tables per cluster, matching DynamoDB's default quota per account and region. Concurrent CreateTable requests
+ * may exceed it.
+ */
 const TABLES_MAX = 2_500;
 const VALID_NAME = /^[\w.-]{3,255}$/;
 
@@ -57,7 +60,8 @@ export const createTable: Operation<CreateTableRequest> = {
     const actions = ["dynamodb:CreateTable"];
     if (request.Tags?.length) actions.push("dynamodb:TagResource");
     if (request.ResourcePolicy !== undefined) actions.push("dynamodb:PutResourcePolicy");
-    // Ignore the new table's policy and tags, which must not be able to authorize its creation.
+    // Authorize against the ARN alone, so that the new table's own policy and tags cannot grant permission to create
+    // it.
     const resource = tableArn(services.config, request.TableName);
     return actions.map((action) => ({ action, resource, requestTags: () => tagMap(request.Tags) }));
   },
@@ -76,7 +80,8 @@ export const createTable: Operation<CreateTableRequest> = {
     const tags = checkTags(request.Tags ?? []);
 
     const name = request.TableName;
-    // The shape check accepts any ARN, and policies would mistake a name with a slash for an index or stream.
+    // Validate the name again, because the shape check accepts any ARN. Policies would mistake a name that contains a
+    // slash for an index or stream.
     if (!VALID_NAME.test(name)) throw validationError(`Invalid table name in ARN: ${name}`);
     if ((await services.tables.names()).length >= TABLES_MAX) {
       throw new CoveyError(

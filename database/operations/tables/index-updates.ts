@@ -103,7 +103,8 @@ export function withIndexUpdates(
     if (create !== undefined) return withNewIndex(table, derived, create, request.AttributeDefinitions);
     if (remove !== undefined) return withClosedIndex(table, derived, remove.IndexName);
   }
-  // Partitions still maintain the same indexes, so the revision that they have adopted does not change.
+  // No index was added or removed, so skip `withDerivedData`. Partitions maintain the same indexes as before and do not
+  // need a new revision.
   return { ...table, derived };
 }
 
@@ -177,7 +178,7 @@ function schemaText({ partition, sort }: IndexKey): string {
   return `Schema:[${elements.map((element) => `SchemaElement: key{${element}}`).join(", ")}]`;
 }
 
-/** Stops writes to the index. `SchemaChanger` then deletes its rows. */
+/** Marks the index as closing, which stops writes to it. `SchemaChanger` then deletes its rows. */
 function withClosedIndex(table: TableDefinition, derived: DerivedData, name: string): TableDefinition {
   const index = indexToChange(table, name, "delete");
   if (index.state === "building" && index.backfilling !== true) {

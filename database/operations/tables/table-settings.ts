@@ -9,7 +9,7 @@ import {
 import type { StreamSpecification } from "../../validation/stream-specification.js";
 import { unsupported } from "../../validation/unsupported.js";
 
-/** Equivalent to specifying no key. */
+/** DynamoDB's default KMS key alias. Specifying it is the same as specifying no key. */
 const DEFAULT_KEY = "alias/aws/dynamodb";
 
 export interface TableSettings {

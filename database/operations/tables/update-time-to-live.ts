@@ -52,7 +52,10 @@ export const updateTimeToLive: Operation<UpdateTimeToLiveRequest> = {
   },
 };
 
-/** Throws ValidationException if the request changes nothing, or if time to live is still being disabled. */
+/**
+ * Returns the derived data with time to live enabled or disabled. Throws ValidationException if the request changes
+ * nothing, names a different attribute than the current one, or arrives while time to live is still being disabled.
+ */
 function changed(derived: DerivedData, { Enabled, AttributeName }: TimeToLiveSpecification): DerivedData {
   const { expiry } = derived;
   if (expiry === undefined) {

@@ -13,7 +13,7 @@ export interface CancellationReason {
 
 export const NO_REASON: CancellationReason = { Code: "None" };
 
-/** DynamoDB's reason codes differ from the error codes of single-item operations. */
+/** Maps error codes to cancellation reason codes, which DynamoDB names differently. */
 const CODES: Partial<Record<ErrorCode, string>> = {
   ValidationException: "ValidationError",
   TransactionConflictException: "TransactionConflict",
@@ -36,8 +36,8 @@ export function canceled(reasons: readonly CancellationReason[]): CoveyError {
 }
 
 /**
- * Runs `place` on every action. An UnfitItemError becomes a reason in a TransactionCanceledException. Other errors
- * propagate.
+ * Calls `place` on every action and returns the results. If any calls throw UnfitItemError, throws a
+ * TransactionCanceledException that lists those errors as reasons. Other errors propagate.
  */
 export function placeOrCancel<Action, Placed>(
   actions: readonly Action[],

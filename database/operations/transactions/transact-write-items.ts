@@ -194,7 +194,8 @@ function identityOf({ table, isCheck, item, command }: TransactionWrite): unknow
     item,
     command.clauses,
   ]);
-  // Use a keyed digest, because the hash is stored and must not let an attacker confirm a guess (E3).
+  // For an encrypted table, use a keyed digest. The request hash is stored, and an unkeyed one would let an attacker
+  // confirm a guess at the item's contents (E3).
   return table.keyring?.lookup.digest(JSON.stringify(identity)) ?? identity;
 }
 
@@ -216,7 +217,10 @@ function refuseTooLarge(writes: readonly TransactionWrite[]): void {
     throw validationError(`Transaction payload size cannot exceed 4MB. Payload Size: ${bytes}`);
 }
 
-/** Builds the response. `written` is `undefined` if the token shows that the transaction had already committed. */
+/**
+ * Builds the response. `written` is `undefined` if this is a replay of a transaction that already committed with the
+ * same client token.
+ */
 function buildResponse(
   request: TransactionMembers,
   writes: readonly TransactionWrite[],
@@ -241,7 +245,7 @@ function buildResponse(
     );
     if (capacity !== undefined)
       capacities.push(withReadWriteUnits(capacity, written === undefined ? "Read" : "Write"));
-    // The last action in each item collection reports the final size.
+    // Report one size per item collection, taken from the last action on that collection.
     const collections = new Map<string, ItemCollectionMetrics>();
     for (const i of positions) {
       const { item: key, address } = writes[i]!;

@@ -1,6 +1,7 @@
 /**
- * Every route of the admin port. The server dispatches from this table, the commands call through it, and
- * docs/admin-api.md is generated from it. This folder must also load in a browser: lint restricts its imports.
+ * Defines every admin route. The server dispatches from this table, the CLI commands use it to make requests, and
+ * docs/admin-api.md is generated from it. This folder must also load in a browser, so a lint rule restricts its
+ * imports.
  */
 import { z } from "zod";
 import * as node from "./node-schemas.js";
@@ -10,7 +11,7 @@ import * as topology from "./topology-schemas.js";
 export type AdminPermission =
   "covey:Read" | "covey:ChangeTopology" | "covey:RecoverUnsafely" | "covey:ManageKeys" | "covey:Administer";
 
-/** Required for unknown paths, even to get a 404. */
+/** The permission checked for unknown paths. Callers without it are denied instead of getting a 404. */
 export const UNKNOWN_PATH_PERMISSION: AdminPermission = "covey:Administer";
 
 export const BODY_BYTES_MAX = 64 * 1024;
@@ -28,16 +29,16 @@ interface RouteBase {
   readonly timeoutMs?: number;
 }
 
-/** Also serves HEAD. */
+/** A GET route, which also serves HEAD requests. */
 interface GetRoute extends RouteBase {
   readonly method: "GET";
   /** "public" needs no signature. */
   readonly permission: AdminPermission | "public";
-  /** Set if the output is text. Default: JSON. */
+  /** Content type of a text response. If absent, the output is sent as JSON. */
   readonly contentType?: string;
   /**
-   * Makes the route a health probe: an unhealthy output is sent with status 503. Probes accept any host name and origin,
-   * because refusing one would restart a healthy node.
+   * If present, the route is a health probe, and responds with status 503 when this returns false. Probes skip the host
+   * and origin checks, because a rejected probe would get a healthy node restarted.
    */
   isHealthy?(output: unknown): boolean;
 }
@@ -52,7 +53,7 @@ interface PostRoute extends RouteBase {
 
 export type AdminRoute = GetRoute | PostRoute;
 
-/** A commit waits for a majority of the system group. */
+/** Client timeout for routes that commit a change, which have to wait for a majority of the system group. */
 const COMMIT_TIMEOUT_MS = 60_000;
 
 const noInput = z.strictObject({});
@@ -185,7 +186,7 @@ export const ADMIN_ROUTES = {
     input: noInput,
     output: node.rewrapResult,
     audit: "call",
-    // Rewrapping takes one commit per table and user.
+    // Allow extra time, because rewrapping takes one commit for each table and each user.
     timeoutMs: 10 * COMMIT_TIMEOUT_MS,
   },
   rotateKey: {

@@ -77,7 +77,7 @@ export const view = z.object({
 const node = z.string().min(1).max(255).describe("A node's id or name.");
 const planId = z.string().min(1).max(100);
 
-/** The topology changes, each with the `extra` fields. */
+/** Builds the union schema of all topology changes, adding the `extra` fields to each variant. */
 function changesWith<Extra extends z.ZodRawShape>(extra: Extra) {
   return z.discriminatedUnion("change", [
     z

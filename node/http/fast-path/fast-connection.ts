@@ -1,11 +1,11 @@
 /**
- * One client connection on the fast path. SDK-style requests are parsed and served directly on the socket, which costs
- * a quarter less than `node:http` (docs/adr/0006). At the first request of any other form, the connection and its
- * unread bytes are handed over to `node:http` permanently.
+ * One client connection on the fast path. SDK-style requests are parsed and served directly on the socket, which is 25%
+ * cheaper than going through `node:http` (docs/adr/0006). As soon as the client sends any other kind of request, the
+ * connection and its unread bytes are handed over to `node:http` permanently.
  *
- * Requests are processed one at a time, and reading pauses meanwhile. A client that pipelines requests or does not read
- * its responses can therefore tie up only one response and two socket reads. A pipelined request waits for the next
- * event-loop turn, so that other connections go first.
+ * Requests are processed one at a time, and reading pauses in the meantime. A client that pipelines requests or does
+ * not read its responses can therefore tie up only one response and two socket reads. A pipelined request waits for the
+ * next event-loop turn, so that other connections go first.
  */
 import type { Socket } from "node:net";
 import type { Clock } from "../../../core/clock.js";
@@ -26,9 +26,12 @@ export interface FastPathOptions {
   readonly handOver: (socket: Socket) => void;
 }
 
-/** Longer bodies go to `node:http`, as do bodies over the request size limit. */
+/** Requests with a longer body are handed over to `node:http`, as are those over the request size limit. */
 const BODY_BYTES_MAX = 64 * 1024;
-/** A request that arrives in more chunks goes to `node:http`, which does not re-concatenate the data for each chunk. */
+/**
+ * A request that arrives in more chunks than this is handed over to `node:http`, because the fast path copies all
+ * buffered data on every chunk.
+ */
 const PIECES_MAX = 8;
 
 const NO_BYTES = Buffer.alloc(0);
@@ -42,11 +45,14 @@ export class FastConnection {
   #pieces = 0;
   /** Head of the request whose body is still arriving. */
   #head: RequestHead | undefined;
-  /** Bytes of that body charged to memory so far. */
+  /** Bytes of the partial body that have been charged to memory so far. */
   #bytesTaken = 0;
   /** A complete request that is about to start. */
   #request: Post | undefined;
-  /** True while a request is in progress or its response is undelivered, and once the connection stops reading. */
+  /**
+   * True while the connection cannot take another request: one is in progress, its response is still being sent, or the
+   * connection is closing or has been handed over.
+   */
   #busy = false;
   #responded = false;
   /** True while the last response is not fully delivered. `#heldBytes` is the memory charged for it. */
@@ -225,12 +231,12 @@ export class FastConnection {
     if (this.#socket.isPaused()) this.#socket.resume();
   }
 
-  /** The last response has been flushed, so the connection can continue. */
+  /** Continues with the next request once the last response has been flushed. */
   readonly #onDrain = (): void => {
     if (this.#socket.writable) this.#finishResponse();
   };
 
-  /** The client has half-closed the connection. As with `node:http`, it gets no further responses. */
+  /** Closes the connection when the client half-closes it. As with `node:http`, pending requests get no response. */
   readonly #onEnd = (): void => {
     if (this.#bytes.length > 0 && !this.#busy) this.#refuse("400 Bad Request");
     else this.#end();

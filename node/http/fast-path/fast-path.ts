@@ -1,6 +1,6 @@
 /**
  * Manages the connections on the fast path (see fast-connection.ts). Every connection starts here, and moves to
- * `node:http` if it sends a request that an SDK would not.
+ * `node:http` if it sends a request that does not look like an SDK's.
  */
 import type { Server } from "node:http";
 import type { Socket } from "node:net";

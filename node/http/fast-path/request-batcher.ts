@@ -1,7 +1,7 @@
 /**
- * Under load, defers the requests of one event-loop turn and starts them together at its end. They then pass through
- * each step back to back, while its code is still in the CPU caches, and their responses leave together, so a client
- * wakes once for many. Under light load, requests start immediately.
+ * Under load, collects the requests of one event-loop turn and starts them together at the end of the turn. Running
+ * them back to back keeps the code for each step in the CPU caches. Their responses are also sent together, so a client
+ * wakes up once for many responses. Under light load, requests start immediately.
  */
 import type { Clock } from "../../../core/clock.js";
 
@@ -11,11 +11,12 @@ import type { Clock } from "../../../core/clock.js";
 const BATCH_MIN = 4;
 /** Maximum gap between requests that count as being in quick succession. */
 const GAP_MS_MAX = 0.2;
-/** A batch of this size starts immediately, so that clients are not left idle during a long turn. */
+/** A batch starts as soon as it reaches this size, so that clients are not left waiting during a long turn. */
 const WAITING_MAX = 32;
 
 /**
- * Starts a connection's complete request. Must not throw. Each connection uses the same function for all its requests.
+ * Starts processing a fully received request. Must not throw. Each connection uses the same function for all its
+ * requests, so the function also identifies the connection.
  */
 type Begin = () => void;
 
@@ -23,7 +24,10 @@ export class RequestBatcher {
   readonly #clock: Pick<Clock, "monotonicMs" | "atTurnEnd">;
   #waiting: Begin[] = [];
   #isBatching = false;
-  /** While batching, the number of requests in this turn. Otherwise, the number in quick succession. */
+  /**
+   * While batching, the number of requests in this turn. Otherwise, the number of requests that have arrived in quick
+   * succession.
+   */
   #count = 0;
   #last: Begin | undefined;
   #lastMs = -Infinity;

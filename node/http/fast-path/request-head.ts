@@ -23,7 +23,10 @@ export const OTHER = Symbol("other");
 /** Longer heads go to `node:http`, which has the same limit. */
 export const HEAD_BYTES_MAX = 16 * 1024;
 
-/** Requests with more header fields than SDKs send go to `node:http`, which reads only the first 1000. */
+/**
+ * Requests with more header fields than this go to `node:http`, which reads only the first 1000. SDKs never send this
+ * many.
+ */
 const FIELDS_MAX = 100;
 
 const REQUEST_LINE = Buffer.from("POST / HTTP/1.1\r\n");
@@ -37,10 +40,13 @@ const SPACE = 0x20;
  */
 const FIELD_LINES = /^.*\r\n(?:[!#$%&'*+\-.^_`|~\w]+:[\x20-\x7e]*\r\n)+$/;
 
-/** Digits only, and short enough to be a safe integer. */
+/** Matches a Content-Length value that has only digits and is short enough to be a safe integer. */
 const LENGTH = /^\d{1,15}$/;
 
-/** Headers that affect message framing, body encoding or the connection. They send the request to `node:http`. */
+/**
+ * Headers that affect message framing, body encoding or the connection. A request with any of them is handed over to
+ * `node:http`.
+ */
 const SLOW_PATH_HEADERS = new Set([
   "content-encoding",
   "expect",
@@ -84,8 +90,8 @@ export function readHead(bytes: Buffer): RequestHead | typeof INCOMPLETE | typeo
 }
 
 /**
- * Returns true if the fast path can handle this header. Duplicates of a unique header are left for `createHttpServer`
- * to reject.
+ * Returns true if the fast path can handle this header. Returns false for a repeat of a header that must be unique, so
+ * that `createHttpServer` rejects the request.
  */
 function isOrdinary(name: string, value: string, before: RequestHeaders): boolean {
   switch (name) {

@@ -13,8 +13,8 @@ export class AcceptedCall extends FrameCall {
     this.#stream = stream;
     stream.once("wantTrailers", () => {
       stream.sendTrailers({ "grpc-status": status.OK });
-      // Close after the trailers go out at the end of the turn. Otherwise a caller that keeps its side open would
-      // occupy a slot.
+      // Close the stream once the trailers have been sent, at the end of the turn. Otherwise a caller that keeps its
+      // side open would hold on to a connection slot.
       clock.atTurnEnd(() => stream.close());
     });
   }
@@ -34,7 +34,8 @@ export class AcceptedCall extends FrameCall {
   }
 
   /**
-   * Sends the response headers as late as possible, so that the intake can still refuse the call with its own status.
+   * Sends the response headers if they have not been sent yet. They are delayed until the first write, so that
+   * `GrpcIntake` can still refuse the call with its own status.
    */
   #respond(): void {
     const stream = this.#stream;

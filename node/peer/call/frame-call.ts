@@ -14,7 +14,7 @@ const WINDOW_BYTES = 4 * 1024 * 1024;
 /** Time limit for flushing the final frames. Without it, a network partition would keep the connection open forever. */
 const ENDING_MS = 15_000;
 
-/** These callbacks are never invoked synchronously from a method of the call. */
+/** Receives the events of a call. The callbacks are never invoked synchronously from within a `FrameCall` method. */
 export interface CallListener {
   readonly onFrame: (frame: Buffer) => void;
   /** A frame has been handed to the socket. */
@@ -53,7 +53,8 @@ export abstract class FrameCall {
     this.#onWritten = listener.onWritten;
     this.#reader = new MessageReader(frameBytesMax, listener.onFrame);
     stream.on("data", (chunk: Buffer) => {
-      // Drop data after the intake has refused the call, because it is no longer charged to the memory account.
+      // Drop data that arrives after `GrpcIntake` has refused the call, because it is no longer charged to the memory
+      // account.
       if (!this.isOpener && stream.writableEnded) return;
       const refusal = this.#reader?.read(chunk);
       if (refusal === undefined) return;
@@ -72,7 +73,8 @@ export abstract class FrameCall {
   getAuthContext(): { readonly sslPeerCertificate: PeerCertificate } | null {
     const socket = this.#stream.session?.socket as TLSSocket | undefined;
     const certificate = socket?.authorized === true ? socket.getPeerCertificate() : undefined;
-    // Node.js reports a resumed TLS 1.3 session as authorized even if it never had a certificate.
+    // Check that a certificate is present, because Node.js reports a resumed TLS 1.3 session as authorized even if it
+    // never had one.
     return certificate?.raw === undefined ? null : { sslPeerCertificate: certificate };
   }
 
@@ -94,8 +96,8 @@ export abstract class FrameCall {
     if (this.#isEnded) return;
     this.#isEnded = true;
     this.#reader = undefined;
-    // Deferred, because the intake would reset a stream that has already ended when it first sees it, losing the final
-    // frames.
+    // Defer ending the stream. `GrpcIntake` resets a stream that has already ended when it first sees it, which would
+    // lose the final frames.
     process.nextTick(() => this.#stream.end());
     void this.finished.then(this.#clock.after(ENDING_MS, () => this.cancel()));
   }

@@ -46,7 +46,7 @@ export class MessageReader {
     return undefined;
   }
 
-  /** Grows the buffer as data arrives, instead of trusting the length in the prefix. */
+  /** Buffers part of a message. The buffer grows as data arrives, because the length in the prefix is untrusted. */
   #collect(part: Buffer): void {
     const bytes = this.#bodyBytes + part.length;
     if (bytes > this.#body.length) {

@@ -17,7 +17,10 @@ import { CONTENT_TYPE, FrameCall, type CallListener } from "./frame-call.js";
 
 const ADDRESS = /^(?:\[([\w:.%-]+)\]|([\w.-]+)):(\d+)$/;
 const PORT_MAX = 65_535;
-/** Node.js's default of 10 MB is less than one frame can need. PeerLimits already bounds a session's memory. */
+/**
+ * Memory limit for an HTTP/2 session. A single frame can exceed Node.js's default of 10 MB, and `PeerLimits` already
+ * bounds a session's memory.
+ */
 const SESSION_MEGABYTES_MAX = 1_024;
 
 export interface CallTarget {
@@ -75,7 +78,10 @@ export class OpenedCall extends FrameCall {
   }
 }
 
-/** Parses an address from gossip. A malformed address fails later, in the same way as an unknown host. */
+/**
+ * Converts an address from gossip to connect options. For a malformed address, returns options that make the connection
+ * fail asynchronously, as an unknown host would.
+ */
 function endpointOf(address: string): TcpNetConnectOpts {
   const [, v6, host = v6, port] = ADDRESS.exec(address) ?? [];
   if (host !== undefined && Number(port) <= PORT_MAX) return { host, port: Number(port) };

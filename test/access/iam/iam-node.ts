@@ -49,7 +49,7 @@ export class IamNode {
   readonly group: SystemGroup;
   /** IAM client that acts as the administrator. */
   readonly iam = this.iamAs(undefined);
-  /** How far this node's clock is ahead of the majority's, or undefined if unknown. */
+  /** How far this node's clock is ahead of the time agreed by a majority of nodes, or undefined if unknown. */
   leadMs: number | undefined = 0;
   readonly agreedMs = () => (this.leadMs === undefined ? undefined : this.clock.nowMs - this.leadMs);
   readonly #api = new IamApi(this);

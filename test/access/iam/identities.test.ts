@@ -15,8 +15,9 @@ let node: IamNode;
 beforeEach(() => void (node = new IamNode()));
 
 /**
- * Wraps a group so that it announces changes only when asked to catch up. Like a follower in the middle of a change, it
- * already returns newer records. `afterRefresh` runs once, right after it has caught up.
+ * Wraps a group so that it notifies its listener of changes only when asked to catch up. Reads already return the newer
+ * records, as they would on a follower that is in the middle of applying a change. `afterRefresh` runs once, right
+ * after the wrapper has caught up.
  */
 function lagging(group: SystemGroup, afterRefresh?: () => Promise<unknown>): SystemGroup {
   const pending: string[] = [];

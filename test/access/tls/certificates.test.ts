@@ -66,7 +66,7 @@ it("names the hosts that a certificate can name, loopback, and the node (C1)", (
 
 it("renews after 60 days what expires after 90, and when the clock is set back (C1)", () => {
   let day = 0;
-  // Certificates use a different date format from 2050 on.
+  // Start in December 2049, so that the test covers the different date format that certificates use from 2050 on.
   const clock = { wallMs: () => Date.UTC(2049, 11) + day * DAY_MS };
   const certificates = certificatesOf("a", secrets, { clock });
   const first = certificates.current.certificate;

@@ -15,7 +15,8 @@ async function run(pace: { workers: number; rate?: number }, responseMs: number,
     return new Promise<void>((resolve) => setTimeout(resolve, responseMs));
   };
   const result = runLoad({ perform }, pace, 10, signal);
-  // We can't run all timers, because other test files in this worker leave intervals running.
+  // Advance by a fixed time instead of running all timers, because other test files in this worker leave intervals
+  // running.
   await vi.advanceTimersByTimeAsync(100);
   return { sentMs, workers, ...(await result) };
 }

@@ -13,7 +13,10 @@ import { Host } from "./host.js";
 
 const PORTS = { http: 8000, grpc: 7000, admin: 8080, gossip: 7946 };
 const PROBE_TIMEOUT_MS = 3_000;
-/** The host that runs clients and operator commands. Its links are only cut by faults that target it explicitly. */
+/**
+ * The host that runs the clients and operator commands. A fault cuts this host's links only if it targets the host
+ * explicitly.
+ */
 export const CLIENT_HOST = "client";
 
 export interface ClusterOptions {
@@ -133,7 +136,10 @@ export class Cluster {
     }
   }
 
-  /** Waits for the nodes to be ready. Rejects with the not-ready reason if one exits or times out. */
+  /**
+   * Waits for the nodes to be ready. If a node exits or the wait times out, rejects with the reason that the node was
+   * not ready.
+   */
   async untilReady(names: readonly string[]): Promise<void> {
     for (const name of names) {
       let reason = "";

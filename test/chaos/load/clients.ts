@@ -27,7 +27,7 @@ export type RequestOutcome =
 
 export interface Client {
   readonly protocol: "HTTP" | "gRPC";
-  /** Calls with the same `operationId` are one operation, which takes effect at most once. */
+  /** Sends an operation. Calls with the same `operationId` count as one operation, which takes effect at most once. */
   send(operation: string, input: object, operationId?: string): Promise<RequestOutcome>;
   close(): void;
 }
@@ -55,7 +55,8 @@ export class HttpClient implements Client {
     const deadlineMs = performance.now() + this.#patienceMs;
     /** True if an earlier attempt may have taken effect. */
     let isUnknown = false;
-    // Rotate the starting node, so that requests also reach a node that is cut off without knowing it.
+    // Start at a different node each time, so that some requests reach a node that has not yet noticed that it is cut
+    // off.
     let node = this.#next++;
     for (let number = 1; ; number++) {
       const endpoint = this.#endpoints[node++ % this.#endpoints.length]!;

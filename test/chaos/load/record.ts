@@ -17,14 +17,14 @@ export interface SlowWrite {
   readonly doneMs: number;
 }
 
-/** A write that is faster than this does not indicate a fault. */
+/** Writes that take at least this long are recorded as slow. Faster writes do not indicate a fault. */
 const SLOW_MS = 250;
 
 export class LoadRecord {
   readonly history = new History();
-  /** Outcomes of the items that are written only once. */
+  /** The outcome of each write-once item's put, keyed by item id. */
   readonly written = new Map<string, "ok" | "failed" | "unknown">();
-  /** Writes whose values are unique. */
+  /** Every write of a unique value, with its outcome. The stream check uses these. */
   readonly values: WrittenValue[] = [];
   readonly slowWrites: SlowWrite[] = [];
   readonly byProtocol: Record<string, number> = {};

@@ -39,7 +39,7 @@ export async function createTable(client: Client): Promise<void> {
   while (!(await isActive())) await delay(POLL_MS);
 }
 
-/** Builds an item. Each value is written only once, and determines the item's index key. */
+/** Builds an item whose index key is derived from `value`. The workload never writes the same value twice. */
 export function itemOf(id: string, value: number): Item {
   return { id: { S: id }, value: { N: String(value) }, color: { S: colorOf(value) } };
 }

@@ -89,13 +89,16 @@ async function checkIndex(client: Client, items: readonly Item[]): Promise<strin
       checkIndexProjection(PROJECTION, items, { rows });
       return `the global index equals its table of ${items.length} items`;
     } catch (error) {
-      // The last changes may still be in flight.
+      // Retry until the deadline, because the latest changes may not have reached the index yet.
       if (performance.now() > deadlineMs) throw error;
     }
   }
 }
 
-/** Scans through every node with eventual reads, which a node serves from its own replica if it has one. */
+/**
+ * Checks that an eventually consistent scan through each node returns `items`. A node serves such reads from its own
+ * replica if it has one.
+ */
 async function checkReplicas(clients: readonly Client[], items: readonly Item[]): Promise<string> {
   const expected = textsOf(items);
   for (const [i, client] of clients.entries()) {

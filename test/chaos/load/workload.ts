@@ -25,7 +25,7 @@ const PAUSE_MS = { registers: 60, counters: 80, onceWritten: 100, witnesses: 30 
  */
 const REGISTERS = 8;
 const OPERATIONS_EACH = 120;
-/** Enough to put some counters in every partition. */
+/** Number of counters, chosen so that every partition gets some. */
 export const COUNTERS = 64;
 
 type Command = Extract<RegisterOperation, { kind: "write" }>["command"];
@@ -41,8 +41,8 @@ export class Workload {
   #counter = 0;
 
   /**
-   * Each of the `witnesses` reads the registers through a single node. Their main purpose is to catch a deposed leader
-   * that still thinks it leads.
+   * Starts the clients. Each client in `witnesses` only reads registers, always through the same node, mainly to catch
+   * stale reads from a deposed leader that still thinks it is the leader.
    */
   constructor(clients: readonly Client[], witnesses: readonly Client[], record: LoadRecord) {
     this.#record = record;
@@ -60,7 +60,7 @@ export class Workload {
       ...lanes(LANES.onceWritten, PAUSE_MS.onceWritten, (client) => this.#writeOnce(client)),
       ...witnesses.map((witness) => this.#repeat(PAUSE_MS.witnesses, () => this.#witness(witness))),
     ];
-    // `stop` reports any errors.
+    // Suppress unhandled rejections here. `stop` rethrows the errors.
     for (const lane of this.#lanes) lane.catch(() => undefined);
   }
 
@@ -99,7 +99,10 @@ export class Workload {
     if (end.kind === "ok") this.#seen.set(key, this.#noteRead(client, key, calledMs, end));
   }
 
-  /** Ignores failed reads, because a node that is hit by a fault may legitimately reject them. */
+  /**
+   * Reads a random register and records the result. Failed reads are ignored, because a node affected by a fault is
+   * allowed to reject them.
+   */
   async #witness(client: Client): Promise<void> {
     const key = this.#registers[nextInteger(random, REGISTERS)]!.name;
     const [calledMs, wallMs] = [performance.now(), Date.now()];

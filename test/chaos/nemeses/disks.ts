@@ -4,7 +4,7 @@ import type { Cluster } from "../cluster/cluster.js";
 import { assertFaultEffective, type Nemesis } from "./nemesis.js";
 
 const SLOW_SYNC_MS = 300;
-/** How a node exits when its disk fails. */
+/** The exit status of a node whose disk has failed. */
 const STORE_FAILED = "exit code 74";
 
 export const disks: readonly Nemesis[] = [

@@ -105,7 +105,7 @@ export const links: readonly Nemesis[] = [
         const askedMs = performance.now();
         await cluster.clockOf(victim!);
         const tookMs = performance.now() - askedMs;
-        // The delay applies in both directions.
+        // Expect twice the minimum delay, because both the request and the response are delayed.
         assertFaultEffective(`a response took ${tookMs} ms`, tookMs >= 2 * (DELAY.ms - DELAY.jitterMs));
         return `${DELAY.ms} ± ${DELAY.jitterMs} ms to and from ${victim}`;
       } finally {

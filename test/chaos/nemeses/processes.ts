@@ -6,7 +6,7 @@ import type { Cluster } from "../cluster/cluster.js";
 import { assertFaultEffective, type Nemesis, type FaultContext } from "./nemesis.js";
 
 const HOUR_MS = 3_600_000;
-/** Shorter than the time it takes to declare an unresponsive node dead. */
+/** Duration of a short pause. It ends before the other nodes would declare the paused node dead. */
 const SHORT_PAUSE_MS = 2_000;
 const DEAD = "dead";
 
@@ -85,7 +85,7 @@ export const processes: readonly Nemesis[] = [
   },
 ];
 
-/** Kills all victims simultaneously and restarts them after the hold. */
+/** Kills all victims simultaneously and restarts them once `hold` resolves. */
 async function killAndRestart(
   cluster: Cluster,
   victims: readonly string[],

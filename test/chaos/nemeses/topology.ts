@@ -6,7 +6,7 @@ import { carryOut, untilAtRest } from "../../end-to-end/support/topology-admin.j
 import type { Cluster } from "../cluster/cluster.js";
 import { assertFaultEffective } from "./nemesis.js";
 
-/** The timeout is long because concurrent faults delay the changes. */
+/** Timeout for a topology change. It is long because concurrent faults slow the change down. */
 const PATIENCE_MS = 15 * 60_000;
 
 export interface TopologyChange {

@@ -6,8 +6,8 @@ export interface Recovery {
   /** The fault's position in the run, starting at 1. */
   readonly number: number;
   /**
-   * The longest time that a write spent retrying, or 0 if no write was slow. If the fault cost a majority, this counts
-   * from when healing began.
+   * The longest time that a write spent retrying, or 0 if no write was slow. If the fault left a partition without a
+   * majority, the time is measured from the start of healing.
    */
   readonly waitedMs: number;
   /** Time from the start of healing until every node was ready. */

@@ -1,4 +1,4 @@
-/** Tests the autoscaler when others also change the StatefulSet, and when nodes disagree about the topology. */
+/** Tests the autoscaler when someone else also changes the StatefulSet, and when nodes disagree about the topology. */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { FailoverClient } from "../../../cli/admin/failover-client.js";
 import { Autoscaler } from "../../../cli/autoscale/autoscaler.js";

@@ -48,7 +48,8 @@ it("adds one node when load is above a target, and none above the maximum", () =
 it("decommissions the highest ordinal when the others have room, and lowers replicas when it has left", () => {
   const decision = decide(clusterOf(4), podsOf(4), LOW, LIMITS);
   expect(decision).toMatchObject({ kind: "decommission", member: { name: "covey-3" } });
-  // 0.4 on four nodes is 0.53 on three, which is too close to the target of 0.6.
+  // A CPU load of 0.4 on four nodes would be 0.53 on three. That is too close to the target of 0.6, so no node is
+  // removed.
   expect(decide(clusterOf(4), podsOf(4), { ...LOW, cpuPeak: 0.4 }, LIMITS).kind).toBe("rest");
 
   const leaving = clusterOf(4).members.with(3, member(3, { state: "leaving" }));
@@ -70,7 +71,7 @@ it("tells a node that has left from one that has yet to join", () => {
     kind: "wait",
     reason: "the node with ordinal 3 has not joined",
   });
-  // The load has been low for a long time, and the new pod still has not started.
+  // Scale back down if the load has been low for a long time and the new pod still has not started.
   expect(decide(clusterOf(3), podsOf(4), LOW, LIMITS)).toMatchObject({ kind: "setReplicas", replicas: 3 });
   expect(removalOf(clusterOf(3), podsOf(3, { removing: 3 }))).toBeUndefined();
 });

@@ -1,7 +1,7 @@
 /**
- * Models a Kubernetes cluster in virtual time, in just enough detail for the autoscaler's rules. Pods start and join,
- * and nodes leave, each after a random delay. The members share the load, and each poll yields what the real controller
- * would see.
+ * Models a Kubernetes cluster in virtual time, in just enough detail to test the autoscaler's rules. Starting a pod,
+ * joining and leaving each take a random amount of time. The members share the load, and each poll sees the same state
+ * that the real controller would.
  */
 import type { Random } from "../../../core/random.js";
 import {
@@ -30,7 +30,7 @@ export class ModelCluster {
   readonly #members = new Map<number, { state: Member["state"]; untilMs: number }>();
   /** Time at which each started pod's node joins, keyed by ordinal. */
   readonly #joinsAtMs = new Map<number, number>();
-  /** Pods whose node has left but that have not been stopped yet. */
+  /** Ordinals of the pods that are still running after their node has left the cluster. */
   readonly #left = new Set<number>();
   #removing: number | undefined;
   #history = new LoadHistory(WINDOWS);

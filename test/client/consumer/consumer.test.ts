@@ -70,7 +70,8 @@ describe("StreamConsumer", () => {
     }
     await expect.poll(() => counts.Scan, PATIENT).toBeGreaterThan(5);
     expect(counts.PutItem).toBeGreaterThan(3);
-    // Each pass scans and then writes once, and counting may have started between the two.
+    // Each round does one scan and then one write. Allow one extra write, because counting may have started between the
+    // two.
     expect(counts.PutItem).toBeLessThanOrEqual(counts.Scan + 1);
   }, 60_000);
 
@@ -98,7 +99,7 @@ describe("StreamConsumer", () => {
     const slow = await work(cluster.connect(), { handle });
     await expect.poll(shardsOf, PATIENT).toEqual([4]);
     await work(cluster.connect());
-    // The first worker has to finish processing its shards before it can hand them over.
+    // Wait longer than a lease lasts. The first worker cannot hand over its shards while its handler is still running.
     await sleep(2_500);
     const early = seen.count;
     goOn();

@@ -23,7 +23,8 @@ it("goes on with the oldest record that is left when those after its checkpoint 
     handle: () => undefined,
     onError: (error) => errors.push(error),
   });
-  // The reader keeps the old checkpoint until it has a new one, because starting from the latest would skip records.
+  // The reader keeps the old checkpoint until it has a new one. Without a checkpoint, it would start from the latest
+  // record and skip the earlier ones.
   expect(reader.checkpoint).toBe("old");
   await expect.poll(() => reader.checkpoint).toBe("new");
   await reader.stop();

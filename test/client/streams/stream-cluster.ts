@@ -72,7 +72,7 @@ export class Sightings {
     }
   }
 
-  /** Whether every item went through the numbers 0 to `end` - 1 in order, ignoring duplicates. */
+  /** Returns true if all `items` items were seen with the values 0 to `end` - 1 in order, ignoring duplicates. */
   isComplete(items: number, end: number): boolean {
     const expected = Array.from({ length: end }, (_, n) => n).join();
     return (

@@ -151,7 +151,7 @@ class Nodes {
     this.#nodes.set(nodeId, { core: new Bootstrap(options, known?.record), record: known?.record });
   }
 
-  /** Crashes a node. Its disk is kept, unless the test simulates a wipe by starting it under another id. */
+  /** Crashes a node and keeps its disk. To simulate a wiped disk, a test starts the node again under another id. */
   stop(nodeId: string): void {
     this.#nodes.delete(nodeId);
   }

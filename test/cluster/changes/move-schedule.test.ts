@@ -70,7 +70,7 @@ class Cluster {
     this.matched.set(partition, (this.matched.get(partition) ?? new Set()).add(target));
   }
 
-  /** Runs the scheduler to completion and returns the number of documents it took. */
+  /** Runs the scheduler to completion and returns the number of topology updates that this took. */
   run(): number {
     for (let steps = 0; steps < 500; steps++) {
       this.settle();
@@ -88,7 +88,10 @@ class Cluster {
     });
   }
 
-  /** Looks for two configurations of a partition that can each still reach a quorum with disjoint stores. */
+  /**
+   * Looks for a split brain: two configurations of one partition that can each still reach a quorum, using disjoint
+   * sets of stores. Returns a description of the first such pair, or undefined.
+   */
   splitPartition(): string | undefined {
     for (const [id, configurations] of this.history.entries()) {
       for (const [i, older] of configurations.entries()) {
@@ -223,7 +226,7 @@ describe("a committed plan", () => {
 });
 
 describe("no partition ever has two majorities", () => {
-  /** Runs random plans and cancellations, with stores that learn of epochs late and in any order. */
+  /** Commits and cancels plans at random, while stores learn of new epochs late and in any order. */
   function wander(seed: number, ignoresDisks: boolean): string | undefined {
     const random = new SeededRandom(seed);
     const cluster = new Cluster(topologyOf(["a", "b", "c", "d", "e", "f"], { partitionCount: 2 }));

@@ -19,7 +19,10 @@ function copy(round: number, lastIndex: number, more: Partial<CopyState> = {}): 
   return { lastBallot, lastIndex, commitIndex: lastIndex - 1, complete: true, ...more };
 }
 
-/** Builds a survivor with an identical copy of each partition it owns, except for the overrides in `more`. */
+/**
+ * Builds the state of a surviving node. Its copies of the partitions it owns are all in the same state, unless `more`
+ * overrides them.
+ */
 function survivor(
   topology: Topology,
   nodeId: string,
@@ -81,7 +84,7 @@ describe("one of three survives", () => {
 
 it("is newer than any recovery before it, although other partitions may have lower epochs", () => {
   const { partitions, ...topology } = topologyOf(["a", "b", "c"]);
-  // First only partition 0 loses its majority, then only partition 1.
+  // In the first recovery only partition 0 has lost its majority. In the second, only partition 1 has.
   const at = (places: readonly (readonly string[])[]): Topology => ({
     ...topology,
     partitions: partitions.map((one, id) => ({ ...one, replicas: places[id] ?? ["c"] })),

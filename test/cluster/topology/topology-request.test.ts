@@ -46,7 +46,8 @@ describe("an operator's request", () => {
   it("is refused when partitions have lost their majority", () => {
     expect(plan({ change: "removeDead", node: "b" }, ["b", "c"])).toMatchObject({
       code: "lostMajority",
-      // A node that just came back may itself be the one that is cut off.
+      // The message says "this node cannot reach", because a node that has just come back may itself be the one that is
+      // cut off.
       reason: expect.stringContaining("because this node cannot reach name-b, name-c:") as string,
     });
   });

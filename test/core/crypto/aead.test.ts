@@ -23,7 +23,7 @@ it.each([
   expect(aead.open(sealed, ROW, 3)).toEqual(plain);
 });
 
-// A step of 11 reaches nonce, ciphertext and tag.
+// For the long value, tampering with every 11th byte is enough to hit the nonce, the ciphertext and the tag.
 it.each([
   [7, 1],
   [8_192, 11],

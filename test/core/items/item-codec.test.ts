@@ -44,7 +44,7 @@ describe("bringing an item into canonical form", () => {
       '{"z":{"N":"7"},"a":{"L":[{"N":"100"},{"M":{"n":{"NS":["1.5","2"]}}}]},"m":{"S":"é\\u0000"}}',
     );
     expect(decodeItem(json)).toEqual(item);
-    // z 1+2, a 1+(3+2 + 2 + (3+1 + 1+5)), m 1+3
+    // Bytes of name + value per attribute: z 1+2, a 1+(3+2 + 2 + (3+1 + 1+5)), m 1+3.
     expect(size).toBe(3 + 18 + 4);
   });
 

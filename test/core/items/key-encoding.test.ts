@@ -6,7 +6,7 @@ import { KeyReader, KeyWriter, decodeKeyValue, encodeKeyValue } from "../../../c
 import { canonicalNumber } from "./arbitrary-values.js";
 
 const bytes = fc.uint8Array({ maxLength: 8 });
-/** Byte strings rich in the escape byte, the bytes that can follow it, and their neighbors. */
+/** Byte strings made up mostly of the escape byte, the bytes that can follow it, and their neighbors. */
 const awkwardBytes = fc
   .array(fc.constantFrom(0x00, 0x01, 0x02, 0xfe, 0xff, 0x61), { maxLength: 6 })
   .map((list) => Uint8Array.from(list));

@@ -1,8 +1,8 @@
 /**
  * Goal: Covey never silently ignores an operation or parameter, and docs/compatibility.md lists which ones work.
  * Method: classify every member of the AWS SDK's model, at any depth. A member works if removing or changing it in a
- * sample has an observable effect. If no sample uses it, adding it to one must be rejected. A new SDK member therefore
- * fails this test until it is either rejected, or implemented and given a sample.
+ * sample request has an observable effect. If no sample uses the member, a request that includes it must be rejected. A
+ * new SDK member therefore fails this test until Covey either rejects it, or implements it and has a sample for it.
  */
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -97,7 +97,7 @@ async function stateOf(operation: string, path: readonly string[]): Promise<stri
   for (const sample of using) {
     for (const edit of [() => undefined, altered]) {
       const { error, observed } = await outcomeOf(edited(sample, path, edit));
-      // A constraint violation only shows that the member is validated, not that it is used.
+      // Skip constraint violations, which only show that the member is validated, not that it is used.
       if (error?.message.includes("to satisfy constraint")) continue;
       if (observed !== outcomes.get(sample)!.observed) return "works";
     }
@@ -106,8 +106,8 @@ async function stateOf(operation: string, path: readonly string[]): Promise<stri
 }
 
 /**
- * Returns the paths of all members. A structure that a sample uses is expanded into its members, and any other is
- * listed as one path.
+ * Returns the paths of all members. A structure is expanded into its members if a sample uses it, and is otherwise
+ * listed as a single path.
  */
 function pathsOf(operation: string, members: Members, parent: readonly string[] = []): readonly string[][] {
   return [...members].flatMap(([name, inner]) => {

@@ -8,7 +8,7 @@ import * as streams from "@aws-sdk/client-dynamodb-streams";
  */
 export type Members = ReadonlyMap<string, Members>;
 
-/** Values of a schema's first element. */
+/** The kinds of schema, as stored in a schema's first element. */
 const KIND = { list: 1, map: 2, structure: 3, union: 4, operation: 9 };
 const EXPORTS: readonly unknown[] = [...Object.values(dynamodb), ...Object.values(streams)];
 

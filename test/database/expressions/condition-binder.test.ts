@@ -14,7 +14,7 @@ const S = { S: "a" };
 
 describe("refusing a condition", () => {
   it.each<[text: string, message: string, attributes?: Attributes]>([
-    // Empty and oversized
+    // Empty and oversized expressions
     ["", "The expression can not be empty;"],
     ["  \n", "The expression can not be empty;"],
     ["é".repeat(2049), "Expression size has exceeded the maximum allowed size; expression size: 4098"],
@@ -143,7 +143,7 @@ describe("refusing a condition", () => {
       { values: { ":x": { B: "eg==" }, ":y": { B: "YQ==" } } },
     ],
     ["a BETWEEN :x AND b", `${OPERAND_TYPE}BETWEEN, operand type: SS`, { values: { ":x": { SS: ["a"] } } }],
-    // The first invalid predicate is reported, whatever its error
+    // The first invalid predicate is reported, regardless of the kind of error
     ["contains(a) OR b = :undefined", `${OPERAND_COUNT}contains, number of operands: 1`],
     ["contains(a, a) OR contains(b)", `${DISTINCT}contains, first operand: [a]`],
   ])("%s", (text, message, attributes) => {

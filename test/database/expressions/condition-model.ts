@@ -1,6 +1,6 @@
 /**
- * A naive condition interpreter, independent of the real one. It walks a tree, renders it as fully parenthesized text
- * for the real parser, and computes the expected result.
+ * A naive condition interpreter, independent of the real one. It walks a condition tree, renders it as fully
+ * parenthesized text for the real parser, and computes the expected result.
  */
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";
 

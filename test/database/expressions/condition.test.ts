@@ -147,7 +147,7 @@ describe("evaluating a condition", () => {
             ...(Object.keys(values).length > 0 && { values: structuredClone(values) }),
           });
         } catch {
-          return; // Rejected for its literal operands, which table tests cover elsewhere.
+          return; // Skip conditions that are rejected because of their literal operands. Table-driven tests cover those elsewhere.
         }
         evaluated++;
         expect(evaluateCondition(bound, subject), text).toBe(expected);

@@ -1,6 +1,6 @@
 /**
- * Random well-formed expressions must be accepted, or rejected with the same message as in dynalite, whose messages
- * come from DynamoDB. For the known differences listed below, we follow DynamoDB.
+ * Covey and dynalite must either both accept a random well-formed expression or both reject it with the same message.
+ * dynalite's messages come from DynamoDB. For the known differences listed below, Covey follows DynamoDB.
  */
 import { createRequire } from "node:module";
 import fc from "fast-check";

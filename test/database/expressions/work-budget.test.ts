@@ -152,7 +152,7 @@ it.each<[string, object, number]>([
   ["TransactGetItems", { TransactItems: gets }, 1],
   ["Query", query(1), 1],
   ["Scan", { TableName, ProjectionExpression }, 1],
-  // Parsed once by the replica and once by the coordinator.
+  // Each item is parsed twice, once by the replica and once by the coordinator.
   ["BatchExecuteStatement", { Statements: selects("a.L[0]") }, 2],
   ["BatchExecuteStatement", { Statements: selects("*") }, 0],
 ])("lets others run between items that are slow to parse: %s (%#)", async (operation, input, perTurn) => {
@@ -170,7 +170,7 @@ it.each<[string, object, number]>([
   });
   onTestFinished(() => spy.mockRestore());
   const response = await node.database.execute(operation, structuredClone(input), {});
-  // Allow one more in the first turn, where the attempt from the cache is counted separately.
+  // Allow one extra parse in the first turn, because the initial attempt to read from the cache is counted separately.
   expect(most).toBeLessThanOrEqual(perTurn && perTurn + 1);
   expect(parse(Buffer.from(response).toString())).toEqual(expected);
 });

@@ -111,7 +111,7 @@ describe("the expirer", () => {
     };
     const one = expirer();
     await one.poll();
-    // This partition's half of the in-flight limit.
+    // The expirer stops after one batch of commands. Each of the two partitions gets half of the in-flight limit.
     expect(refused).toBe(32);
     node.partitions.intercept = undefined;
     expect((await left()).length).toBe(300 - one.job.expiredItems);

@@ -1,4 +1,7 @@
-/** A second coordinator, whose catalog only changes on an explicit refresh, must respond like an up-to-date one. */
+/**
+ * Tests a second coordinator whose catalog is stale until it explicitly refreshes. It must respond just like an
+ * up-to-date coordinator.
+ */
 import { randomUUID } from "node:crypto";
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { CoveyError } from "../../../core/errors.js";

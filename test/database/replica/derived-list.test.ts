@@ -1,4 +1,4 @@
-/** Tests which indexes and streams a partition maintains after losing the end of its log. */
+/** Tests which indexes and streams a partition maintains after it has lost its newest log entries. */
 import { expect, it } from "vitest";
 import { RecordKind } from "../../../core/record-kind.js";
 import { statisticsKey } from "../../../database/records/record-key.js";
@@ -25,7 +25,7 @@ it("feeds a stream again with the next write, although it has lost that it adopt
     }),
   );
   await put("2");
-  // The partition has not adopted the stream yet.
+  // No stream records are written yet, because the partition has not adopted the new stream.
   expect(await streamRows()).toBe(0);
   const { revision } = derivedDataOf(table);
   await node.tables.change(TableName, ({ table: now }) => ({

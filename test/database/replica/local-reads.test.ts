@@ -67,7 +67,7 @@ describe("reads from memory", () => {
     const node = await nodeWithItems();
     const before = node.cache.stats;
     expect((await node.run("Scan", { TableName, IndexName: "global" })).Count).toBe(40);
-    // The one hit is the check for whether the table is closed.
+    // The only cache hit comes from checking whether the table is closed.
     expect(node.cache.stats).toEqual({ ...before, hits: before.hits + 1 });
   });
 
@@ -80,7 +80,7 @@ describe("reads from memory", () => {
     const before = node.cache.stats;
     const stored = await node.run("Query", QUERY);
     await node.run("GetItem", { TableName, Key: keyOf(2) });
-    // The Query checks whether the table is closed.
+    // The only cache hit comes from the Query checking whether the table is closed.
     expect(node.cache.stats).toEqual({ ...before, hits: before.hits + 1 });
     await node.run("UntagResource", { ResourceArn, TagKeys: ["covey:cache"] });
     expect((await node.run("GetItem", { TableName, Key: keyOf(1) })).Item).toEqual(itemOf(1, "new"));

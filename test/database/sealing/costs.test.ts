@@ -14,7 +14,8 @@ it("a write whose sealed index rows would not fit in a message between nodes is 
     const Item = { ...Key, color: { S: "red" }, text: { S: character.repeat(400_000) } };
     return await node.run("PutItem", { TableName, Item });
   };
-  // Each character takes six bytes of JSON, for 36 MB in total unless the rows share the item's bytes.
+  // Each character takes six bytes of JSON. The rows total 36 MB, unless they can share the item's bytes, as
+  // unencrypted rows do.
   await expect(put(true, "\u0001")).rejects.toThrow("more than 24 MB");
   expect([await put(false, "\u0001"), await put(true, "x")]).toEqual([{}, {}]);
 });

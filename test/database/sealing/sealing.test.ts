@@ -195,7 +195,8 @@ describe("a node", () => {
     expect(await evaluate(lagging, encodeCommand(update("b")))).toBe("tooEarly");
     expect(await evaluate(lagging, await prepare("c"))).toBe("tooEarly");
 
-    // As the coordinator, the node must not report that nothing was written.
+    // If the lagging node is the coordinator and cannot decrypt a write's result, it must report an unknown outcome,
+    // since the write did happen.
     const command = { ...update("b"), returns: "ALL_NEW" } as const;
     const attributes = sealResultAttributes(table(), command.key, Buffer.from("{}"));
     const result = encodeWriteResult({

@@ -125,7 +125,8 @@ function stallCatalog(): () => void {
 
 test("a slow DeleteTable spares a new table of the same name", async () => {
   await run(n2, "CreateTable", TABLE);
-  // With n1's clock behind, the other nodes take over its sweep at their next poll, a few seconds from now.
+  // Set n1's clock back, so that its sweep looks abandoned. The other nodes take it over at their next poll, a few
+  // seconds from now.
   const wallMs = n1.clock.wallMs.bind(n1.clock);
   n1.clock.wallMs = () => wallMs() - 60_000;
   await until(() => n2.clock.monotonicMs() > 10_000);
@@ -268,7 +269,8 @@ describe.each([
 
   test("takes no table for deleted, and knows no user without all its policies", async () => {
     const { tables, identities } = parts.get(n1)!;
-    // Feeds, backfills and transactions only drop a missing table's rows if its id has been issued.
+    // n1 must not report the id as issued. Feeds, backfills and transactions drop the rows of a missing table only if
+    // its id has been issued.
     expect(tables.hasIssued(parts.get(n2)!.tables.usable(TableName).id)).toBe(false);
     const user = identities.account.byId("User", "a");
     expect(user !== undefined).toBe(lastRecord !== undefined);

@@ -1,4 +1,7 @@
-/** The system group has lost the end of its log, after partitions already adopted those entries. */
+/**
+ * Tests what happens when the system group loses its newest log entries after partitions have already adopted the
+ * changes in them.
+ */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { RecordKind } from "../../../core/record-kind.js";
 import { jsonOfRow } from "../../../database/sealing/sealed-item.js";

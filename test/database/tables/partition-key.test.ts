@@ -9,7 +9,7 @@ it("a cached partition key is sealed once, and is not shared between types or ta
   const node = new SingleNode({ partitionCount: 1 });
   await createTable(node, "Things", "pk:S");
   const table = node.tables.usable("Things");
-  // An unsafe recovery can give the same id to another table.
+  // Create a second keyring for the same table id, since an unsafe recovery can reassign the id to another table.
   const keyring = TableKeyring.create({ table, secrets: node.secrets }, () => Buffer.alloc(32, 1));
   for (const definition of [table, { ...table, keyring }]) {
     for (const type of ["S", "N", "B"] as const) {

@@ -114,7 +114,7 @@ describe("the table catalog", () => {
     const found = await Promise.all(NAMES.map((_, i) => closer.close(i)));
     expect(found).toEqual(NAMES.map(() => []));
     expect(writes).toBe(node.partitions.partitionCount);
-    // The table is already closed, but its rows may not have been deleted yet.
+    // Closing the table again reports all partitions, because its rows may not have been deleted yet.
     expect(await closer.close(7)).toHaveLength(node.partitions.partitionCount);
   });
 
@@ -132,8 +132,7 @@ describe("the table catalog", () => {
     await node.run("DeleteTable", { TableName: "abc" });
     await refused;
     isRefusing = false;
-    // Give the failure time to propagate, but stay under 15 s, when the check for abandoned sweeps would do the job
-    // instead.
+    // Give the retry up to 10 s. After 15 s, the periodic check for abandoned sweeps would delete the rows instead.
     for (let second = 0; second < 10 && node.tables.all().length > 0; second++) {
       await turn();
       node.clock.advance(1_000);

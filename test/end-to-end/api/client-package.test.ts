@@ -25,7 +25,8 @@ describe("the package covey-client, installed in an empty folder", () => {
 
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), "covey-client-"));
-    // `--ignore-scripts` only skips the pre-script, which would rebuild files that other tests are running from.
+    // Skip the pre-script, which would rebuild files that other tests are running from. `--ignore-scripts` still runs
+    // the script itself.
     const tarball = await run(
       "npm",
       "run",

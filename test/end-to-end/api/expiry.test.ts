@@ -22,7 +22,7 @@ describe("expiry", () => {
       keySchema: [{ attributeName: "id", keyType: "HASH" }],
     });
     const nowSecond = Math.floor(Date.now() / 1_000);
-    // Only every other item is due to expire.
+    // Only items with an even id are due to expire.
     await Promise.all(
       Array.from({ length: ITEMS }, (_, id) =>
         client.putItem({ tableName, item: { id, until: nowSecond + (id % 2) * 3_600 } }),

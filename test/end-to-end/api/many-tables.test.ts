@@ -18,7 +18,10 @@ import { until } from "../support/patience.js";
 import { useNodes } from "../support/use-nodes.js";
 
 const NAMES = Array.from({ length: 100 }, (_, i) => `table-${i}`);
-/** Creating or deleting normally takes two seconds, but a slow machine can take far longer. */
+/**
+ * Time limit for creating or deleting all the tables. This normally takes two seconds, but a slow machine can take far
+ * longer.
+ */
 const CHANGE_MS_MAX = 60_000;
 
 const nodes = useNodes();

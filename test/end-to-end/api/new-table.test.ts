@@ -31,7 +31,7 @@ it("waits for the table, and is not refused for good", async () => {
       const invocationId = `${table}/${i}`;
       const input = { TableName, Item: { id: { S: `item ${i}` } } };
       let end = await attempt(endpoint, "PutItem", input, { invocationId, number: 2 });
-      // On a slow machine, the first attempt may fail because no replica was reachable.
+      // Keep retrying, because on a slow machine the first attempt may fail when no replica is reachable.
       for (let number = 3; end.kind !== "ok" && number < 10; number++) {
         await thawed;
         await new Promise((resolve) => setTimeout(resolve, 1_000));

@@ -192,7 +192,7 @@ describe("HTTP, gRPC's unary calls and its pipeline", () => {
   const http: Send = async (operation, input) => {
     const headers = signedRequest(operation);
     const response = await fetch(nodes().http[0]!, { method: "POST", headers, body: JSON.stringify(input) });
-    // Tag operations respond with an empty body.
+    // Treat an empty body as `{}`, since that is how the tag operations respond.
     const body = JSON.parse((await response.text()) || "{}") as Json;
     if (response.ok) return body;
     const { __type, message, Message, ...details } = body;
@@ -236,7 +236,7 @@ describe("HTTP, gRPC's unary calls and its pipeline", () => {
   });
 
   afterAll(() => {
-    // The node is about to stop and may reset the stream.
+    // Ignore errors, because the node is about to stop and may reset the stream.
     stream.on("error", () => undefined);
     stream.end();
     client.close();

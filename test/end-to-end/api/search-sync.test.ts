@@ -19,7 +19,7 @@ describe("a search index", () => {
     const [first, lost, other] = nodes().grpc;
     await searchSync({
       endpoint: nodes().http[0]!,
-      // The sink connects to the node that will be killed.
+      // List the node that will be killed first, so that the sink connects to it.
       nodes: [lost!, first!, other!],
       searchUrl: search.url,
       covey: [process.execPath, join(REPOSITORY, "dist", "node", "main.js")],

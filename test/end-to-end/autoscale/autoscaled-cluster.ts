@@ -58,7 +58,8 @@ export class AutoscaledCluster {
   /** Returns the acknowledged writes that cannot be read back. */
   async lostWrites(): Promise<string[]> {
     const client = sdkClient(this.nodes.http[0]!);
-    // Take a snapshot. The writer is still running, and writes made during the last read would look lost.
+    // Copy the list first. The writer is still running, so writes acknowledged during the last read would otherwise
+    // look lost.
     const acknowledged = [...this.writer.acknowledged];
     const lost = await missing(client, TABLE, acknowledged, { consistent: true });
     client.destroy();

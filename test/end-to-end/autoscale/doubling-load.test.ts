@@ -1,8 +1,8 @@
 /**
- * Goal: when the load doubles and then falls, the cluster scales up once and down once, even if the active one of two
- * autoscalers is killed in the middle of a step.
- * Method: as in autoscale.test.ts. The CPU target is derived from this machine's usage under the initial load. `npm run
- * test:long autoscale` runs it and prints the timeline.
+ * Goal: when the load doubles and then falls, the cluster scales up once and down once. Two autoscalers run, and this
+ * must hold even if the active one is killed in the middle of a step. Method: as in autoscale.test.ts. The CPU target
+ * is derived from this machine's usage under the initial load. `npm run test:long autoscale` runs it and prints the
+ * timeline.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

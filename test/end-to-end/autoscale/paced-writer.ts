@@ -9,7 +9,7 @@ const IDLE_MS = 50;
 
 export class PacedWriter {
   readonly acknowledged: string[] = [];
-  /** Total rate over all lanes. 0 pauses the writer. */
+  /** Writes per second, summed over all concurrent write loops. 0 pauses the writer. */
   perSecond = 0;
   readonly #lanes: readonly Promise<void>[];
   #stopped = false;
@@ -36,7 +36,7 @@ export class PacedWriter {
       const id = randomUUID();
       const item = { id: { S: id }, text: { S: `message ${id}` } };
       const end = await attempt(there[turn % there.length]!, "PutItem", { TableName: table, Item: item });
-      // Only a successful response guarantees durability.
+      // Record only successful writes, since no others are guaranteed to be durable.
       if (end.kind === "ok") this.acknowledged.push(id);
       const restMs = (LANES * 1_000) / perSecond - (performance.now() - startedMs);
       if (restMs > 0) await delay(restMs);

@@ -1,7 +1,7 @@
 /**
  * Goal: a node with a full disk exits with one log line that explains why, while the others keep serving. It recovers
- * when restarted with free space, and its ballast lets it start even before that. Method: fill its file system with a
- * file while clients write.
+ * when restarted with free space. It can also start before anyone frees space, because it deletes its ballast file.
+ * Method: fill the node's file system with a large file while clients write.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -46,7 +46,7 @@ describe("a full disk", needs("loop disks"), () => {
     expect(said.filter((line) => line.includes('"level":"fatal"'))).toHaveLength(1);
     expect(hasBallast()).toBe(false);
     await writer.more(WRITES);
-    // Stop writing, so that the missed writes fit in the node's free space however long it takes to start.
+    // Stop writing, so that the writes the node has missed fit in its free space no matter how long it takes to start.
     await writer.stop();
 
     // Deleting the ballast freed enough space for the node to start without manual cleanup.

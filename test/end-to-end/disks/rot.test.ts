@@ -34,7 +34,7 @@ describe("a flipped bit", () => {
   it("in the write-ahead log, below what was synced: the store has no vote until it is rebuilt", async () => {
     const victim = 0;
     await write();
-    // Wait for a later synced watermark, which must cover the writes above.
+    // Wait until the synced watermark has advanced far enough to cover the writes above.
     const recorded = synced(victim);
     await until("it is recorded as synced", async () => {
       await write(LANES);
@@ -108,7 +108,10 @@ describe("a flipped bit", () => {
     await expectHealed(victim);
   });
 
-  /** Leaves node `i` stopped with all its data in SST files. The restart flushes the write-ahead log. */
+  /**
+   * Moves all of node `i`'s data into SST files and leaves the node stopped. Restarting it once flushes the write-ahead
+   * log.
+   */
   async function intoTables(i: number): Promise<void> {
     await nodes().kill(i);
     await nodes().restart(i);
@@ -180,9 +183,9 @@ describe("a flipped bit", () => {
   }
 
   /**
-   * Flips a bit in a message, which appears in an SST file first as an item and then in a log entry. Returns the
-   * current length of the node's log output. Every file containing the message is changed, because a node killed during
-   * a compaction may use either the old file or the new one.
+   * Flips a bit in a test message stored in an SST file, where each message appears first as an item and then in a log
+   * entry. Returns the current length of the node's log output. Changes every file that contains the message, because a
+   * node killed during a compaction may use either the old file or the new one.
    */
   function flipInTable(i: number, place: "item" | "last item" | "log entry"): number {
     const tables = readdirSync(database(i))

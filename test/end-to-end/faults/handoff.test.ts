@@ -22,7 +22,9 @@ const TABLE = "messages";
 const LANES = 8;
 const AWAY = 2;
 const OTHERS = [0, 1];
-/** Large enough to overflow the leader's in-memory log, so that entries are read from disk. */
+/**
+ * Item padding, large enough that the writes overflow the leader's in-memory log and entries must be read from disk.
+ */
 const FILLING = "x".repeat(8_000);
 const AWAY_SECONDS = 60;
 
@@ -123,7 +125,8 @@ const positive = (value: number): boolean => value > 0;
 const seconds = (sinceMs: number): string => ((performance.now() - sinceMs) / 1_000).toFixed(1);
 
 /**
- * Kills the node and writes exactly `count` items through the others, since the total size matters. Returns their ids.
+ * Kills the node and writes exactly `count` items through the others, for tests that depend on the total size. Returns
+ * the items' ids.
  */
 async function writeCountWithoutIt(nodes: LocalNodes, count: number): Promise<string[]> {
   await nodes.kill(AWAY);
@@ -199,7 +202,10 @@ async function untilCaughtUp(nodes: LocalNodes): Promise<Stats> {
   return statsOf(nodes);
 }
 
-/** Keeps the node down for `count` writes, and then until its peers drop hints. It must then get a complete copy. */
+/**
+ * Keeps the node down for `count` writes, and then until its peers start dropping hints. Checks that it gets a complete
+ * copy after restarting.
+ */
 async function expectCopyAfter(count: number, nodes: LocalNodes): Promise<void> {
   const dropped = async () => (await statsOf(nodes)).dropped;
   const acknowledged = await writeWithoutIt(nodes, {

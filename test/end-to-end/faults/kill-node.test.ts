@@ -17,7 +17,7 @@ const LANES = 8;
 const VICTIMS = IS_LONG ? [0, 1, 2] : [SEED % 3];
 /** Writes per writer. The two writers' random ids hit all 128 partitions with a probability of 99.9 %. */
 const WRITES = 750;
-/** A few seconds is typical, but a busy machine can take longer. */
+/** Longest time that a write may take. A few seconds is typical, but a busy machine can take longer. */
 const WRITE_MS_MAX = 60_000;
 
 describe("with one of three nodes killed", () => {

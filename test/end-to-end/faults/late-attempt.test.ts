@@ -1,8 +1,8 @@
 /**
  * Goal: an operation takes effect once, and never after its client has moved on, regardless of late attempts and clock
  * skew (R11). Method: a frozen coordinator holds the first attempt while the client retries elsewhere and writes a
- * newer value, followed by more writes than nodes used to remember. In a second scenario, a leader with a slow wall
- * clock dies, and its successors must recognize its operations.
+ * newer value. The test then makes more writes than earlier versions of Covey could remember. In a second scenario, a
+ * leader with a slow wall clock dies, and its successors must recognize retries of its operations.
  */
 import { randomUUID } from "node:crypto";
 import { beforeAll, describe, expect, it } from "vitest";

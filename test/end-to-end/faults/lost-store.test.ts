@@ -119,7 +119,8 @@ describe("a cluster of one node whose store is gone", () => {
     await until("the node says what it waits for", async () =>
       notReadyReason.test(await readiness(nodes(), 0)),
     );
-    // The node checks for a peer to ask once a second, and finds only itself.
+    // Wait for another check. The node looks for a peer to query once a second, and must keep waiting when it finds
+    // only itself.
     await sleep(1_500);
     expect(await readiness(nodes(), 0)).toMatch(notReadyReason);
   });
@@ -144,7 +145,7 @@ async function copyOfVictim(nodes: LocalNodes): Promise<string> {
   return copy;
 }
 
-/** Flips a bit in the newest record of the journal. The node has written too little to fill half of the file. */
+/** Flips a bit in the newest record of the journal. Assumes that the node has filled less than half of the file. */
 function damageNewestRecord(directory: string): void {
   const path = join(directory, "store", "journal");
   const file = readFileSync(path);
@@ -180,8 +181,8 @@ async function writeWithout(nodes: LocalNodes, name: string): Promise<string[]> 
 }
 
 /**
- * The victim and the node that missed the writes must refuse to serve on their own. Once the third node is back, all
- * writes must be readable.
+ * Checks that the victim and the node that missed the writes refuse to serve requests on their own, and that all writes
+ * are readable once the third node is back.
  */
 async function expectNothingLost(nodes: LocalNodes, ids: readonly string[], reason: RegExp): Promise<void> {
   for (const i of [BEHIND, VICTIM]) nodes.launch(i);

@@ -56,7 +56,7 @@ describe("a network of namespaces", needs("network namespaces"), () => {
     await network.remove();
   });
 
-  /** Waits until `link` has delivered `packets` packets, then returns all links that delivered any. */
+  /** Waits until `link` has delivered `packets` packets, then returns every link that delivered at least one. */
   async function listen(link: string, packets = 50): Promise<string[]> {
     // Use the same clock as `RADIO`, so that packets already in flight can be ignored.
     listeningFrom = Number(process.hrtime.bigint() / 1000n) / 1000;
@@ -98,7 +98,7 @@ describe("a network of namespaces", needs("network namespaces"), () => {
   test("delays packets to and from one host", async () => {
     const quickest = (link: string): number => Math.min(...heard.get(link)!);
     await network.delay("b", { ms: 100, jitterMs: 20 });
-    // The first packets may have been sent before the delay took effect.
+    // Poll, because the first packets may have been sent before the delay took effect.
     await until("packets are slow", async () => {
       await listen("a>b");
       return quickest("a>b") > 75 && quickest("b>c") > 75;

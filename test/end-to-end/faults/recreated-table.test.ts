@@ -1,4 +1,7 @@
-/** A table is deleted and recreated while a node is down. The node's first responses must come from the new table. */
+/**
+ * A table is deleted and re-created while a node is down. When the node comes back, even its first responses must come
+ * from the new table.
+ */
 import { expect, test } from "vitest";
 import { tableRequest } from "../../support/tables.js";
 import { attempt, type RequestOutcome } from "../support/one-attempt.js";
@@ -14,7 +17,7 @@ const Item = { ...Key, value: { N: "2" } };
 const succeed = (operation: string, input: object): Promise<void> =>
   until(operation, async () => (await attempt(nodes().http[0]!, operation, input)).kind === "ok");
 
-/** Returns the returning node's first response other than "unavailable". */
+/** Sends a request to the node that was away, retrying while it is unavailable, and returns the first real response. */
 async function firstResponse(operation: string, input: object): Promise<RequestOutcome> {
   for (;;) {
     const outcome = await attempt(nodes().http[AWAY]!, operation, input);

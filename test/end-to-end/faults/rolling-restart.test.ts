@@ -12,7 +12,7 @@ import { Writer, type Put } from "../support/writer.js";
 
 const TABLE = "messages";
 const LANES = 6;
-/** Writes between restarts, enough for each node to lead some partitions again. */
+/** Number of writes between restarts, enough for each node to start leading some partitions again. */
 const WRITES_BETWEEN = 200;
 
 const REQUEST_MS_MAX = 60_000;
@@ -57,7 +57,10 @@ it("shows writers nothing but closed connections, and loses nothing", async () =
   client.destroy();
 });
 
-/** Writes through the lane's own node first, and moves to the next node whenever the connection is closed. */
+/**
+ * Returns a write function that starts with the node assigned to `lane`, and moves to the next node whenever the
+ * connection is closed.
+ */
 function putAnywhere(endpoints: readonly string[], lane: number, errors: string[]): Put {
   let at = lane;
   return async (id) => {

@@ -1,8 +1,8 @@
 /**
  * Goal: a write is acknowledged only once a majority has it on stable storage. Method: strace records every sync system
  * call while one client writes one item at a time. Between request and response, at least two nodes must have started
- * and finished a sync of their journal or write-ahead log. With `durability: os`, only periodic syncs and ballots may
- * cause syncs, which is far fewer than one per write.
+ * and finished a sync of their journal or write-ahead log. With `durability: os`, nodes may only sync periodically and
+ * on ballot changes, which is far less often than once per write.
  */
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -85,8 +85,8 @@ describe.each([
 
 /**
  * Returns a clock that matches strace's and is more precise than Date.now(). The wall clock may have been adjusted
- * since the process started, so we calibrate on its ticks. A tick is exact unless the process is preempted at that
- * moment, so we sample several.
+ * since the process started, so this calibrates against the moments when Date.now() changes. It samples several of
+ * them, because a sample is off if the process is preempted at that moment.
  */
 function wallClock(): () => number {
   let sinceMs = -Infinity;

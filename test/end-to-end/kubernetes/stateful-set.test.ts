@@ -253,8 +253,8 @@ async function putItem(item: Record<string, AttributeValue>): Promise<void> {
 }
 
 /**
- * Checks a pod whose node has left and is awaiting removal. The other nodes no longer talk to it, which must not
- * trigger an alert.
+ * Checks that a pod whose node has left the cluster raises no alert while it awaits removal, even though the other
+ * nodes no longer talk to it.
  */
 async function expectNoWarnings(ordinal: number): Promise<void> {
   await sleep(BROKEN_OFF_MS);

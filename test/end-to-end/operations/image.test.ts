@@ -32,7 +32,9 @@ interface ImageConfiguration {
   readonly Cmd: readonly string[];
 }
 
-/** Makes the image's root ($1) read-only, except for /tmp and /data ($2), and then enters it. */
+/**
+ * A script that makes the image's root file system ($1) read-only, except for /tmp and /data ($2), and then enters it.
+ */
 const ENTER = `
 set -e
 root=$1 data=$2; shift 2

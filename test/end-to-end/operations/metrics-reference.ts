@@ -3,7 +3,7 @@
 const BEGIN = "<!-- metrics: made by test/end-to-end/operations/monitoring.test.ts -->";
 const END = "<!-- end of metrics -->";
 
-/** In order; a metric belongs to the first section whose pattern it matches. */
+/** The page's sections, in order. A metric goes in the first section whose pattern matches its name. */
 const SECTIONS: readonly (readonly [string, RegExp])[] = [
   ["Node", /^covey_(build|ready|insecure)/],
   ["Requests", /^covey_(request|http|memory)/],

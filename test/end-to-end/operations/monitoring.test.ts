@@ -63,7 +63,7 @@ describe("a monitored cluster", needs("prometheus"), () => {
     const rules = await prometheus.rules();
     expect(rules.filter(({ health }) => health === "err")).toEqual([]);
     const known = await prometheus.metricNames();
-    // Histogram metadata omits the series suffixes.
+    // Also try the name without its suffix, because metadata lists a histogram only under its base name.
     const isKnown = (name: string): boolean =>
       known.has(name) || known.has(name.replace(/_(bucket|count|sum)$/, ""));
     const named = rules.flatMap(({ query }) => query.match(METRIC) ?? []);

@@ -56,7 +56,7 @@ describe("a traced request", () => {
     });
     await createMessageTable(nodes.http[0]!, TABLE);
 
-    // Two thirds of the keys are in partitions that another node leads.
+    // Try keys until a request is forwarded. Two thirds of the keys are in partitions that another node leads.
     let requestId = "";
     let trace: Span[] = [];
     for (let i = 1; !trace.some(({ name }) => name === "forward"); i++) {

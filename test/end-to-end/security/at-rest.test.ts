@@ -109,7 +109,7 @@ it("rotates and reseals under load, without a failed request, a lost write or a 
 
 it("leaves nothing but sort keys in any file", async () => {
   const client = clients[1]!;
-  // Rejected writes reach the log only if they are retries (R11, T12).
+  // Mark every request as a retry, because rejected writes only reach the log if they are retries (R11, T12).
   client.middlewareStack.add(
     (next) => (args) => {
       (args.request as { headers: Record<string, string> }).headers["amz-sdk-request"] = "attempt=2; max=3";
@@ -175,7 +175,10 @@ async function streamedTexts(): Promise<unknown[]> {
   return texts;
 }
 
-/** As a control, also checks that every node has the sort key in a file with this extension. */
+/**
+ * Checks that no file contains the hidden values. As a control, also checks that every node has the sort key in a file
+ * with this extension.
+ */
 function expectOnlySortKeys(suffix: string): void {
   expect(filesWith(nodes().directory, [HIDDEN, NUMBER])).toEqual([]);
   for (const i of ALL) expect(filesWith(nodes().dataDirectory(i), [VISIBLE]).join()).toContain(suffix);

@@ -214,7 +214,7 @@ it("refuses a key that was deleted while the node was frozen", async () => {
 
   const thaw = nodes.freeze([2]);
   onTestFinished(thaw);
-  // The freeze must last longer than a node trusts its copy of the identities.
+  // Keep the node frozen for longer than it trusts its copy of the identities.
   await sleep(5_100);
   const form = { Action: "DeleteAccessKey", UserName: "leaver", AccessKeyId: credentials.accessKeyId };
   const deletion = { body: String(new URLSearchParams(form)), type: FORM, service: "iam" };

@@ -1,7 +1,8 @@
 /**
- * Goal: nobody can shut down a node by impersonating another. A process on a copy of a node's data directory does have
- * that node's identity, and must exit before serving. Method: send real processes packets forged by an outsider, who
- * has no key but can query the gossip state. The cluster has no secret, since that would keep the outsider out.
+ * Goal: nobody can shut down a node by impersonating another node. A process started on a copy of a node's data
+ * directory really does have that node's identity, and must exit before serving. Method: an outsider, who has no key
+ * but can query the gossip state, sends forged packets to real processes. The cluster has no secret, since that would
+ * keep the outsider out.
  */
 import { Client, credentials } from "@grpc/grpc-js";
 import { cpSync } from "node:fs";
@@ -97,10 +98,11 @@ it("goes on whatever an outsider says in the name of its nodes", async () => {
   const byId = records
     .map((record, i) => ({ record, i }))
     .sort((a, b) => (a.record.nodeId < b.record.nodeId ? -1 : 1));
-  // The node with the smaller id opens the streams.
+  // Pose as the node with the smaller id, since that is the one that opens the streams.
   expect(await greet(byId[1]!.i, byId[1]!.record, byId[0]!.record)).toBe("unknownNode");
 
-  // The unsolicited claims made the first node query this peer. By the time we get our reply, it has had its own.
+  // The forged claims made the first node query the second. Do a round trip to the second node, so that the first has
+  // its reply by the time we check readiness.
   await say(1, outsider, { kind: "syncRequest" });
   for (const i of [0, 1, 2]) expect((await adminPage(`${nodes().admin[i]!}/readyz`)).status).toBe(200);
 });

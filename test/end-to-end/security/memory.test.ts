@@ -16,9 +16,12 @@ import { useNodes } from "../support/use-nodes.js";
 
 const MEBIBYTE = 1024 * 1024;
 const BOUND_MEBIBYTES = 256;
-/** Leaves room for memory that is not counted: parsed requests, responses being built, and uncollected garbage. */
+/**
+ * Resident memory may reach this multiple of the limit. That leaves room for memory that the node does not track:
+ * parsed requests, responses being built, and uncollected garbage.
+ */
 const BOUND_MULTIPLE = 4;
-/** The node's timeout for stalled clients. The attackers hold on for longer than this. */
+/** The node's timeout for stalled clients. The attackers keep their connections open for longer than this. */
 const TIMEOUT_MS = 3_000;
 const REQUESTS = 30;
 const SAMPLE_MS = 20;

@@ -43,8 +43,8 @@ export async function untilFoundAlone(
   try {
     const deadlineMs = performance.now() + PATIENCE_MS;
     for (;;) {
-      // A read can fail waiting on a frozen peer if the node only now finds that it needs a copy. The node may also
-      // exit.
+      // Treat errors as "not yet" and retry. A read can fail while waiting on a frozen peer if the node has only just
+      // found that it needs a copy, and the node may also exit.
       const seen = await poll().catch(String);
       if (seen === "") return;
       if (performance.now() > deadlineMs) throw new Error(`node ${i} by itself: ${seen}`);

@@ -95,7 +95,8 @@ export class Browser {
     const browser = spawn(
       "chromium",
       [...flags, `--user-data-dir=${profile}`, `--host-resolver-rules=${hostRule}`, url],
-      // The browser spawns many processes, so it gets its own process group. It also writes to HOME.
+      // Give the browser its own process group, because it spawns many processes. Point HOME at the profile directory,
+      // because the browser writes there.
       { stdio: ["ignore", "ignore", "pipe"], detached: true, env: { ...process.env, HOME: profile } },
     );
     const kill = (): void => void process.kill(-browser.pid!, "SIGKILL");

@@ -1,6 +1,6 @@
 /**
- * Helpers for tables, including a message table keyed by id for tests that count writes, through the AWS SDK or
- * CoveyClient.
+ * Helpers that create, write and read tables through the AWS SDK or CoveyClient. Tests that count writes use the
+ * message table, which is keyed by id.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import {

@@ -1,6 +1,6 @@
 /** Sends a single HTTP request without SDK retries, so that tests see every outcome. */
 
-/** Longer than any node's request timeout, so it only fires if the node is unresponsive. */
+/** Client-side timeout. It is longer than any node's request timeout, so it only fires if the node is unresponsive. */
 const TIMEOUT_MS = 120_000;
 
 export type RequestOutcome =

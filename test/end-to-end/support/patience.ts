@@ -1,4 +1,7 @@
-/** Helpers for waiting on a machine of any speed. The deadline only determines how soon a failure is reported. */
+/**
+ * Helpers for waiting on conditions, however slow the machine is. The deadline only determines how soon a failure is
+ * reported.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 
 /** Far longer than any step takes, even on a machine that is running ten times slower than usual. */

@@ -58,7 +58,7 @@ export class Prometheus {
     process.once("exit", this.#killAtExit);
   }
 
-  /** Rejects when the expression is invalid, or while Prometheus has not started. */
+  /** Runs a PromQL query. Rejects if the expression is invalid or Prometheus has not started yet. */
   async query(expression: string): Promise<readonly unknown[]> {
     const { result } = await this.#get<{ result: unknown[] }>(
       `query?query=${encodeURIComponent(expression)}`,

@@ -45,7 +45,8 @@ export async function ask<T>(admin: string, path: string, body?: object): Promis
   const result = (await response.json()) as T & { error?: { code: string; message: string } };
   if (!response.ok) throw new Refusal(response.status, result.error!.code, result.error!.message);
   const { output } = Object.values(ADMIN_ROUTES).find((route) => route.path === path)!;
-  // Parsing drops unknown fields, so this also finds fields that the reference does not describe.
+  // Check the response against the route's schema. Parsing drops unknown fields, so this also catches fields that the
+  // API reference does not describe.
   deepStrictEqual(output.parse(result), result);
   return result;
 }
@@ -67,7 +68,10 @@ export async function refusalOf(admin: string, path: string, body: object): Prom
  * Plans and commits a change, retrying after concurrent topology changes and transient errors. Throws any other error.
  */
 export async function carryOut(admin: string, request: object): Promise<void> {
-  /** A commit with an unknown outcome may have succeeded, in which case the retry is rejected. */
+  /**
+   * Set once a commit has had an unknown outcome. If that commit succeeded, the retry is rejected as already done,
+   * which counts as success.
+   */
   let mayBeDone = false;
   await untilDecided(async () => {
     try {
@@ -104,7 +108,7 @@ async function untilDecided(task: () => Promise<unknown>): Promise<void> {
   }
 }
 
-/** An unreachable node or a timeout also counts as transient. */
+/** Whether the error is worth retrying. This includes unreachable nodes and timeouts. */
 function isTransient(error: unknown): boolean {
   if (error instanceof Refusal) return error.passes;
   return error instanceof TypeError || (error as Error).name === "TimeoutError";

@@ -1,10 +1,10 @@
 /**
- * Continuously polls every running node's topology and checks I11. It is a violation if one epoch of the document or of
- * a partition has two values, if a node's epoch decreases, or if two epochs of a partition each have a majority at the
- * same time.
+ * Continuously polls every running node's topology and checks I11. It reports a violation if nodes disagree about the
+ * topology document or a partition's configuration at the same epoch, if a node's epoch decreases, or if two epochs of
+ * a partition each have a majority at the same time.
  *
- * A sweep is not an atomic snapshot. But epochs only increase, so a node that reports the same epoch in two sweeps had
- * it the whole time in between. Only such nodes count toward a majority.
+ * One round of polls, called a sweep, is not an atomic snapshot. But epochs only increase, so a node that reports the
+ * same epoch in two sweeps had it the whole time in between. Only such nodes count toward a majority.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { PartitionConfiguration } from "../../../ring/topology.js";
@@ -30,7 +30,7 @@ export interface NodeView {
   readonly partitions: readonly PartitionConfiguration[];
 }
 
-/** One view per node, or undefined if the node did not respond. */
+/** The result of polling every node once. Holds each node's view, or undefined if the node did not respond. */
 export type Sweep = readonly (NodeView | undefined)[];
 
 export interface WatchedNodes {
@@ -75,7 +75,7 @@ export class TopologyWatch {
   async next(): Promise<Sweep> {
     // Skip the sweep in progress, which started before this call.
     for (let i = 0; i < 2; i++) {
-      // Sweeps stop after a violation.
+      // Throw instead of waiting, because no more sweeps run after a violation.
       if (this.#violation !== undefined) throw this.#violation;
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
     }
@@ -83,12 +83,12 @@ export class TopologyWatch {
     return this.#last;
   }
 
-  /** Excludes node `i` from sweeps, because a frozen node would stall each of them. */
+  /** Excludes node `i` from sweeps. Use this for a frozen node, which would otherwise stall every sweep. */
   ignore(i: number | undefined): void {
     this.#ignored = i;
   }
 
-  /** Rejects with the first violation. */
+  /** Stops polling. Rejects with the first violation, if there was one. */
   async stop(): Promise<void> {
     this.#stopped = true;
     await this.#running;
@@ -121,7 +121,7 @@ export class TopologyWatch {
     this.#epochs.set(nodeId, epoch);
     this.#require(`document ${epoch}`, JSON.stringify([members, partitions]));
     for (const [partition, configuration] of partitions.entries()) {
-      // Committing or canceling a plan changes the target without changing the partition's epoch.
+      // Ignore the target, because committing or canceling a plan changes it without changing the partition's epoch.
       const lasting = { ...configuration, target: undefined };
       const key = `${partition} at ${configuration.epoch}`;
       this.#require(`partition ${key}`, JSON.stringify(lasting));

@@ -10,7 +10,7 @@ import { PATIENCE_MS } from "./patience.js";
 export type Put = (id: string) => Promise<unknown>;
 
 const RETRY_MS = 50;
-/** Pause between a lane's writes. The writer and three nodes share two cores with other tests. */
+/** Pause after each write, to limit the load. The writer and three nodes share two cores with other tests. */
 const PAUSE_MS = 20;
 
 export class Writer {
@@ -23,7 +23,7 @@ export class Writer {
   #acknowledgedAtMs = performance.now();
   #stopped = false;
 
-  /** Starts one lane per entry of `puts`, each with one write in flight at a time. */
+  /** Starts one write loop (lane) per entry of `puts`. Each has one write in flight at a time. */
   constructor(puts: readonly Put[]) {
     this.#lanes = puts.map((put) => this.#run(put));
     // Avoid unhandled rejections. `more` and `stop` report these errors later.

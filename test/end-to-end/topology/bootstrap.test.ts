@@ -31,7 +31,7 @@ async function prepare(options: LocalNodesOptions = {}): Promise<LocalNodes> {
   return nodes;
 }
 
-/** Prepares nodes with the secret of `cluster`, which would otherwise ignore them. */
+/** Prepares nodes that share the secret of `cluster`. Without it, the cluster would ignore them. */
 async function prepareBeside(cluster: LocalNodes, options: LocalNodesOptions): Promise<LocalNodes> {
   const nodes = await prepare(options);
   copyFileSync(cluster.secretFile, nodes.secretFile);
@@ -47,7 +47,7 @@ async function start(options: LocalNodesOptions = {}): Promise<LocalNodes> {
 describe("three nodes that expect three", () => {
   describe.each([
     { seeds: "all of them", wrapper: undefined, alone: "2 of 3", lateOnes: [1] },
-    // The other nodes discover each other through the first, or wait for it.
+    // The other nodes discover each other through the first node, so they have to wait if it is late.
     { seeds: "only the first", wrapper: onlyFirstSeed, alone: "1 of 3", lateOnes: [0, 2] },
   ])("with seeds that name $seeds", ({ wrapper, alone, lateOnes }) => {
     it.each(lateOnes)("wait for number %i, which is late, and form one cluster with it", async (late) => {

@@ -57,7 +57,10 @@ describe("an operator", () => {
     for (const { partitions } of (await view(members[0]!)).members) expect(partitions).toBeGreaterThan(0);
   }
 
-  /** A ready node knows that it was admitted, but the first node may not know yet. */
+  /**
+   * Waits until node 0 lists `newcomer` as a member. A new node can report ready before node 0 learns that it has
+   * joined.
+   */
   async function untilMember(newcomer: string): Promise<void> {
     await until(`${newcomer} is a member`, async () =>
       (await view(0)).members.some(({ name }) => name === newcomer),
@@ -79,7 +82,8 @@ describe("an operator", () => {
       let polls = 0;
       await until("moves begin, if they can", async () => (await learns()) || ++polls === POLLS_MAX);
       if (!(await learns())) {
-        // The target was frozen long enough to be considered unreachable, so no move to it will start.
+        // The target was frozen long enough to be considered unreachable, so no move to it will start. Thaw it until
+        // one does, then freeze it again.
         thaw();
         await until(`node-${target + 1} learns`, learns);
         thaw = nodes().freeze([target]);
@@ -113,7 +117,7 @@ describe("an operator", () => {
     expect(moves.length).toBeGreaterThan(0);
     expect(moves).toEqual(moves.map((move) => ({ ...move, from, to })));
 
-    // A node without partitions never drives moves.
+    // It is safe to freeze this node, because a node without partitions never drives moves.
     await cancelHalfWay(request, 4);
     await until("nothing moves", async () => {
       const { members, partitions } = await view(0);

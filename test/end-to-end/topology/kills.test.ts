@@ -18,8 +18,8 @@ import { useNodes } from "../support/use-nodes.js";
 const TABLE = "registers";
 const SHORT = 3;
 /**
- * Number of changes in which to try catching a step. The full run has no spare strikes, so it must catch every step
- * eventually.
+ * Maximum number of topology changes to run while trying to catch a move at the chosen step. The long run allows more,
+ * because it has no spare cases to fall back on.
  */
 const ATTEMPTS_MAX = IS_LONG ? 30 : 2;
 
@@ -31,7 +31,7 @@ for (const left = [...every]; left.length > 0;) {
   strikes.push({ ...next!, cancel: random.next() < 0.4 });
 }
 const chosen = IS_LONG ? strikes : strikes.slice(0, SHORT);
-/** Substitutes for strikes whose step was missed. Catching a step by polling is a matter of luck. */
+/** Spare cases to run when a chosen step is missed. Catching a step by polling is a matter of luck. */
 const spare = strikes.slice(chosen.length);
 
 describe("four nodes under load, one of which is given away and taken in again", () => {
@@ -39,7 +39,7 @@ describe("four nodes under load, one of which is given away and taken in again",
   let load: RegisterLoad;
   let watch: TopologyWatch;
   let moves: MoveStrikes;
-  /** After a failure, the cluster's state is unknown. */
+  /** Set after a test fails, because the cluster's state is then unknown. */
   let broken = false;
   beforeAll(async () => {
     await createMessageTable(nodes().http[0]!, TABLE);

@@ -1,4 +1,4 @@
-/** Infers a move's current step from a sweep, and picks the node to kill at that step. */
+/** Infers a move's current step from the nodes' topology views, and picks the node to kill at that step. */
 import type { PartitionConfiguration } from "../../../ring/topology.js";
 import type { NodeView, Sweep, TopologyWatch } from "../support/topology-watch.js";
 
@@ -22,7 +22,7 @@ export type Role = (typeof ROLES)[number];
 export interface Moment {
   /** Undefined for the system group. */
   readonly partition: number | undefined;
-  /** The partition's epoch, or the document's for the system group. */
+  /** The partition's epoch. For the system group, the epoch of the topology document. */
   readonly epoch: number;
   /** The system group's voters. */
   readonly voters: readonly string[];
@@ -30,7 +30,9 @@ export interface Moment {
   readonly victim: number;
 }
 
-/** Returns all moments in the sweep that match `step` and `role`. */
+/**
+ * Returns a `Moment` for each move in `sweep` that is at `step`. Its victim is the node that plays `role` in that move.
+ */
 export function momentsOf(watch: TopologyWatch, sweep: Sweep, step: Step, role: Role): Moment[] {
   const newest = newestOf(sweep);
   const driver = sweep.find((view) => view !== undefined && view.onDuty === view.nodeId);

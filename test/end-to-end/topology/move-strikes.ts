@@ -11,7 +11,7 @@ import { PATIENCE_MS } from "../support/patience.js";
 import { cancelMoves, carryOut } from "../support/topology-admin.js";
 import type { Sweep, TopologyWatch } from "../support/topology-watch.js";
 
-/** Sweeps to keep watching after a change ends, since some steps, such as a voter change, come later. */
+/** Number of extra topology polls after a change ends. Some steps, such as a voter change, only happen afterward. */
 const QUIET_SWEEPS = 10;
 
 export interface Strike {
@@ -37,7 +37,10 @@ export class MoveStrikes {
     this.members = Array.from({ length: nodes.count }, (_, i) => i);
   }
 
-  /** Runs one change with one strike. Resolves to a description, or undefined if the step was never observed. */
+  /**
+   * Runs one topology change and kills one node during it, as `strike` specifies. Resolves to a description, or
+   * undefined if the step was never observed.
+   */
   async run(strike: Strike): Promise<string | undefined> {
     const startedMs = performance.now();
     const comesIn = this.#outside !== undefined;
@@ -106,8 +109,8 @@ export class MoveStrikes {
   }
 
   /**
-   * Freezes the victim before killing it. That stalls everything that depends on it, so the other nodes show whether
-   * the step has already passed.
+   * Freezes the victim, and kills it if the move is still at the same step. Otherwise thaws it and returns false.
+   * Freezing stalls everything that depends on the victim, so the other nodes show whether the step has already passed.
    */
   async #killIfStillAt(moment: Moment): Promise<boolean> {
     if (!this.#nodes.isRunning(moment.victim)) return false;
@@ -125,7 +128,10 @@ export class MoveStrikes {
     }
   }
 
-  /** `names` lists the expected members, if known. */
+  /**
+   * Waits until the `running` nodes agree on the epoch and have nothing left to move or delete. `names` lists the
+   * expected members, if known.
+   */
   async #untilRest(running: readonly number[], names?: readonly number[]): Promise<void> {
     const deadlineMs = performance.now() + PATIENCE_MS;
     for (;;) {

@@ -17,7 +17,7 @@ const random = new SeededRandom(SEED);
 const PAUSE_MS = 15;
 /** How long a client avoids a node that is down or not serving, as a real client with a node list would. */
 const AVOID_MS = 1_000;
-/** Attempts per final read, since a node may have just been killed. */
+/** Maximum attempts for each final read. Reads can fail because a node may have just been killed. */
 const FINAL_ATTEMPTS_MAX = 100;
 const FINAL_PAUSE_MS = 100;
 const FINAL_READERS = 16;
@@ -28,7 +28,7 @@ export interface RegisterLoadOptions {
   readonly table: string;
   /** Number of registers, and also of counters. */
   readonly keys: number;
-  /** Each client has one request in flight at a time. */
+  /** Number of clients. Each has one request in flight at a time. */
   readonly clients: number;
   /** Mean pause between a client's requests. */
   readonly pauseMs?: number;

@@ -1,6 +1,7 @@
 /**
- * Goal: a decommissioned node exits by itself and cannot rejoin by accident. With its old data it is rejected by name,
- * exits, and never counts as a member. With an empty directory it joins as a new node. Method: real processes.
+ * Goal: a decommissioned node exits by itself and cannot rejoin by accident. If it restarts with its old data, it is
+ * explicitly rejected, exits, and never counts as a member. With an empty directory, it joins as a new node. Method:
+ * real processes.
  */
 import { rmSync } from "node:fs";
 import { expect, it } from "vitest";

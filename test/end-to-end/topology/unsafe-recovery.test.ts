@@ -161,7 +161,7 @@ async function untilPlanned(admin: string, lost: readonly string[]): Promise<Rec
       plan = await ask<RecoveryView>(admin, "/topology/recovery/plan", { lost });
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
-      // A surviving node may be slow to reply.
+      // Keep retrying if a surviving node is slow to reply, or if a lost node is still considered alive.
       const isLate = error.passes || error.code === "unreachableMember";
       if (!isLate && !/ is alive: /.test(error.message)) throw error;
     }

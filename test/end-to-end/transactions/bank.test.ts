@@ -103,7 +103,7 @@ describe("a bank", () => {
     await Promise.all(work);
     console.log({ ...counts, interruptedTransfers: bank.interruptedTransfers });
 
-    // A leaked lock would cancel these reads forever.
+    // These reads also check for leaked locks, which would keep canceling them.
     for (const branch of branches)
       await expect.poll(() => bank.balances(branch)).toEqual(branch.map((id) => ledger.get(id)));
   });

@@ -36,7 +36,7 @@ export class Bank {
       credentials: { accessKeyId: "any", secretAccessKey: "any" },
       requestHandler: { httpAgent: { maxSockets: SOCKETS_MAX } },
       maxAttempts: PATIENCE_MS / RETRY_MS,
-      // The SDK's default strategy has a retry budget, which a dead node would exhaust.
+      // Use a custom strategy, because the SDK's default has a retry budget that a dead node would exhaust.
       retryStrategy: {
         acquireInitialRetryToken: async () => retryToken(0),
         refreshRetryTokenForRetry: async (token, { errorType }) => {

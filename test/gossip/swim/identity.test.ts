@@ -41,7 +41,7 @@ test("an earlier life that ran ahead of this one is overtaken, and is no twin", 
   expect(identity.record.incarnation).toBe(own.incarnation + 101);
 });
 
-/** Packet sources, which differ in the sender and in whether we requested the packet. */
+/** Packet sources that differ in who sent the packet and in whether this node requested it. */
 const unasked = { host: "127.0.0.1", port: 8, transport: "stream" } as const;
 const member = { ...unasked, asked: { host: "127.0.0.1", port: 8, nodeId: "b" } };
 const otherLife = {

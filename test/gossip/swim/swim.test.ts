@@ -35,7 +35,9 @@ function source(of: MemberRecord, transport: Source["transport"] = "datagram"): 
   return { host: of.host, port: of.port, transport };
 }
 
-/** Returns the source of a reply to a request that we sent to this member, or to its address as a seed. */
+/**
+ * Builds the `Source` for a reply to a request that this node sent to `of`, addressed either as a member or as a seed.
+ */
 function responseOf(of: MemberRecord, as: "member" | "seed" = "member"): Source {
   const { nodeId, host, port } = of;
   return { ...source(of, "stream"), asked: as === "seed" ? { host, port } : { nodeId, host, port } };

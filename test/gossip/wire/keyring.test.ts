@@ -79,7 +79,7 @@ test("a packet is opened once, in any order, unless it is very old", () => {
   const start = () => new Keyring(randomBytes, { keys: [oldKey] });
   const [sender, receiver] = [start(), start()];
   const sent = Array.from({ length: 1_100 }, () => sender.seal(packet));
-  // A forgery must not move the window.
+  // A forged packet must not advance the replay window.
   receiver.open(sent[1_099]!.subarray(0, -1));
   const arrivals = [2, 0, 2, 0, 3, 0, 1, 1_099, 3, 75, 76, 76];
   expect(arrivals.filter((i) => receiver.open(sent[i]!).kind === "opened")).toEqual([2, 0, 3, 1, 1_099, 76]);

@@ -31,7 +31,7 @@ export interface AdminFixture {
   post(path: string, body: unknown, contentType?: string): Promise<{ status: number; body: unknown }>;
 }
 
-/** The server stops when the test ends. */
+/** Starts an admin server that stops when the test ends. */
 export async function startAdminServer(
   services: Partial<AdminServices> = {},
   options: Partial<AdminServerOptions> = {},

@@ -19,7 +19,10 @@ interface Expected {
   readonly audit?: "call" | "body";
 }
 
-/** Deliberately not derived from the route table, so that a weaker permission there fails this test. */
+/**
+ * The expected permission for each route. It is deliberately not derived from the route table, so that weakening a
+ * permission there fails this test.
+ */
 const EXPECTED: Record<RouteName, Expected> = {
   liveness: {},
   readiness: {},

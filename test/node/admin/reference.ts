@@ -68,7 +68,7 @@ function section(route: AdminRoute): string {
   return parts.join("\n\n");
 }
 
-/** A nested Markdown list of the fields of an object, of a list's items, or of a union. */
+/** Returns a nested Markdown list of the schema's fields. The schema may be an object, an array or a union. */
 function fieldLines(schema: Schema): string[] {
   if (schema.type === "array") return fieldLines(schema.items as Schema);
   if (schema.oneOf !== undefined) return unionLines(schema.oneOf);

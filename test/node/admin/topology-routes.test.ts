@@ -19,7 +19,10 @@ const REQUESTS = {
   "/topology/recovery/commit": { lost: ["a"], planId: "1-ab", confirmation: "yes" },
 };
 
-/** `calls` gets the method and arguments of each call to TopologyAdmin, and `result` provides what it returns. */
+/**
+ * Starts a server with a fake `TopologyAdmin`. `calls` records the method and arguments of each call, and `result`
+ * supplies the return value.
+ */
 async function start() {
   const calls: unknown[][] = [];
   const result = vi.fn((): Promise<unknown> => Promise.resolve(CHANGED));

@@ -73,7 +73,7 @@ async function start(nodeId: string, secrets: ClusterSecret[]) {
   return { services, give };
 }
 
-/** Starts all members but the last, and creates a table whose keys need OLD. */
+/** Starts every member except the last, and creates a table whose keys need the `OLD` secret. */
 async function found(...ids: string[]): Promise<void> {
   world = new World(1);
   network = new Network(world);

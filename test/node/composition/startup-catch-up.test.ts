@@ -11,7 +11,7 @@ const members = ["a", "b", "c"].map((nodeId) => ({
 }));
 const bootstrapped = initialTopology({ clusterId: "x", members, partitionCount: 1, replicationFactor: 3 });
 
-/** Node a with one replica, which has caught up with the nodes in `hasCaughtUpWith`. */
+/** Models node `a` with one replica, which has caught up with the nodes in `hasCaughtUpWith`. */
 class World {
   nowMs = 0;
   readonly live = new Set(["b", "c"]);

@@ -174,8 +174,8 @@ describe("what is wrong is said in one line", () => {
       { allowedHosts: entry },
       `allowedHosts = ["${entry}"] (from --allowed-hosts) must be ${descriptionOf("allowedHosts").expected}`,
     ]),
-    // Browsers never send these origins, so the setting would have no effect. The exception is "null", which any page
-    // can send.
+    // These origins are rejected because browsers never send them, so the setting would have no effect. "null" is
+    // rejected because any page can send it.
     ...["app.example", "https://app.example/", "https://app.example:443", "https://App.example", "null"].map(
       (entry): [ConfigSources["flags"], string] => [
         { allowedOrigins: entry },

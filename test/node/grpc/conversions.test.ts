@@ -15,7 +15,7 @@ root.loadSync("covey/v1/database.proto").resolveAll();
 
 const DEPTH_MAX = 3;
 
-/** Generates messages that cover every field that protobuf can distinguish from an absent one. */
+/** Generates messages that exercise every field, using values that protobuf can distinguish from an absent field. */
 function messageOf(type: protobuf.Type, depth = 0): fc.Arbitrary<Record<string, unknown>> {
   if (type.name === "Timestamp") {
     // DynamoDB timestamps have millisecond precision.

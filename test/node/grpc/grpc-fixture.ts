@@ -76,7 +76,7 @@ export async function startFixture(
     runner?: Partial<CallRunnerOptions>;
     /** Defaults to all operations. */
     operations?: string[];
-    /** Defaults to none, as on a node that has no cluster. */
+    /** Defaults to no gate, as on a node that has no cluster. */
     gate?: Omit<GrpcGateOptions, "unauthenticated">;
     tls?: GrpcServerOptions["tls"];
     /** Services to add to the standard ones. */
@@ -163,8 +163,8 @@ export function openPipeline(client: Client): PipelineClient {
     (message: covey.v1.PipelineRequest.$Properties) => pipelineMethod.requestSerialize(message),
     (bytes: Buffer) => pipelineMethod.responseDeserialize(bytes),
   );
-  // A stopping server resets the stream, possibly after the last response. Tests that await a response add their own
-  // listener.
+  // Ignore errors, because a stopping server resets the stream, possibly after the last response. Tests that await a
+  // response add their own listener.
   stream.on("error", () => undefined);
   return stream;
 }

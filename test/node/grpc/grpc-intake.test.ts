@@ -54,7 +54,7 @@ async function leaveOpen(nth: number): Promise<ClientHttp2Stream> {
   return stream;
 }
 
-/** Returns a message prefix that declares `lengthBytes` but contains only `sentBytes`. */
+/** Returns the start of a gRPC message whose prefix declares `lengthBytes`, followed by only `sentBytes` bytes. */
 function begun(lengthBytes: number, sentBytes: number): Buffer {
   const bytes = Buffer.alloc(5 + sentBytes);
   bytes.writeUInt32BE(lengthBytes, 1);

@@ -1,4 +1,4 @@
-/** Tests how much memory non-members can make a member hold. */
+/** Tests how much memory a node that is not a cluster member can tie up on a member. */
 import { connect, type ClientHttp2Stream } from "node:http2";
 import { afterEach, expect, it } from "vitest";
 import { SystemClock } from "../../../core/system.js";

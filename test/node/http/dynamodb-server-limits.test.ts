@@ -113,7 +113,7 @@ describe.each(WAYS)("by %s", (way) => {
     });
 
     it("packed bodies are unpacked only when there is room for what they become", async () => {
-      // One eighth of this is 60 KB.
+      // Unpacked requests may use one eighth of this, or 60 KB.
       const strict = await new Endpoint({ way, memoryBytesMax: 480_000 }).start();
       const send = (body: Buffer): ReturnType<Endpoint["send"]> =>
         strict.send({ headers: { ...signedRequest("GetItem"), "content-encoding": "gzip" }, body });

@@ -14,7 +14,7 @@ import { Endpoint, LIMITS, SIGNED, WAYS, type Reply } from "./endpoint.js";
 import { body, broken } from "./fuzz-bodies.js";
 import { TableName } from "./fuzz-samples.js";
 
-/** Number of runs when no duration is set, so that slow machines get the same coverage. */
+/** Number of runs under `npm test`. It is a fixed count, so that slow machines get the same coverage. */
 const RUNS = 150;
 /** Number of concurrent requests. */
 const ABREAST = 8;
@@ -177,7 +177,7 @@ async function send(endpoint: Endpoint, one: Request): Promise<Reply> {
   }
 }
 
-/** Generates a value once in `times`, and null otherwise. */
+/** Generates a value from `arbitrary` with a probability of 1 in `times`, and null otherwise. */
 function rarely<T>(arbitrary: fc.Arbitrary<T>, times: number): fc.Arbitrary<T | null> {
   return fc.oneof({ weight: times - 1, arbitrary: fc.constant(null) }, { weight: 1, arbitrary });
 }

@@ -45,7 +45,7 @@ export class RawClient {
 
   private constructor(socket: Socket) {
     this.socket = socket;
-    socket.on("error", () => undefined); // A `close` event follows.
+    socket.on("error", () => undefined); // Ignore errors. A `close` event follows.
     socket.on("data", (chunk: Buffer) => {
       this.#received.push(chunk);
       this.#heard();

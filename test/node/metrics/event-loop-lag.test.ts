@@ -12,7 +12,7 @@ it("tells how long the event loop was blocked, once", async () => {
   const polls = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 300));
   await polls();
   await maxSeconds();
-  // Start blocking just after a sample, the worst case for detecting a pause.
+  // Start blocking just after a sample is taken, which is the worst case for detecting a pause.
   await new Promise((resolve) =>
     setTimeout(resolve, 505 - ((performance.now() + 500 - (PHASE_MS % 500)) % 500)),
   );
@@ -20,6 +20,6 @@ it("tells how long the event loop was blocked, once", async () => {
   while (performance.now() < endMs);
   await polls();
   const blocked = await maxSeconds();
-  // The monitor samples at least every 250 ms, so a sample was due in the first 250 ms of the pause.
+  // The monitor samples at least every 250 ms, so it can miss at most the first 250 ms of the pause.
   expect(blocked).toBeGreaterThanOrEqual(0.54);
 });

@@ -1,4 +1,4 @@
-/** Checks our frame encoder and decoder against protobufjs's reading of peer.proto. */
+/** Checks our frame encoder and decoder against protobufjs, using the definitions in peer.proto. */
 import fc from "fast-check";
 import protobuf from "protobufjs";
 import { describe, expect, it } from "vitest";
@@ -159,7 +159,7 @@ describe("frames", () => {
     const bytes = write([{ kind: "control", topic: "t", bytes: Uint8Array.of(1, 2, 3) }]);
     const [message] = read(bytes).messages as [ControlMessage];
     expect(message.bytes.buffer).toBe(bytes.buffer);
-    // It must be a plain Uint8Array, because callers expect `slice` to copy and a Buffer's returns a view.
+    // `bytes` must be a plain Uint8Array. Callers expect `slice` to copy, but on a Buffer it returns a view.
     expect(Buffer.isBuffer(message.bytes)).toBe(false);
   });
 

@@ -25,7 +25,7 @@ const pair = fc.oneof(
 
 const rows = fc.array(fc.record({ key: bytes, value: bytes }), { maxLength: 5 });
 
-/** Most requests are not traced. */
+/** An optional trace context, since most requests are not traced. */
 const trace = fc.option(fc.string({ minLength: 1, maxLength: 60 }), { nil: undefined });
 
 /** Fields common to all messages between replicas. */

@@ -17,7 +17,7 @@ const peers = new PeerGroup();
 afterEach(() => peers.stop());
 
 describe("identities", () => {
-  /** Waits for `a` to receive a goodbye from `b`, and returns the reason. */
+  /** Waits for `a` to receive a goodbye message from `b`, and returns the reason given. */
   async function refusal(a: PeerNode, b: PeerNode): Promise<string> {
     a.setPeers([b]);
     b.setPeers([a]);
@@ -126,7 +126,7 @@ describe("nodes without a cluster", () => {
 });
 
 describe("an unknown peer", () => {
-  /** Opens a raw stream, sends `frames`, and returns the goodbye. */
+  /** Opens a raw stream, sends `frames`, and returns the goodbye message that the node replies with. */
   async function goodbyeTo(target: PeerNode, frames: readonly Buffer[]): Promise<Goodbye | undefined> {
     const client = new Client(target.address, credentials.createInsecure());
     const { path, requestSerialize, responseDeserialize } = PEER_SERVICE.exchange;

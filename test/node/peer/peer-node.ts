@@ -18,7 +18,7 @@ import { TlsAcceptor } from "../../../node/tls/tls-acceptor.js";
 
 export const CLUSTER = "c1";
 
-/** The system clock, except that interval callbacks only run on `beat`. */
+/** The system clock, except that interval callbacks run only when `beat` is called. */
 export class BeatClock extends SystemClock {
   readonly #callbacks = new Set<() => void>();
 
@@ -50,7 +50,7 @@ export class PeerNode {
   readonly clock = new BeatClock();
   readonly transport: PeerTransport;
   readonly received: { from: NodeId; message: PeerMessage }[] = [];
-  /** Warnings and errors. */
+  /** The warnings and errors that the node has logged. */
   readonly logged: { msg: string }[] = [];
   readonly linkChanges: { peer: NodeId; up: boolean }[] = [];
   address = "";
@@ -120,7 +120,7 @@ export class PeerNode {
     this.#server.forceShutdown();
   }
 
-  /** `through` overrides the addresses of individual peers. */
+  /** Sets the node's peers. `through` overrides the addresses of individual peers. */
   setPeers(peers: readonly PeerNode[], through: ReadonlyMap<PeerNode, string> = new Map()): void {
     this.transport.setPeers(
       new Map(

@@ -20,7 +20,7 @@ it("replaces a connection that has gone silent", async () => {
   await expect.poll(ask, { timeout: 5_000 }).toMatchObject({ own });
 
   proxy.hang();
-  // Shorten each request's deadline.
+  // Set the clock back, so that each request's deadline expires sooner.
   const early = vi.spyOn(clock, "wallMs").mockImplementation(() => Date.now() - 980);
   for (let i = 0; i < 5; i++) expect(await ask()).toBe("later");
   early.mockRestore();

@@ -12,7 +12,7 @@ import type { NodeTls } from "../../../node/tls/node-tls.js";
 export const DAY_MS = 24 * 3_600_000;
 export const SILENT = pino({ level: "silent" });
 
-/** Returns certificates that match the store id of a `PeerNode` with this id. */
+/** Returns certificates for the `PeerNode` with this id, including its store id. */
 export function certificatesOf(
   nodeId: string,
   secrets: ClusterSecrets,

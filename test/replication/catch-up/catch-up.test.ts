@@ -20,7 +20,7 @@ import {
 } from "../../simulator/world/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
-/** Keeps so little log that even a short outage requires a snapshot, sent in many chunks. */
+/** Settings that keep so little log that even a short outage requires a snapshot, sent in many chunks. */
 const SHORT_LOG: Partial<ReplicationSettings> = {
   logBytesKept: 500,
   hintBytesMax: 1_000,
@@ -378,8 +378,8 @@ describe("a transfer", () => {
 
 describe("a replica without a vote that had promised itself more than its peers reach", () => {
   /**
-   * Quarantines the replica as if it had accepted entries under its own ballot, so that it needs a copy with a higher
-   * ballot.
+   * Quarantines the replica as if it had accepted entries under its own ballot. To regain its vote, it then needs a
+   * snapshot with a higher ballot.
    */
   function loseVote(node: SimulatedNode, round: number): void {
     const replica = node.driver.replicaOf(0)!;
@@ -388,7 +388,7 @@ describe("a replica without a vote that had promised itself more than its peers 
     replica.quarantine(new Error("for a test"));
   }
 
-  /** Hides all progress reports except the leader's (n1), so that copies are requested from it. */
+  /** Hides all progress reports except those of the leader, n1, so that replicas request snapshots from n1. */
   function onlyFirstTells(cluster: SimulatedCluster): void {
     cluster.network.tap = (from, _to, message): void => {
       if (message.kind === "digest" && from !== "n1")
@@ -413,7 +413,9 @@ describe("a replica without a vote that had promised itself more than its peers 
     await scene.world.run(scene.world.nowMs + 20_000, () => asks);
     expect(asks).toBe(true);
 
-    /** Returns the nodes that are asked to take over after `from` reports its promise to `promisedTo`. */
+    /**
+     * Returns the nodes that are asked to take over after `from` reports that it has promised a ballot to `promisedTo`.
+     */
     const asked = async (from: string, promisedTo: string, ballot = question): Promise<string[]> => {
       const promised: Ballot = { round: 77, nodeId: promisedTo, boot: 1 };
       const askedNodes: string[] = [];
@@ -467,7 +469,7 @@ describe("a replica without a vote that had promised itself more than its peers 
     onlyFirstTells(cluster);
     const { promised, isLeading } = n1!.driver.replicaOf(0)!.consensus;
     expect(isLeading).toBe(true);
-    // Each of these two would ask the other first.
+    // Take the vote from n2 and n3, each of which would normally ask the other first.
     for (const node of [n2!, n3!]) loseVote(node, promised.round);
     await world.run(world.nowMs + 40_000);
     expect(cluster.nodes.map(({ driver }) => driver.replicaOf(0)!.consensus.canVote)).toEqual(

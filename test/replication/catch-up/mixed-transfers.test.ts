@@ -58,7 +58,7 @@ async function next(isWanted: (message: PeerMessage) => boolean): Promise<Envelo
   return found;
 }
 
-/** Stalls the next transfer's first sync for six seconds, and changes all rows in the meantime. */
+/** Stalls the next transfer's first disk sync for six seconds, and changes all rows in the meantime. */
 async function stallFirstChunk(): Promise<Envelope> {
   const request = await next(isRequest);
   n3.disk.slowness = 6_000;
@@ -139,7 +139,8 @@ test("the last chunk for a replica that was closed does not finish its successor
   await world.within(1_000, n3.driver.dropData(0));
   await reconfigure(3, ["n3"]);
   const { to: source } = await next(isRequest);
-  // A chunk carries the epoch in effect after its rows were read, not the epoch of its request.
+  // Deliver the old chunk with the current epoch. A real chunk carries the epoch in effect after its rows were read,
+  // not the epoch of its request.
   n3.driver.onMessage(source, { ...message, ...replica().consensus.header });
   await expectOneSnapshot();
 });

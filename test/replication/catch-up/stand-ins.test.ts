@@ -31,7 +31,7 @@ class Scene {
     return this.nodes[3];
   }
 
-  /** Entries that the fourth node keeps for the third. */
+  /** Number of entries that the stand-in (n4) holds for n3. */
   get kept(): number {
     return this.standIn.driver.standInHints().get("n3")?.entries ?? 0;
   }
@@ -53,7 +53,7 @@ class Scene {
     }
   }
 
-  /** Crashes the third node so that it misses ten writes. The last one writes 109. */
+  /** Crashes the third node so that it misses ten writes. The last of them writes the value 109. */
   async missTen(): Promise<void> {
     await this.cluster.start();
     await this.pass(200);
@@ -112,7 +112,7 @@ describe("a stand-in", () => {
     expect(await scene.read(third, "k9")).toBe(109);
     const { entriesCaughtUp, transfersBegun } = third.driver.handoff;
     expect(transfersBegun).toBe(0);
-    // The node may also have missed system group entries.
+    // There may be more than ten, because the node may also have missed system group entries.
     expect(entriesCaughtUp).toBeGreaterThanOrEqual(10);
     expect(scene.standIn.driver.handoff.entriesHandedOver).toBe(entriesCaughtUp);
     // A replica and its stand-in do not form a majority.

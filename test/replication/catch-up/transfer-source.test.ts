@@ -1,6 +1,6 @@
 /**
- * A source serves at most two snapshots concurrently. Here two receivers request their first chunk and go silent, and
- * then a third one asks.
+ * A node serves at most two snapshots concurrently. In these tests, two receivers request their first chunk and go
+ * silent, and then a third receiver requests a snapshot.
  */
 import { beforeEach, expect, test } from "vitest";
 import { SimulatedCluster } from "../../simulator/cluster.js";

@@ -11,8 +11,8 @@ import { World } from "../../simulator/world/world.js";
 const THREE: Configuration = { epoch: 1, voters: [["a", "b", "c"]], learners: ["d"] };
 
 /**
- * Feeds in replies written as "<node><applied>/<last>", in arrival order. Returns the node whose result is used, or
- * else the outcome's kind.
+ * Adds replies to a quorum read in the order given, each written as "<node><applied>/<last>". Returns the node whose
+ * result is used, or else the kind of outcome.
  */
 function outcomeOf(replies: string, configuration = THREE): QuorumReadOutcome["kind"] | string {
   const read = new QuorumRead(configuration);
@@ -39,7 +39,7 @@ describe("a quorum read (R8)", () => {
   });
 
   it("does not return a result older than an entry that may be committed", () => {
-    // Entry 7 may have been acknowledged, with a and c as its majority and only c knowing it.
+    // Entry 7 may have been committed by a and c and acknowledged to the client, with only c knowing about the commit.
     expect(outcomeOf("a6/7 b6/6")).toBe("open");
     expect(outcomeOf("a6/7 b6/7")).toBe("open");
     expect(outcomeOf("a6/7 b6/7 c6/6")).toBe("pending");
@@ -202,7 +202,8 @@ describe("strong reads whose replies exceed the links' bandwidth", () => {
     }
     expect(lost).toBe(true);
     expect(replica.driver.quorumReads.begun).toBe(0);
-    // The leader could be cut off from just this partition's voters.
+    // This read must still fall back to a quorum, because the leader could be cut off from only this partition's
+    // voters.
     expect(decodeRead(await scene.world.within(500, late))).toEqual([1]);
     expect(replica.driver.quorumReads).toMatchObject({ begun: 1, replied: 1 });
   });

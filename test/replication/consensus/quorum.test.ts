@@ -22,7 +22,7 @@ const configuration: fc.Arbitrary<Configuration> = fc
   )
   .map((sets) => ({ epoch: 1, voters: sets, learners: [] }));
 
-/** Naive reference model. Returns the highest number that a majority of every set has reached. */
+/** Naive reference model. Returns the highest number that a majority of each voter set has reached. */
 function slowReached({ voters: sets }: Configuration, reached: ReadonlyMap<string, number>): number {
   for (let number = 10; number > 0; number--) {
     const majority = (set: readonly string[]): boolean =>

@@ -167,7 +167,10 @@ export class RandomSchedule {
     this.#group.at(nodeId, (replica) => replica.configure(this.#newest, this.#group.nowMs));
   }
 
-  /** Advances to the next configuration once a quorum has persisted the current one and its OPEN is committed (R30). */
+  /**
+   * Advances to the next configuration once a quorum has persisted the current one and an OPEN entry has been committed
+   * under it (R30).
+   */
   #goOn(): void {
     const { epoch } = this.#newest;
     const replica = (nodeId: string): Replica => this.#group.replica(nodeId);

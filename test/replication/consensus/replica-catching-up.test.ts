@@ -66,7 +66,7 @@ describe("catching up (R9)", () => {
     group.isolate("c");
     group.campaign("a");
     group.settleUntil(() => group.inFlight.some(is("fetched")));
-    // Meanwhile c was elected with b's vote. Node a learns this from c before b's old log arrives.
+    // Meanwhile, c was elected with b's vote. Node `a` learns this from c before b's old log arrives.
     group.at("a", (replica) => replica.receive("c", caughtUp("1open 1x 9open 9y 9z"), 0));
     group.deliver(is("fetched", "b", "a"));
     expect(group.replica("a").isLeading).toBe(false);

@@ -116,7 +116,10 @@ describe("applying (R5)", () => {
   });
 });
 
-/** Node a has proposed x but not persisted it. Nodes b and c have, and their replies are in flight. */
+/**
+ * Returns a group in which node `a` has proposed x but not persisted it yet. Nodes `b` and `c` have persisted it, and
+ * their replies are in flight.
+ */
 function acceptedByFollowers(): ReplicaGroup {
   const group = new ReplicaGroup(THREE);
   group.elect("a");

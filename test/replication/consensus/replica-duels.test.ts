@@ -93,7 +93,7 @@ describe("a duel (R12)", () => {
     // Lose the first handover message.
     group.drop(is("takeOver"));
     group.at("a", (replica) => replica.abdicate("b", group.nowMs));
-    // Node a's disk hangs, so discard its writes and the messages that depend on them.
+    // Simulate a hung disk on node `a` by discarding its writes and the messages that depend on them.
     group.settleUntil(
       () => group.replica("b").isOpen,
       () => (group.member("a").writes.length = 0) === 0,

@@ -1,5 +1,6 @@
 /**
- * Tests elections. A candidate adopts one complete log (R2), and nothing counts as committed until its OPEN is (R3).
+ * Tests elections. A candidate adopts one complete log (R2), and no entry counts as committed until the new leader's
+ * OPEN entry is committed (R3).
  */
 import { describe, expect, it } from "vitest";
 import type { Fetched } from "../../../replication/consensus/messages.js";
@@ -123,11 +124,11 @@ describe("opening a ballot (R3)", () => {
   it("an old entry on a majority does not count until OPEN is committed (Raft, figure 8)", () => {
     const group = new ReplicaGroup(THREE, { settings: { acceptBytesMax: 1 } });
     group.elect("a");
-    // Only a has x.
+    // Only node `a` receives entry x.
     group.isolate("a");
     group.propose("a", "x");
     group.settle();
-    // c becomes leader, but its OPEN reaches no other node.
+    // Node `c` becomes leader, but its OPEN entry reaches no other node.
     group.advance(SILENCE_MS);
     group.campaign("c");
     group.settleUntil(() => group.replica("c").isLeading);
@@ -135,7 +136,7 @@ describe("opening a ballot (R3)", () => {
     group.persist("c");
     group.drop();
     expect(group.log("c")).toBe("1open 2open");
-    // a becomes leader again and replicates x to a majority, but not its OPEN yet.
+    // Node `a` becomes leader again and replicates x to a majority, but has not replicated its OPEN entry yet.
     group.isolate("c");
     group.restart("a");
     group.advance(SILENCE_MS);
@@ -148,7 +149,7 @@ describe("opening a ballot (R3)", () => {
     expect(group.replica("a").openIndex).toBe(3);
     expect(group.replica("a").commitIndex).toBeLessThan(2);
     expect(group.applied("a")).not.toContain("x");
-    // So c can become leader again and safely discard x.
+    // Since x is not committed, node `c` can become leader again and safely discard it.
     group.drop();
     group.isolate("a");
     group.restart("c");

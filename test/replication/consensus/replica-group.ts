@@ -35,7 +35,7 @@ interface Write {
   readonly sendAfterWrite: readonly Outgoing[];
 }
 
-/** A replica between two restarts, and its persistent disk. */
+/** One run of a replica, from start to restart, together with its persistent disk. */
 export class Member {
   readonly replica: Replica;
   disk: Disk;
@@ -165,7 +165,7 @@ export class ReplicaGroup {
     this.#start(nodeId, replica.configuration, disk, boot + 1);
   }
 
-  /** Makes a node the leader, with its ballot open. */
+  /** Elects a node as leader and commits its OPEN entry. Throws if the election fails. */
   elect(nodeId: NodeId): void {
     this.campaign(nodeId);
     this.settle();
@@ -179,7 +179,7 @@ export class ReplicaGroup {
 
   // Inspection
 
-  /** Formats a node's log as each entry's ballot round and content. */
+  /** Formats a node's log as text, showing each entry's ballot round and content. */
   log(nodeId: NodeId): string {
     const { tail } = this.replica(nodeId);
     return asText(tail.slice(tail.baseIndex + 1, Infinity));
@@ -197,8 +197,8 @@ export class ReplicaGroup {
   }
 
   /**
-   * Delivers the oldest message, or else persists a write, or else sends a pending commit notice. Returns false if
-   * there was nothing to do.
+   * Takes the first available action: deliver the oldest message, persist a write, or send a pending commit notice.
+   * Returns false if there was nothing to do.
    */
   #step(which: (envelope: Envelope) => boolean): boolean {
     if (this.inFlight.some(which)) {
@@ -274,7 +274,7 @@ export function logOf(text: string, nodeId: NodeId = "z"): LogEntry[] {
   });
 }
 
-/** Returns a disk with this log, promised to the ballot of its last entry. */
+/** Returns a disk that holds this log and a promise for the ballot of its last entry. */
 export function diskOf(text: string): Disk {
   const log = logOf(text);
   return { promised: log.at(-1)!.ballot, log };

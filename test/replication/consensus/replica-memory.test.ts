@@ -41,7 +41,8 @@ describe("the log in memory", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     propose(group, "x", "y");
-    // Only b has z, and it loses its commit index, so any part of its log could be wrong.
+    // Node `b` is the only follower that receives z. It then restarts and loses its commit index, so any part of its
+    // log could be wrong.
     group.isolate("a", "b");
     group.propose("a", "z");
     group.deliver(is("accept", "a", "b"));
@@ -112,7 +113,7 @@ describe("the log in memory", () => {
   });
 });
 
-/** Proposes entries and waits until all reachable replicas have applied them and heard each other's progress. */
+/** Proposes entries and waits until all reachable replicas have applied them and learned of each other's progress. */
 function propose(group: ReplicaGroup, ...contents: string[]): void {
   for (const content of contents) {
     group.propose("a", content);

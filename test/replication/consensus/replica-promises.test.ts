@@ -1,4 +1,7 @@
-/** Tests promises (R1). A voter promises durably, to one ballot at a time, and never to a lower ballot afterwards. */
+/**
+ * Tests promises (R1). A voter makes each promise durable, promises one ballot at a time, and never promises a lower
+ * ballot afterwards.
+ */
 import { describe, expect, it } from "vitest";
 import { BALLOT_NONE, compareBallots, type Ballot } from "../../../core/ballot.js";
 import type { Accept } from "../../../replication/consensus/messages.js";

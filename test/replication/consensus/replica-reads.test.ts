@@ -63,7 +63,7 @@ describe("a strong read (R7)", () => {
     group.at("a", (replica) => replica.requestRead(1, 0));
     group.deliver(is("confirm", "a", "b"));
     group.drop(is("confirm"));
-    // a loses its ballot and acquires a new one while the old reply is still in flight.
+    // Node `a` loses its ballot and acquires a new one while the old reply is still in flight.
     group.at("a", (replica) => replica.forget());
     group.restart("a");
     group.at("a", (replica) => replica.campaign(group.nowMs, { skipPreVote: true }));

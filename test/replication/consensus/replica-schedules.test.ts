@@ -19,7 +19,7 @@ const JOINT: Configuration = {
   learners: [],
 };
 
-/** d replaces a, and then a replaces b. */
+/** A sequence of configurations in which node `d` replaces `a`, and then `a` replaces `b`. */
 const MOVES: readonly Configuration[] = [
   { epoch: 1, voters: [["a", "b", "c"]], learners: ["d"] },
   {

@@ -137,7 +137,7 @@ describe("hints", () => {
     const away = scene.cluster.nodes[2]!;
     await scene.addMany("a", 5);
     await scene.pass(8_000);
-    // Every replica has these entries, so they are kept as a reserve and do not count as hints.
+    // Every replica already has these entries, so they do not count as hints, although the log still keeps them.
     expect(scene.log.firstIndex).toBe(1);
     expect(scene.node.driver.oldestHintAgeMs()).toBe(0);
     away.crash({ powerCut: false });
@@ -284,7 +284,8 @@ describe("an operation whose entry was trimmed", () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     for (const hours of [5, -9, 0]) {
       scene.node.skew.wallOffsetMs += hours * 3_600_000;
-      // After a clock jump, a node briefly rejects requests that may have been delayed by it.
+      // Wait briefly, because a node treats a clock jump as a possible suspension and rejects requests that may have
+      // been delayed by it.
       await scene.pass(500);
       const before = await scene.add(`early ${hours}`);
       await scene.addMany(`later ${hours}`, 80);

@@ -108,7 +108,7 @@ describe("the table of operations", () => {
     expect([3, 4, 5].map((index) => isKnown(table, index))).toEqual([true, false, false]);
     table.add(operation(4, "another"));
     expect(table.find("another")?.known).toMatchObject({ operationId: "another", index: 4 });
-    // The new operation arrived later than the one it replaced, so it expires later.
+    // The new operation arrived later than the one it replaced, so it must expire later.
     table.expire(5_000);
     table.expire(1_000 + WINDOW_MS);
     expect(table.find("another")?.index).toBe(4);
@@ -174,7 +174,8 @@ describe("the table of operations", () => {
           }
           for (const [at, { receivedMs }] of model) {
             const found = table.find(`${at} at ${receivedMs}`);
-            // Arrival times are only known to the nearest `expire` call, so an operation may be kept longer.
+            // Arrival times are only as precise as the `expire` calls, so an operation may be kept for longer than the
+            // window.
             if (nowMs - receivedMs < WINDOW_MS) expect(found?.index).toBe(at);
             else if (found === undefined) expect(table.mayHaveLostWrites(receivedMs)).toBe(true);
           }

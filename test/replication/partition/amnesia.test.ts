@@ -78,8 +78,8 @@ describe("a replica that forgot a write which was committed with its help", () =
     await cluster.startNode(n1);
     await cluster.startNode(n2);
     await world.run(world.nowMs + 20_000);
-    // Two of the three have lost their promises. They form a majority, so the third may never have seen what they
-    // promised.
+    // Two of the three nodes have lost their promises, and neither may vote. Together they form a majority, so the
+    // third node may never have seen what they promised.
     expect([n1, n2, n3].map((node) => replicaOf(node).canVote)).toEqual([true, false, false]);
     await expect(read(n1)).rejects.toThrow();
   });
@@ -94,7 +94,8 @@ test("a leader that has forgotten something gives way, though its links are up, 
   const put = (through: SimulatedNode, value: number): Promise<Uint8Array> =>
     through.driver.write(0, encodeCommand({ kind: "put", key: "k", value }), {});
   for (let i = 0; i < WRITES; i++) await world.within(8_000, put(n1, i));
-  // The others accept one more entry, but n1 never gets their replies. It commits only once one of them leads.
+  // The other nodes accept one more entry, but n1 never gets their replies. The entry is only committed once one of
+  // them becomes leader.
   for (const other of ["n2", "n3"]) cluster.network.cut(other, "n1", true);
   put(n1, 1_000).catch(() => undefined);
   await world.run(world.nowMs + 100);
@@ -127,7 +128,7 @@ test("two replicas of five that have forgotten what they promised do not wait fo
   );
 });
 
-/** A replica on node a that has lost its state, and the messages it has sent. */
+/** A replica on node `a` that has lost its state. Records the messages that it sends. */
 class Forgetful {
   readonly sent: { readonly to: string; readonly message: PeerMessage }[] = [];
   voters: readonly string[] = ["a", "b", "c"];
@@ -159,7 +160,7 @@ class Forgetful {
     return this.#memory.recover();
   }
 
-  /** Delivers a voter's reply to `question`, by default the one that this replica asked. */
+  /** Delivers a voter's reply to `question`, which defaults to the query that this replica sent. */
   hear(from: string, promised: Ballot, end: Applied, question = this.#question): void {
     const about = { kind: "promised", partition: 0, epoch: 1, ballot: question, granted: false } as const;
     const log = { lastBallot: end.ballot, lastIndex: end.index, commitIndex: 0 };

@@ -7,7 +7,7 @@ import type { SimulatedNode } from "../../simulator/node.js";
 import { decodeRead, encodeCommand, encodeRead } from "../../simulator/world/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
-/** Long enough that a replica can only learn of a commit in time by asking for it. */
+/** Delays commit notices and digests for so long that a replica can only learn of a commit in time by asking for it. */
 const settings: Partial<ReplicationSettings> = { tellCommitMs: 5_000, digestMs: 5_000 };
 
 describe("an eventual read (R37)", () => {
@@ -105,7 +105,7 @@ describe("an eventual read (R37)", () => {
   });
 
   it("shows what its session has written through another node", async () => {
-    // n2 receives no entries. n4 is not a replica, and may forward to any of them.
+    // Cut n2 off from new entries. n4 is not a replica, so it may forward the read to any replica, including n2.
     cluster.network.cut("n1", "n2", true);
     let writtenTo = 0;
     const session: Session = { writtenTo: () => writtenTo, wrote: (_, index) => (writtenTo = index) };
@@ -146,7 +146,7 @@ describe("an eventual read (R37)", () => {
   });
 
   it("is served by the leader when the replica lacks a write that the node has acknowledged", async () => {
-    // n2 receives no entries. n4 is not a replica, and may forward to any of them.
+    // Cut n2 off from new entries. n4 is not a replica, so it may forward the read to any replica, including n2.
     cluster.network.cut("n1", "n2", true);
     await put(3, 1);
     for (let i = 0; i < 20; i++) expect((await read(3)).value).toBe(1);

@@ -11,7 +11,10 @@ import { World } from "../../simulator/world/world.js";
 
 const [OLD, ACKNOWLEDGED, LATER] = [1, 2, 3];
 
-/** `elections` is how many times n1 first restarts and acquires a new ballot. n3 loses those promises too. */
+/**
+ * Sets up a cluster in which n3 has lost `writes` committed writes. Beforehand, n1 restarts and acquires a new ballot
+ * `elections` times, and n3 loses those promises too.
+ */
 async function lostOnN3(writes: number, elections = 0) {
   const world = new World(1);
   const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });

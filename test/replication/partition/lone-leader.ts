@@ -49,7 +49,7 @@ export class Leader {
   /** While true, every row is a cache hit. */
   isCached = false;
   loadedKeys = 0;
-  /** Number of times the pipeline has requested a turn. */
+  /** Number of times the pipeline has asked to be woken up. */
   wakes = 0;
   readonly bugs: unknown[] = [];
   readonly #store = new Map<string, Uint8Array>();
@@ -82,7 +82,7 @@ export class Leader {
     );
   }
 
-  /** Acquires the ballot, commits its OPEN and makes it visible. */
+  /** Acquires the ballot, then commits its OPEN entry and makes that entry visible. */
   async open(): Promise<void> {
     this.consensus.campaign(0, { skipPreVote: true });
     await this.turn();

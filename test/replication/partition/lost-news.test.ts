@@ -41,8 +41,8 @@ test("a node whose own replica is incomplete, and knows only a leader that is go
   const [a, b] = cluster.nodes as [never, never] as unknown as typeof cluster.nodes;
   await world.within(2_000, a!.driver.write(1, put(1), {}));
   expect(a!.driver.leaderOf(1)).toBe("n2");
-  // Let the third replica apply the write. The first only regains its vote from a copy that covers everything it may
-  // have accepted.
+  // Let the third replica apply the write. Node `a` cannot vote again until it installs a snapshot containing every
+  // entry it might have accepted.
   await world.run(world.nowMs + 3_000);
   a!.crash({ powerCut: false });
   b!.crash({ powerCut: false });

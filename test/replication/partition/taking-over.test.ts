@@ -40,7 +40,7 @@ test("a candidate whose source has trimmed what it asked for does not lead witho
 test("a candidate's own promise counts only when the write that holds it is durable", () => {
   const alone = replica(["n1"], { commitIndex: 0, promised: BALLOT_NONE });
   alone.campaign(0, { skipPreVote: true });
-  alone.persisted(0, 0); // an earlier write
+  alone.persisted(0, 0); // an earlier write becomes durable
   expect(alone.isLeading).toBe(false);
   alone.persisted(alone.takeOutput().write!.mark, 0);
   expect(alone.isLeading).toBe(true);

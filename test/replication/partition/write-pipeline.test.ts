@@ -58,7 +58,8 @@ describe("a write at the leader", () => {
     await leader.finish();
     const third = leader.add("x");
     await leader.turn();
-    // The fourth write reuses the third's store read, and the third has been applied by then.
+    // The fourth write reuses the third write's store read, but the third write is applied before the fourth is
+    // evaluated.
     const fourth = leader.add("x");
     leader.load();
     await leader.finish();

@@ -85,7 +85,7 @@ describe("a request at the leader", () => {
     for (const other of ["n2", "n3"]) cluster.network.cut(other, "n1", true);
     const requests = [begin()];
     await world.run(world.nowMs + 20);
-    // This request arrives in the last turn, which never completes.
+    // This request arrives in the node's last event loop turn, which never completes.
     requests.push(begin());
     const ends = endOf(Promise.allSettled(requests), 60_000);
     await n1.stop();

@@ -38,7 +38,7 @@ test("a delayed attempt does not write after its operation has returned a negati
   const replied = decodeResult(await world.within(8_000, n3.driver.write(0, change, { operationId: "op" })));
   expect(replied).toEqual({ applied: false, before: 1 });
 
-  // Now the condition would hold.
+  // Change the value so that the delayed attempt's condition would now hold.
   await world.within(2_000, n2.driver.write(0, put(5), {}));
   cutOff(false);
   await world.run(world.nowMs + 12_000);

@@ -117,7 +117,7 @@ test("a retry that the state machine transiently refuses gets its reply immediat
     },
   });
   const replied = driver.write(0, put(2), RETRY).catch((error: unknown) => error);
-  // Waiting would tie up one of the node's limited request slots.
+  // The reply must come immediately, because waiting would tie up one of the node's limited request slots.
   expect(await world.within(500, replied)).toMatchObject({
     code: "InternalServerError",
     outcome: "unknown",

@@ -107,7 +107,7 @@ describe("a corrupt record, found when its node starts", () => {
     const fixture = await threeNodes(2);
     const { world, cluster, network } = { ...fixture, network: fixture.cluster.network };
     const { nodes } = fixture;
-    // n1's proposal reaches only n3. It is accepted there, but no node learns that it is committed.
+    // n1's proposal reaches only n3. n3 accepts it, but no node learns that it is committed.
     network.cut("n1", "n2", true);
     network.cut("n3", "n1", true);
     const lost = nodes[0].driver.write(0, encodeCommand({ kind: "put", key: "k0", value: 7 }), {});
@@ -119,7 +119,7 @@ describe("a corrupt record, found when its node starts", () => {
     await flipBit(world, nodes[2], { family: 0, key: logKey(12), bit: 37 });
     await cluster.startNode(nodes[2]);
     await world.run(world.nowMs + 10_000);
-    // n2 has applied one entry less than n3 may have accepted, so a copy from n2 must not restore n3's vote.
+    // n2 has applied one entry fewer than n3 may have accepted, so a snapshot from n2 must not restore n3's vote.
     expect(replicaOf(nodes[1]).commitIndex).toBe(COUNT + 1);
     expect(replicaOf(nodes[2]).canVote).toBe(false);
     await cluster.startNode(nodes[0]);
@@ -196,7 +196,7 @@ test("a leader that lost its vote is not waited for: the partition serves, and t
   const { world, nodes } = fixture;
   const leader = nodes.find((node) => replicaOf(node).isLeading)!;
   const others = [0, 1, 2].filter((i) => nodes[i] !== leader);
-  // The replica believes it accepted entries that no other node has, so only new writes can unblock it.
+  // Make the replica believe that it accepted entries that no other node has, so that only new writes can unblock it.
   const { lastIndex, lastBallot } = replicaOf(leader);
   leader.driver.replicaOf(0)!.catchUp.needTransfer({ index: lastIndex + 2, ballot: lastBallot });
   leader.driver.replicaOf(0)!.quarantine(new Error("for a test"));

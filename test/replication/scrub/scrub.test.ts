@@ -109,7 +109,7 @@ describe("a scrub of healthy replicas", () => {
     await fixture.world.run(fixture.world.nowMs + 60_000);
     const scrubs = fixture.nodes.map(({ driver }) => driver.counters.scrubs);
     const total = scrubs.reduce((sum, count) => sum + count, 0);
-    // Two partitions and the system group, about three times each.
+    // The two partitions and the system group are each scrubbed about three times.
     expect(total).toBeGreaterThanOrEqual(6);
     expect(total).toBeLessThanOrEqual(12);
   });
@@ -223,7 +223,7 @@ describe("a row that one replica holds wrong", () => {
   });
 
   test("is left as it is when it was written again since it was compared", async () => {
-    // Slow enough to leave time between the comparison and the repair.
+    // Scrub slowly enough to leave time between the comparison and the repair.
     const fixture = await threeNodes(21, { scrubBytesPerSecond: 50 });
     const { world, nodes } = fixture;
     await fill(fixture, 30);

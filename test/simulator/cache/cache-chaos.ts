@@ -23,7 +23,7 @@ const COLLECTIONS = [0xfe, 0xff];
 const SUFFIXES = [[], [0], [1], [1, 0], [1, 1], [2], [0xff], [0xff, 0xff]];
 const FAMILIES = [0, 0, 0, 1];
 const BUDGETS = [1_024, 3_072, 16_384];
-/** The last size is too large for the smaller budgets. */
+/** Value sizes to choose from. The last one is too large to be cached under the smaller budgets. */
 const VALUE_BYTES = [0, 4, 4, 4, 12, 40, 300];
 const CLIENTS = 4;
 const STEPS = 150;
@@ -72,7 +72,7 @@ class CacheChaos {
     const family = this.#pick(FAMILIES);
     const draw = this.#world.random.next();
     this.#world.trace(`${draw}`);
-    // The caller owns the returned buffer, so overwriting it must not affect the cache.
+    // Overwrite the returned buffer. The caller owns it, so this must not affect the cache.
     if (draw < 0.15) return (await store.get(family, this.#key()))?.fill(0);
     if (draw < 0.25) return store.getMany(family, [this.#key(), this.#key()]);
     if (draw < 0.7) return store.scan(family, this.#range());

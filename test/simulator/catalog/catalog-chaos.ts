@@ -19,7 +19,10 @@ import { World } from "../world/world.js";
 import { TABLE_NAME, TableClients } from "./table-clients.js";
 import { Incarnation, TableHistory } from "./table-history.js";
 
-/** Initial phase in which the absent node is the only fault. Few deletions finish once other faults are active. */
+/**
+ * Duration of the initial phase, in which the only fault is the node that misses each change. Few table deletions
+ * finish once the other faults are active.
+ */
 const CALM_MS = 8_000;
 const CHAOS_MS = 10_000;
 const HEALED_MS = 4_000;
@@ -110,7 +113,7 @@ class RecreatingWorkload {
       await this.#delete(table);
       table = await this.#create();
       while (!absent.isUp) await this.#world.sleep(1);
-      // A frozen node receives these requests when it resumes.
+      // Send every kind of request to the absent node. If it is frozen, it receives them when it resumes.
       const requests = this.#clients.requests(absent, table).map((request) => request());
       await Promise.race([Promise.all(requests), this.#world.sleep(backMs - this.#world.nowMs + 1_000)]);
       requests.forEach((request) => this.#inBackground(request));
@@ -140,7 +143,10 @@ class RecreatingWorkload {
     await this.#repeat("DeleteTable", { TableName: TABLE_NAME }, "ResourceNotFoundException");
   }
 
-  /** Creates and populates the next table. Its number is stored in its items and as its read capacity. */
+  /**
+   * Creates and populates the next table. The table's number is stored in each item and used as the table's read
+   * capacity, so that responses show which table they came from.
+   */
   async #create(): Promise<Incarnation> {
     const number = this.#history.all.length + 1;
     const table = new Incarnation(number, this.#random.next() < 0.25 ? "b" : "a");
@@ -164,8 +170,8 @@ class RecreatingWorkload {
   }
 
   /**
-   * Retries a request until it succeeds or fails with `doneCode`, which shows that an earlier attempt finished.
-   * DeleteTable always waits for `doneCode`.
+   * Retries a request until it succeeds or fails with `doneCode`, which shows that an earlier attempt took effect.
+   * DeleteTable is repeated even after it succeeds, until it fails with `doneCode`.
    */
   async #repeat(operation: string, input: object, doneCode?: string): Promise<void> {
     for (;;) {

@@ -11,7 +11,10 @@ import type { Incarnation, TableHistory } from "./table-history.js";
 export const TABLE_NAME = "Recreated";
 const TableName = TABLE_NAME;
 const ConsistentRead = true;
-/** A node that has waited this long for the system group may consider itself cut off (F5). Allows for a fast clock. */
+/**
+ * A node that has waited this long for the system group may conclude that it is cut off (F5). The value includes a
+ * margin for a clock that runs fast.
+ */
 const CUT_OFF_MS = 7_000;
 
 /** The response fields that the checks use. */

@@ -1,6 +1,6 @@
 /**
- * Tracks the successive tables with one name and checks responses against them (F1 to F5). All times are simulation
- * time.
+ * Tracks the series of tables that are created under the same name, and checks responses against that history (F1 to
+ * F5). All times are in simulation time.
  */
 import type { ErrorCode } from "../../../core/errors.js";
 import { InvariantViolation } from "../../checkers/violation.js";
@@ -9,7 +9,10 @@ import { InvariantViolation } from "../../checkers/violation.js";
 export class Incarnation {
   createSentMs = Infinity;
   createdMs = Infinity;
-  /** When the last of its fixed items was acknowledged. */
+  /**
+   * When the last of the table's initial items was acknowledged. Every table is populated with the same keys right
+   * after it is created.
+   */
   filledMs = Infinity;
   deleteSentMs = Infinity;
   readonly number: number;
@@ -45,8 +48,8 @@ export class TableHistory {
   }
 
   /**
-   * Checks a read. For each requested fixed item, `numbers` holds the number of the table it came from, or undefined if
-   * the item was missing.
+   * Checks a read of the table's initial items. `numbers` has one element per requested item: the number of the table
+   * that the item came from, or undefined if the item was missing.
    */
   checkRead({ what, calledMs, returnedMs }: Observation, numbers: readonly (number | undefined)[]): void {
     const mayBeMissing = this.all.some((one) => one.createSentMs <= returnedMs && calledMs <= one.filledMs);
@@ -61,7 +64,10 @@ export class TableHistory {
     }
   }
 
-  /** Checks the rejection of a request that is valid for `table` and was sent after `table` was created. */
+  /**
+   * Checks that an error is acceptable for a request that is valid for `table` and was sent after `table` was created.
+   * The error must be transient, unless the table's deletion has begun.
+   */
   checkRefusal({ what, returnedMs }: Observation, table: Incarnation, code: ErrorCode): void {
     if (NO_VERDICT.has(code) || table.deleteSentMs <= returnedMs) return;
     throw new InvariantViolation("F3", `${what} is valid, but got ${code}`);

@@ -56,7 +56,8 @@ export class ActivationCheck {
           ).S!,
         );
     }
-    // Rows may legitimately be missing if the index was deleted or an unsafe recovery discarded log entries.
+    // Skip the check if the index was deleted or an unsafe recovery discarded log entries. In both cases, rows may
+    // legitimately be missing.
     const { table } = this.#cluster.databaseOf(node).tables.byName(SIMULATED_TABLE) ?? {};
     const isThere =
       table !== undefined &&

@@ -34,7 +34,7 @@ export class ChangeFaults {
     this.#isHealed = true;
   }
 
-  /** Await this before asking `node` to change the indexes. */
+  /** Injects the faults that precede an index change. Await this before asking `node` to make the change. */
   async before(node: SimulatedNode): Promise<void> {
     if (this.#isHealed) return;
     const { world, nodesUp } = this.#cluster;

@@ -15,7 +15,10 @@ import { request } from "../request.js";
 import type { World } from "../world/world.js";
 import { DatabaseLayer, type DatabaseLayerOptions, type RunningDatabase } from "./database-layer.js";
 
-/** The database's checksums cover all data that replication does not checksum itself. */
+/**
+ * Key ranges in which bits may flip. The database's checksums detect flips in all data that replication does not
+ * checksum itself.
+ */
 const FLIP_PLACES: readonly FlipPlace[] = [
   { gte: Uint8Array.of(RecordKind.item), lt: LOG_START, kind: "noticed" },
   { gte: LOG_END, lt: OPERATIONS_END, kind: "noticed" },
@@ -30,8 +33,8 @@ const CATALOG_LAG_MS = 2_500;
 const OUTBOX_BYTES = 4_000;
 const REAL_OUTBOX_BYTES = 4 * 1024 * 1024;
 /**
- * Allows for overshoot. In-flight writes are not counted yet, and a new leader also counts changes that were delivered
- * but not yet deleted.
+ * Upper bound for the outbox check. An outbox can overshoot its limit, because in-flight writes are not counted yet and
+ * because a new leader also counts changes that were delivered but not yet deleted.
  */
 const OUTBOX_BYTES_MAX = 5 * OUTBOX_BYTES;
 
@@ -41,7 +44,7 @@ export type Outcome =
   | { readonly end: "failed" | "unknown"; readonly response?: undefined };
 
 export class DatabaseCluster extends SimulatedCluster {
-  /** Called for every run of changes that a node feeds. */
+  /** Called for every batch of index changes that a node sends to a target partition. */
   onFeed: ((target: number, run: FeedCommand) => void) | undefined;
   readonly #layers: Map<SimulatedNode, DatabaseLayer>;
 
@@ -89,7 +92,7 @@ export class DatabaseCluster extends SimulatedCluster {
     return this.configurations.reduce((sum, { recoveryEpoch = 0 }) => sum + recoveryEpoch, 0);
   }
 
-  /** The node must be up. */
+  /** Returns the node's database. The node must be up. */
   databaseOf(node: SimulatedNode): RunningDatabase {
     return this.#layers.get(node)!.running!;
   }
@@ -121,13 +124,13 @@ export class DatabaseCluster extends SimulatedCluster {
     context: RequestContext = {},
   ): Promise<Outcome> {
     const { database } = this.databaseOf(node);
-    // The database takes ownership of its input.
+    // Pass a copy, because the database takes ownership of its input.
     const copy = structuredClone(input);
     const outcome = await request(this.world, node, async () => {
       try {
         return await database.execute(operation, copy, context);
       } catch (error) {
-        // Treat a refused retry the same way as a real node's endpoints (R11).
+        // Convert the error for a retried write just as a real node's endpoints do (R11).
         throw context.retry === true && error instanceof CoveyError ? errorForRetriedWrite(error) : error;
       }
     });

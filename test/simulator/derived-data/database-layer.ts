@@ -27,12 +27,18 @@ import { LateCopies } from "./late-copies.js";
 import { SIMULATED_TABLE } from "./simulated-table.js";
 import type { SimulatedClock } from "../world/clock.js";
 
-/** Shorter than on a real node, so that items expire while faults are active. */
+/**
+ * Interval between scans for expired items. It is shorter than on a real node, so that items expire while faults are
+ * active.
+ */
 const EXPIRE_MS = 1_000;
 const TAKE_OVER_MS = 700;
 const ROTATE_WITHIN_MS = 8_000;
 const TAKEN_OVER = 0.3;
-/** Fraction of node starts that split every feed run (X4) and every decided transaction (T17) as finely as possible. */
+/**
+ * Probability that a node, on startup, is configured to split every batch of index changes (X4) and every decided
+ * transaction (T17) into the smallest possible pieces.
+ */
 const SPLITTING = 0.4;
 
 export interface DatabaseLayerOptions {
@@ -51,7 +57,7 @@ export interface DatabaseLayerOptions {
   readonly catalogLagMs: number;
   /** Factor by which the outbox limit is smaller than on a real node. */
   readonly outboxScale: number;
-  /** Called for every run of changes that this node feeds. */
+  /** Called for every batch of index changes that this node sends to a target partition. */
   readonly onFeed: (target: PartitionId, run: FeedCommand) => void;
   /** Injects extra faults between the database and the partitions. */
   readonly disturb?: ((partitions: Partitions, clock: SimulatedClock) => Partitions) | undefined;
@@ -99,7 +105,7 @@ export class DatabaseLayer implements NodeLayer {
   readonly onSystemApplied: OnApplied = (index, keys) => {
     const { clock, catalogLagMs } = this.#options;
     const lagMs = Math.max(catalogLagMs, this.#lateUntilMs - clock.monotonicMs());
-    // Timers may fire out of order, but the follower must get the changes in log order.
+    // Queue the changes so that the follower receives them in log order, even if the timers fire out of order.
     this.#lateChanges.push(() => this.#systemGroup?.applied(index, keys));
     clock.after(lagMs, () => this.#lateChanges.shift()!());
   };
@@ -130,7 +136,7 @@ export class DatabaseLayer implements NodeLayer {
       local: replication,
       tables,
       ...(this.#splits && { commandBytesMax: 1 }),
-      // Every node claims to be the first replica: tasks must be safe to run twice.
+      // Every node claims to be the first replica, which tests that tasks are safe to run twice.
       isFirstReplica: () => true,
       keys: { secrets, newKey: seededKeys(random), membersBehind },
       logger: NO_LOG,
@@ -145,7 +151,8 @@ export class DatabaseLayer implements NodeLayer {
     const { jobs } = database;
     this.#running = { database, tables, feed: jobs.feed };
     database.start();
-    // A real node takes over after 30 seconds, and the previous node may still be working at that point too.
+    // Randomly take over the table's pending work, even if another node is still doing it. The same overlap can occur
+    // in a real cluster, where a node takes over after 30 seconds.
     clock.every(TAKE_OVER_MS, () => {
       const table = tables.byName(SIMULATED_TABLE)?.table;
       if (table !== undefined && random.next() < TAKEN_OVER) tables.onOwnChange?.(table);

@@ -44,7 +44,7 @@ const CALM_MS = 1_500;
 const CLIENTS = 5;
 const RECOVERED_SHARE = 0.4;
 const RECOVERIES = 2;
-/** Applies only to runs that have unsafe recoveries. */
+/** Fraction of the runs with unsafe recoveries that end with one more recovery in the idle cluster. */
 const QUIET_RECOVERY_SHARE = 0.5;
 const LAST_WRITE_MS = 30_000;
 const HANDED_OVER_MS = 1_000;
@@ -70,7 +70,7 @@ class DerivedDataChaos {
   readonly #chain = new StreamChain();
   readonly #reader: StreamReader;
   readonly #operator: TableOperator;
-  /** Set only in some runs, and never in runs with disk corruption. */
+  /** Injects unsafe recoveries. Set only in some runs, and never in runs with disk corruption. */
   readonly #lostEnds: UnsafeRecoveries | undefined;
   readonly #changeFaults: ChangeFaults;
   readonly #log: (line: string) => void;
@@ -188,7 +188,8 @@ class DerivedDataChaos {
         await write(partition);
         await this.#restartLeader(partition);
       } else {
-        // When the original leader takes over again, it has not seen the write that the interim leader proposed.
+        // Write under an interim leader and then hand leadership back. The original leader must deliver an index change
+        // that it did not propose.
         const other = this.#cluster.partitions[partition]!.replicas.find(({ node }) => node !== before)!;
         await this.#handOver(partition, other.node);
         await write(partition);
@@ -282,8 +283,8 @@ class DerivedDataChaos {
 }
 
 /**
- * Returns a run's faults, minus the skipped ones. Clock jumps always hit the same node, because two wrong clocks out of
- * three would be a majority.
+ * Returns a run's faults, minus the skipped ones. Clock jumps always hit the same node, because with three nodes, two
+ * wrong clocks would form a majority.
  */
 export function faultsOf({ seed, without }: DerivedDataOptions): Fault[] {
   const world = new World(seed);

@@ -15,7 +15,7 @@ import { anyKey, anyItem, keyIn, nowSecond, QUIET_KEYS, SIMULATED_TABLE } from "
 const RETRIES_MAX = 2;
 const PROBED_MS = 10_000;
 const THROTTLED_MS = 100;
-/** Smaller than a clock jump. */
+/** TTL for items that must not expire during the run. It is shorter than a large clock jump. */
 const FAR_SECONDS = 10_000;
 
 export class ItemClients implements Clients {
@@ -36,7 +36,7 @@ export class ItemClients implements Clients {
   async putQuietItems(node: SimulatedNode): Promise<void> {
     for (const pk of QUIET_KEYS) {
       const Item = { pk: { S: pk }, color: { S: "blue" }, size: { N: "1" } };
-      // A partition without a leader may take a while to accept the write.
+      // Retry until the write succeeds, which can take a while if the partition has no leader.
       while ((await this.#send(node, "PutItem", { Item })).end !== "ok");
     }
   }
@@ -71,8 +71,8 @@ export class ItemClients implements Clients {
   }
 
   /**
-   * Retries until the write succeeds or `PROBED_MS` has passed, because a lagging index can throttle writes for a
-   * while.
+   * Writes an item to `partition`, retrying for up to `PROBED_MS` because a lagging index can throttle writes for a
+   * while. Resolves to true if the write succeeded.
    */
   async probeWrite(random: Random, node: SimulatedNode, partition: number): Promise<boolean> {
     const { world, options } = this.#cluster;
@@ -129,8 +129,8 @@ export class ItemClients implements Clients {
   }
 
   /**
-   * Rewrites an item with the same value but different bytes. This is a no-op unless another client changed the item in
-   * between.
+   * Rewrites an item with its attributes in reverse order, so that the bytes differ but the value does not. This is a
+   * no-op unless another client changed the item in between.
    */
   async #putAgain(random: Random, node: SimulatedNode, pk: string): Promise<void> {
     const read = await this.#send(node, "GetItem", { Key: { pk: { S: pk } } });
@@ -168,7 +168,10 @@ export class ItemClients implements Clients {
     return await this.#cluster.execute(node, operation, { TableName: SIMULATED_TABLE, ...input }, context);
   }
 
-  /** Sends a write, with retries. A definite refusal of a retry applies to all attempts (R11). */
+  /**
+   * Sends a write, and may retry it while its outcome is unknown. If a retry definitely fails, then none of the
+   * attempts took effect (R11).
+   */
   async #write(random: Random, node: SimulatedNode, operation: string, input: object): Promise<Outcome> {
     const operationId = `op.${++this.#operation}`;
     let outcome = await this.#send(node, operation, input, { operationId });

@@ -24,14 +24,14 @@ export class LateCopies implements Partitions {
   readonly #random: Random;
   readonly #onFeed: (target: number, run: FeedCommand) => void;
   readonly #fail: (error: unknown) => void;
-  /** Measured on the monotonic clock of the current process. */
+  /** When this node's feed commands start to fail, on the process's monotonic clock. Infinity if they never do. */
   readonly #blockedFromMs: number;
 
   constructor(options: {
     readonly partitions: Partitions;
     readonly clock: SimulatedClock;
     readonly random: Random;
-    /** Called for every run of changes that is sent. */
+    /** Called for every batch of index changes that is sent. */
     readonly onFeed: (target: number, run: FeedCommand) => void;
     readonly fail: (error: unknown) => void;
   }) {

@@ -1,7 +1,7 @@
 /**
- * Runs an unsafe recovery in an idle cluster, with no new changes afterward. Once the indexes are repaired, it delivers
- * an old run of changes that the receiver lost in the recovery, as a frozen node might. That run must not be applied
- * (X12).
+ * Performs an unsafe recovery in an idle cluster that receives no further client writes. Once the indexes are repaired,
+ * it redelivers an old batch of index changes, as a frozen node might. The target partition lost its record of that
+ * batch in the recovery, but must still not apply it (X12).
  */
 import type { FeedCommand } from "../../../database/commands/feed-command.js";
 import { encodeCommand } from "../../../database/commands/write-command.js";
@@ -35,7 +35,7 @@ export class QuietRecovery {
     this.#rest = options.rest;
   }
 
-  /** The cluster must be idle, and is idle again when this returns. */
+  /** Runs the scenario. The cluster must be idle beforehand, and is idle again afterward. */
   async run(): Promise<void> {
     const { world, partitions, nodes } = this.#cluster;
     const survivors = partitions.map(({ partition }) => this.#lostEnds.survivorOf(partition));
@@ -49,8 +49,8 @@ export class QuietRecovery {
   }
 
   /**
-   * Puts and deletes an item, and returns the run that created its index row in another partition. Returns undefined if
-   * no index row went to another partition.
+   * Puts and then deletes an item, and returns the batch of changes that created the item's index row in another
+   * partition. Returns undefined if no index row went to another partition.
    */
   async #captureObsoleteRun(): Promise<FedRun | undefined> {
     const { world, partitions, nodes } = this.#cluster;

@@ -81,7 +81,7 @@ export class StoredTable {
     );
   }
 
-  /** Decrypts with the newest catalog, because older ones may lack the row's key. */
+  /** Decodes a row's item. Uses the newest catalog, because an older one may lack the row's encryption key. */
   #itemOf({ key, value }: Row): Item {
     const catalogs = this.#cluster.nodesUp.map((node) => this.#cluster.databaseOf(node).tables);
     const revisionIn = (tables: TableLookup): number => tables.byId(tableIdOfItemKey(key))?.revision ?? 0;

@@ -50,10 +50,11 @@ export class StreamReader {
     this.#chain = chain;
   }
 
-  /** The table must already exist. */
+  /** Looks up the stream's shards and starts reading them in the background. The table must already exist. */
   async start(): Promise<void> {
     const node = this.#cluster.nodesUp[0]!;
-    // Retry, because both operations need a strong read of the system group, which can outlast a short request timeout.
+    // Retry on an unknown outcome. ListStreams and DescribeStream both need a strong read of the system group, which
+    // can take longer than a short request timeout.
     const ask = async (operation: string, input: object) => {
       for (;;) {
         const { end, response } = await this.#cluster.execute(node, operation, input);
@@ -115,7 +116,8 @@ export class StreamReader {
     if (read !== undefined) {
       places.push(read.next);
     } else if (place !== undefined && random.next() < 0.3) {
-      // A node with a wrong clock issues iterators that other nodes reject as expired.
+      // Get a new iterator after a failed read. The old one may have come from a node with a wrong clock, in which case
+      // other nodes reject it as expired.
       const again = await this.#begin(node, shard, place.after);
       if (again !== undefined) places.push(again);
     }

@@ -6,7 +6,7 @@ import type { DatabaseCluster } from "./database-cluster.js";
 import { INDEX_KINDS, SIMULATED_TABLE, type IndexKind } from "./simulated-table.js";
 
 const PAUSE_MS = [50, 700] as const;
-/** Probability of deleting an index that is picked while it is still backfilling. */
+/** Probability of deleting the randomly chosen index if it is still backfilling. */
 const DELETED_EARLY = 0.2;
 
 export class TableOperator {

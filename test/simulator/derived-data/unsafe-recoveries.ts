@@ -58,7 +58,8 @@ export class UnsafeRecoveries {
     const { node, replica } = replicas[nextInteger(this.#random, Math.max(1, replicas.length))] ?? {};
     if (node === undefined || replica === undefined) return undefined;
     const { canVote, lastIndex, commitIndex } = replica.consensus;
-    // An uncommitted entry may differ from what the other replicas have at that index.
+    // Require a fully committed and applied log, because an uncommitted entry may differ from what the other replicas
+    // have at that index.
     if (!canVote || lastIndex !== commitIndex || replica.visibleIndex !== commitIndex) return undefined;
     const { epoch } = replica.consensus.configuration;
     return { epoch, rows: node.disk.rowsNow(partition, WHOLE_FAMILY), index: commitIndex };
@@ -67,7 +68,7 @@ export class UnsafeRecoveries {
   /** Rolls the partition back to the survivor's state and restarts all nodes. */
   recover(partition: number, { epoch: seenEpoch, rows, index }: Survivor): void {
     const { nodes, world } = this.#cluster;
-    // Another recovery has already discarded this snapshot's state.
+    // Do nothing if another recovery has rolled the partition back since the snapshot was taken.
     if (this.#cluster.configurations[partition]!.epoch !== seenEpoch) return;
     this.count++;
     for (const node of nodes) node.crash({ powerCut: false });

@@ -36,13 +36,20 @@ const AWAY_MS = [5, 150] as const;
 const SLOWNESS = 30;
 const SLOW_BY_MS = 100;
 /**
- * Minimum time to wait for the trigger message. The others must time out on the absent node before they send a promise.
+ * Minimum time to wait for the trigger message. No promise is sent until the other nodes have timed out waiting for the
+ * absent node.
  */
 const WAIT_MS = 2_500;
-/** How long the witness stays unreachable. It has to return before it discards the state it received. */
+/**
+ * How long the witness (the node that received the message) stays unreachable. It must be back before it discards the
+ * state that it received.
+ */
 const HIDDEN_MS = [300, 2_000] as const;
 const APART_MS = 500;
-/** Long enough for another node to become the leader. */
+/**
+ * How long a follower stays unreachable after its leader is ambushed. This gives another node time to become the
+ * leader.
+ */
 const REPLACED_MS = [1_500, 3_000] as const;
 
 /** The nemesis's operations for injecting faults. */
@@ -106,7 +113,7 @@ export class Ambushes {
       forget?.();
       leader.disk.slowness = 1;
     };
-    // Wait until the writes in flight are ones that started on the slow disk.
+    // Delay the ambush until all writes in flight were started after the disk became slow.
     const world = this.#cluster.world;
     world.after(SLOW_BY_MS, () => {
       forget = this.#onSending(follower!, on, () => {
@@ -120,7 +127,8 @@ export class Ambushes {
   }
 
   #layWithAbsentNode(nodes: readonly SimulatedNode[], on: AmbushKind, durationMs: number): void {
-    // A forgotten promise only does damage if the previous leader is still leading.
+    // When ambushing a promise, cut off a current leader. A forgotten promise only causes damage if the previous leader
+    // still thinks it is leading.
     const absent = (on.kind === "promised" ? this.#anyLeader() : undefined) ?? nodes[2]!;
     const present = nodes.filter((node) => node !== absent);
     const waitMs = Math.max(durationMs, WAIT_MS);
@@ -147,8 +155,8 @@ export class Ambushes {
   }
 
   /**
-   * Cuts off the witness. It reconnects to the nodes that may have lost state slightly before it reconnects to
-   * `absent`.
+   * Cuts off `witness`, the node that received the message. It later reconnects to the `present` nodes, which may have
+   * lost state, and shortly afterward to `absent`.
    */
   #hide(
     witness: SimulatedNode,

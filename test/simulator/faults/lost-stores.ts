@@ -12,8 +12,8 @@ import type { SimulatedNode } from "../node.js";
 import type { JournalDamage } from "../world/journal-damage.js";
 
 /**
- * Phase durations: the longest that some nodes lag behind the victim, the victim's downtime, and how long the
- * up-to-date nodes are then cut off.
+ * Durations of the three phases: how long some nodes lag behind the victim (at most), how long the victim is down, and
+ * how long the up-to-date nodes are then cut off.
  */
 const BEHIND_MS_MAX = 1_500;
 const AWAY_MS = 100;
@@ -59,7 +59,8 @@ export class LostStores {
     this.#blows.cut(between(behind, [victim, ...others]), behindMs);
     world.after(behindMs, () => {
       if (!victim.isUp) return;
-      // Replace the store just before the restart, because peers must still remember its generation at that point.
+      // Wait until just before the restart to replace the store. The peers must still remember the store's newer
+      // generation when the node comes back.
       const damage = JOURNAL_DAMAGE[kind];
       world.after(AWAY_MS, () => {
         if (!victim.isRunning && damage === undefined) this.#lose(kind, victim);
@@ -85,8 +86,8 @@ export class LostStores {
   }
 
   /**
-   * Returns true if every peer remembers a later store generation. Detection is not guaranteed for a copy that is as
-   * recent as the peers' records.
+   * Returns true if every peer remembers a store generation later than `generation`. Otherwise, the peers might not
+   * detect a rollback to that generation.
    */
   #isRemembered({ nodeId, identity }: SimulatedNode, generation: number): boolean {
     const others = this.#cluster.nodes.filter((other) => other.nodeId !== nodeId);

@@ -94,7 +94,7 @@ export class Nemesis {
   /** Ends all faults and starts any nodes that are down. */
   heal(): void {
     this.#over = true;
-    // A pending restart could revive a node that a later check kills on purpose.
+    // Cancel pending restarts, which could otherwise revive a node that a later check kills on purpose.
     for (const cancel of this.#cancelRestarts) cancel();
     this.#cluster.network.healAll();
     for (const node of this.#cluster.nodes) {
@@ -124,8 +124,9 @@ export class Nemesis {
       case "restartAll":
         return nodes.map((each) => this.#crash(each, fault.kind === "blackout", durationMs)).includes(true);
       case "tornBlackout": {
-        // If an entry's only copy is corrupt and the other nodes cannot rule out having had it, they must wait (R39).
-        // So spare the other nodes in clusters with corruptible disks.
+        // If the cluster has corruptible disks, tear writes only on those. Otherwise an entry's only copy could be
+        // corrupt while the other nodes cannot tell whether they ever had the entry, and they would be forced to wait
+        // (R39).
         const isSpared = (i: number): boolean =>
           (i === 0 && strength < 0.3) ||
           (this.#corruptible.length > 0 && !this.#corruptible.includes(fault.nodes[i]!));

@@ -1,10 +1,10 @@
 /**
- * Makes a lagging replica promise a new leader and then catch up from the old one. The old leader is unaware of the
- * promise, and its log has entries that will never be committed (R9).
+ * Makes a lagging replica promise a new leader's ballot and then catch up from the old leader. The old leader is
+ * unaware of the promise, and its log has entries that will never be committed (R9).
  *
  * 1. `late` is down while the log grows.
  * 2. The leader `old` is cut off from `successor`, so nothing more can be committed.
- * 3. `late` returns but cannot reach `old`, so it promises `successor`.
+ * 3. `late` returns but cannot reach `old`, so it sends its promise to `successor`.
  * 4. `old` becomes reachable and replies to `successor` are dropped, so `late` catches up from `old`.
  * 5. Once it has caught up, `late` is cut off from `old` and reconnected to `successor`.
  */
@@ -56,7 +56,8 @@ export class OldSource {
     this.#blows.crash(late, { powerCut: false, awayMs });
     const oldIsBack = apart(late, old);
     world.after(missesMs, () => {
-      // The last entry that `successor` accepts is committed, but `successor` never finds out.
+      // Cut the link right after `successor` accepts an entry. `old` still gets the reply and commits the entry, but
+      // `successor` never learns of the commit.
       this.#onSending(successor, { kind: "accepted", withinMs: 0 }, () => {
         this.#blows.cut([[old, successor]], WAIT_MS);
         world.after(REPLY_MS, () => {

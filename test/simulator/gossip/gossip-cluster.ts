@@ -47,7 +47,7 @@ class SimulatedNode {
   bootCount = 0;
   /** Time of the scheduled wake-up, or Infinity if there is none. */
   queuedWakeMs = Infinity;
-  /** Keeps a late node's packets in order. */
+  /** When the latest packet is handled. Used to keep packets in order on a node that handles them late. */
   lastHandledMs = 0;
 
   constructor(number: number, slowness: Slowness | undefined) {
@@ -173,7 +173,8 @@ export class GossipCluster {
       if (node.swim === undefined || node.bootCount !== bootCount || node.queuedWakeMs !== wakeMs) return;
       const resumesMs = this.#resumesMs(node);
       if (resumesMs > this.nowMs) {
-        // As in Node, overdue timers fire before queued packets are handled. The opposite order would be too forgiving.
+        // Fire the timer as soon as the pause ends. As in Node.js, overdue timers fire before queued packets are
+        // handled. The opposite order would be too forgiving.
         this.#events.at(resumesMs, () => this.#tick(node, bootCount));
       } else {
         this.#tick(node, bootCount);
@@ -215,7 +216,10 @@ export class GossipCluster {
     });
   }
 
-  /** Delivers a packet after `delayMs`. By then the target may be down, cut off, paused or late. */
+  /**
+   * Delivers a packet after `delayMs`. The packet is dropped if the target is down or cut off by then, and is delayed
+   * further if the target is paused or slow.
+   */
   #deliverAfter(
     from: SimulatedNode,
     to: Address,

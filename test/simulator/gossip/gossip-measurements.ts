@@ -251,7 +251,10 @@ function main(): void {
 - Seed ${seed}; ${(Number(process.hrtime.bigint() - started) / 1e9).toFixed(0)} s of real time.`);
 }
 
-/** Returns Infinity if the quantile falls on a crash that some node did not detect in time. */
+/**
+ * Returns a quantile of the crash detection times. The result is Infinity if it falls on a crash that some node did not
+ * detect in time.
+ */
 function quantile(times: readonly number[], share: number): number {
   const sorted = times.toSorted((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.ceil(share * sorted.length) - 1)]!;

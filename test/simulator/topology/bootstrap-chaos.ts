@@ -1,7 +1,8 @@
 /**
- * One seeded run in which nodes bootstrap a cluster (R34). Nodes start in any order and may be late. Faults include
- * crashes, cut links, lost and duplicated messages, and disks wiped before, during and after bootstrap. The existing
- * disks must never hold two different clusters, and a cluster must form once all nodes are up and connected.
+ * One seeded run in which nodes bootstrap a cluster (R34). Nodes start in any order, some of them late. Faults include
+ * crashes, cut links, lost and duplicated messages, and disks wiped before, during and after bootstrap. The nodes'
+ * disks must never record two different clusters at the same time, and a cluster must form once all nodes are up and
+ * connected.
  *
  * `test/cluster/bootstrap/bootstrap.test.ts` explores every event order for small clusters. This simulation covers
  * larger clusters and timing.

@@ -52,7 +52,7 @@ export class BootstrapNode {
     this.#random = network.world.stream(options.name);
   }
 
-  /** Tied to the disk, so it survives a restart but not a wipe. */
+  /** The node's id. It is tied to the disk, so it survives a restart but changes when the disk is wiped. */
   get nodeId(): string {
     return `${this.name}.${this.#disk}`;
   }
@@ -169,8 +169,8 @@ export class BootstrapNode {
   }
 
   /**
-   * Writes the record and then notifies the state machine. After a crash in between, the record may or may not be on
-   * disk.
+   * Writes the record and then notifies the state machine. If the node crashes during the write, the record may or may
+   * not reach the disk.
    */
   #persist(sequence: number, record: BootstrapRecord): void {
     const { world } = this.#network;

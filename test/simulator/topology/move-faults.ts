@@ -108,7 +108,8 @@ export async function runMoveFault(
   await world.run(world.nowMs + 1_000);
   write();
   await world.run(world.nowMs + 300);
-  // The node handling this request may be the victim. The response is then lost, but the plan is still committed.
+  // Ignore a `CoveyError` here. The node that handles this request may be the one that crashes, in which case the
+  // response is lost although the plan is committed.
   cluster.nodes[5]!.change(({ epoch }) => {
     planEpoch = epoch + 1;
     return [{ kind: "commitPlan", basedOn: epoch, targets: [{ partition: 0, replicas: after }] }];

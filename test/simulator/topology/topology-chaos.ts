@@ -35,7 +35,7 @@ import { TopologyNemesis } from "./topology-nemesis.js";
 import { TopologyWatch } from "./topology-watch.js";
 import { World } from "../world/world.js";
 
-/** With one partition, some members get no replica at all. */
+/** Partition counts to choose from. A count of 1 covers the case in which some members get no replica at all. */
 const PARTITION_COUNTS = [1, 4, 4, 4, 4, 4];
 const REGISTERS = 2;
 const CLIENTS = 5;
@@ -167,7 +167,8 @@ class TopologyChaos {
     for (let tries = 0; tries < 2 && end.kind === "unknown" && random.next() < 0.7; tries++) {
       const other = this.#anyMember(random);
       const again = other === undefined ? end : await once(other);
-      // These retries do not set the `retry` flag, so a definite refusal says nothing about the first attempt.
+      // Keep the outcome unknown unless the retry succeeds. These retries do not set the `retry` flag, so a failure
+      // says nothing about the first attempt.
       if (again.kind === "ok") end = again;
     }
     this.#history.counts[end.kind]++;
@@ -224,7 +225,8 @@ class TopologyChaos {
   async #changeSettings(random: Random): Promise<void> {
     if (random.next() < 0.5) {
       const replicationFactor = FACTORS[nextInteger(random, FACTORS.length)]!;
-      // With fewer than three replicas, a majority could depend on the permanently lost node.
+      // Keep at least three replicas while a permanently lost node is still a member. With fewer, that node could be
+      // needed for a majority.
       if (replicationFactor < 3 && this.#isMemberGone()) return;
       return this.#commit([{ kind: "setReplicationFactor", replicationFactor }]);
     }
@@ -345,10 +347,10 @@ class TopologyChaos {
     for (const node of this.#cluster.nodes) this.#nemesis.restart(node);
     const untilMs = this.#world.nowMs + REST_MS;
     await this.#world.run(untilMs, () => this.#isSettled());
-    // Canceled moves do not resume until the operator commits a new plan.
+    // Commit a new plan, because canceled moves do not resume without one.
     await this.#withTimeout(this.#commit([]));
     await this.#untilSettled();
-    // A node that joined late may only now start a move.
+    // Wait and settle once more, because a node that joined late may only now be starting a move.
     await this.#world.run(this.#world.nowMs + 5_000);
     await this.#untilSettled();
     const problem = misplacement(this.#cluster.newest);

@@ -5,9 +5,12 @@ import { CALM } from "../world/network.js";
 import type { TopologyCluster, TopologyNode } from "./topology-cluster.js";
 import type { World } from "../world/world.js";
 
-/** Maximum time between cutting off the first lagging replica and the second. */
+/** Maximum time that `#leaveBehind` waits between cutting off the first replica and cutting off the second. */
 const MOVE_MS = 4_000;
-/** How long the two lagging replicas can reach only each other. Both sides need time to elect a leader and commit. */
+/**
+ * How long the two cut-off replicas can reach only each other. Both sides of the split need time to elect a leader and
+ * commit entries.
+ */
 const ALONE_MS = [1_000, 4_000] as const;
 
 type SeenBy = (node: TopologyNode, topology: Topology) => void;
@@ -112,10 +115,10 @@ export class TopologyNemesis {
   }
 
   /**
-   * Cuts off two of a move's old replicas in turn, so that they are stuck at different epochs. They can then reach only
-   * each other while the rest of the cluster continues. Anything they acknowledge must also be known to the rest. If
-   * the move has just started, the second replica takes part through the joint phase and is cut off before it learns of
-   * the next configuration.
+   * Cuts off two of a moving partition's old replicas, one after the other, so that they are stuck at different epochs.
+   * The two can then reach only each other while the rest of the cluster continues. They must not acknowledge any write
+   * that the rest of the cluster does not have. If the move has just started, the second replica stays connected until
+   * the joint phase ends, and is cut off before it learns of the next configuration.
    */
   #leaveBehind(partition: number, { replicas, phase }: Topology["partitions"][number]): void {
     const random = this.#random;

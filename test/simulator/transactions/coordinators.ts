@@ -1,6 +1,6 @@
 /**
- * Sends the transaction clients' calls to nodes. It tracks the calls in flight, so that it can safely discard decisions
- * without waiting the usual ten minutes.
+ * Sends the transaction clients' calls to nodes. It tracks the calls in flight, so that it can tell when a
+ * transaction's decision record is safe to discard without the usual ten-minute wait.
  */
 import { CoveyError, errorForRetriedWrite } from "../../../core/errors.js";
 import { nextBetween, type Random } from "../../../core/random.js";
@@ -56,7 +56,7 @@ export class Coordinators {
           (body) => resolve({ end: "ok", body: JSON.parse(Buffer.from(body).toString()) as object }),
           (error: unknown) => {
             if (!(error instanceof CoveyError)) return this.#cluster.world.fail(error);
-            // Treat a refused retry the same way as a real node's endpoints (R11).
+            // Convert the error for a retried write just as a real node's endpoints do (R11).
             const { outcome, code, details } = call.retry === true ? errorForRetriedWrite(error) : error;
             resolve(outcome === "none" ? { end: "failed", code, body: details } : UNKNOWN);
           },

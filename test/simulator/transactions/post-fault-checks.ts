@@ -38,8 +38,8 @@ export async function checkTokenMisuse(cluster: DatabaseCluster, coordinators: C
 }
 
 /**
- * Kills a coordinator mid-transaction, with no other traffic that could trigger a leader election (T8). Resolves to the
- * milliseconds until the last lock was released. Throws InvariantViolation.
+ * Checks that locks are released when a coordinator is killed mid-transaction and there is no other traffic to trigger
+ * a leader election (T8). Resolves to the milliseconds until the last lock was released. Throws InvariantViolation.
  */
 export async function checkLocksOfDeadCoordinator(
   cluster: DatabaseCluster,
@@ -60,7 +60,8 @@ export async function checkLocksOfDeadCoordinator(
   victim.crash({ powerCut: false });
   const diedMs = world.nowMs;
   let lockedMs = 0;
-  // Keep polling, because a prepare that the dead node left uncommitted takes its locks later.
+  // Keep polling even when no locks are held. A prepare that the dead node left uncommitted may be committed later and
+  // lock its items then.
   while (world.nowMs < diedMs + 3 * LOCK_MS_MAX) {
     await world.run(world.nowMs + 50);
     if (lockCount(cluster) > 0) lockedMs = Math.round(world.nowMs - diedMs);

@@ -10,7 +10,7 @@ import type { Partitions } from "../../../replication/partitions.js";
 import type { SimulatedClock } from "../world/clock.js";
 import type { World } from "../world/world.js";
 
-/** Longer than the timeout for an abandoned prepare (T8). */
+/** Maximum time that a step stalls. It exceeds the timeout after which a prepare counts as abandoned (T8). */
 const STALL_MS_MAX = 3_000;
 const COPY_MS_MAX = 1_000;
 /** A transaction with this token makes its coordinator hang before the decision, even after `heal`. */

@@ -22,14 +22,14 @@ import { Coordinators } from "./coordinators.js";
 import { SlowSteps } from "./slow-steps.js";
 
 /**
- * Initial phase in which slow steps are the only fault. Far more transactions collide here than while nodes are
- * failing.
+ * Duration of the initial phase, in which the only faults come from `SlowSteps`. Far more transactions conflict in this
+ * phase than while nodes are failing.
  */
 const RACES_MS = 3_000;
 const CHAOS_MS = 10_000;
 const CALM_MS = 1_500;
 const CLIENTS = 6;
-/** One decider and two other partitions. */
+/** One partition that decides a transaction's outcome, plus two other participants. */
 const PARTITIONS = 3;
 const FORGET_MS = 250;
 const CREATED_MS = 15_000;
@@ -103,7 +103,8 @@ export async function runTransactionsChaos(options: DerivedDataOptions): Promise
   if (lockCount(cluster) > 0) throw new InvariantViolation("T8", "items stay locked");
   await world.within(READ_MS, transactions.check(random));
   let lockedMs = 0;
-  // These checks need a majority, which a partition could lose if a flipped bit were detected now.
+  // Skip these checks if disks may be corrupt. They need a majority, which a partition could lose if a flipped bit were
+  // detected now.
   if (shape.corruptible.length === 0) {
     await checkTokenMisuse(cluster, coordinators);
     lockedMs = await checkLocksOfDeadCoordinator(cluster, coordinators);

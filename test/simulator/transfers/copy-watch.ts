@@ -1,6 +1,6 @@
 /**
- * Checks after every disk write that replicas at the same applied index hold the same rows (I6, R18). Checking only at
- * the end would miss differences that a scrub, a later transfer or a client write had erased.
+ * Checks after every disk write that replicas at the same applied index hold the same rows (I6, R18). A check at the
+ * end of the run would miss differences that were since overwritten by a scrub, a later transfer or a client write.
  */
 import { compareBytes } from "../../../core/bytes.js";
 import type { LogIndex } from "../../../core/ids.js";
@@ -51,7 +51,8 @@ export class CopyWatch extends Watch {
   }
 
   /**
-   * Resets the high-water mark of a healthy store. It may have lost unsynced writes, but no other node relied on them.
+   * Resets `#reached` to the applied index on disk when a node restarts with a healthy store. The store may have lost
+   * unsynced writes, but no other node relied on them.
    */
   override ready(node: SimulatedNode): void {
     super.ready(node);
@@ -77,7 +78,10 @@ export class CopyWatch extends Watch {
     });
   }
 
-  /** Skips the learner, whose commit index goes back when its replica is reopened. */
+  /**
+   * Checks the commit index on voters only. The learner's commit index legitimately decreases when its replica is
+   * reopened.
+   */
   override messageHandled(node: SimulatedNode): void {
     if (votes(node)) super.messageHandled(node);
   }
@@ -98,7 +102,10 @@ export class CopyWatch extends Watch {
     throw new InvariantViolation("I6", `the first replica to reach index ${index} had wrong rows`);
   }
 
-  /** Checks that a transferred copy has every operation, in the record where a retry would look it up (R11). */
+  /**
+   * Checks that a replica installed by a transfer remembers every applied operation, and stores each in the record
+   * where a retry would look for it (R11).
+   */
   #checkOperations({ nodeId, disk }: SimulatedNode, appliedIndex: LogIndex): void {
     const records = disk
       .rowsNow(PARTITION, { gte: OPERATIONS_START, lt: OPERATIONS_END, limit: Infinity })

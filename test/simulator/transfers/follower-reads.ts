@@ -9,7 +9,10 @@ import { READ_FORWARD_MS } from "../workload.js";
 import { decodeRead, decodeResult, encodeCommand, encodeRead } from "../world/register-machine.js";
 import { PARTITION, replicaOn, type RunContext } from "./run-context.js";
 
-/** Sorts after the workload's keys, so that one of a transfer's last chunks has a row that changes constantly. */
+/**
+ * The key that this client increments. It sorts after the workload's keys, so one of the last chunks of each transfer
+ * contains a row that changes constantly.
+ */
 const KEY = "tally";
 const INCREMENT = encodeCommand({ kind: "add", key: KEY, value: 1 });
 

@@ -1,6 +1,7 @@
 /**
- * Delays messages for seconds, duplicates them, and replays old ones right after their receiver sends a request that
- * they could be mistaken as the reply to. Messages survive restarts of either node. They are never altered or forged.
+ * Delays messages for seconds, duplicates them, and replays old replies right after a node sends a new request, when
+ * the node could mistake them for the real reply. Messages survive restarts of either node. They are never altered or
+ * forged.
  */
 import { nextBetween, nextInteger } from "../../../core/random.js";
 import type { PeerMessage } from "../../../replication/messages.js";
@@ -58,13 +59,13 @@ export class LateMessages {
   }
 
   /**
-   * Races old replies against the real one. It may replay the latest reply, a random one, and one with the same id as
-   * the request.
+   * Replays old replies so that they race with the real reply to this request. The candidates are the latest reply, a
+   * random one, and one with the same id as the request.
    */
   #reply({ from, to, message }: Envelope, kind: Kind): void {
     const context = this.#context;
     const route = routeOf(to, from, kind);
-    // The receiver would ignore messages from other epochs (R31).
+    // Replay only messages from the current epoch, because the receiver would ignore any others (R31).
     const { epoch } = context.cluster.configurations[PARTITION]!;
     const old = (this.#sent.get(route) ?? []).filter(
       ({ message: m }) => !("epoch" in m) || m.epoch === epoch,
@@ -86,8 +87,8 @@ export class LateMessages {
     const { network } = this.#context.cluster;
     const route = routeOf(from, to, message.kind);
     if (message.kind === "transferRequest" && message.afterKey !== undefined) {
-      // Replaying the previous transfer's first request makes the source drop its snapshot. Replaying this transfer's
-      // first request then opens a new one.
+      // Replay the opening requests of the last two transfers. The older request makes the source drop its current
+      // snapshot, and the newer one makes it open a new snapshot mid-transfer.
       if (!this.#context.shouldInject("firstRequestsAgain", 0.03, route)) return;
       const firsts = earlier.filter(({ message: m }) => m.kind === message.kind && m.afterKey === undefined);
       for (const envelope of firsts.slice(-2)) network.deliverLater(envelope, 0);

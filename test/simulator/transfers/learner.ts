@@ -11,7 +11,10 @@ const FOLLOW_MS = 50;
 
 export class Learner {
   readonly node: SimulatedNode;
-  /** If false, the move lasts for the whole run, so no new epoch fences off old messages (R31). */
+  /**
+   * If false, one move lasts for the whole run. The epoch then stays the same, so old messages are not rejected as
+   * stale (R31).
+   */
   readonly cancelsMoves: boolean;
   readonly #context: RunContext;
   readonly #reconfiguring = new WeakSet<ReplicationDriver>();

@@ -31,8 +31,8 @@ export class RunContext {
   }
 
   /**
-   * Randomly decides whether to inject a fault now. Each seed disables some kinds, because one fault often interrupts
-   * the scenario that another started.
+   * Randomly decides whether to inject a fault now. Each seed disables some kinds of fault entirely, because one fault
+   * often interrupts a scenario that another has set up.
    */
   shouldInject(kind: string, probability: number, where: string): boolean {
     if (!this.#weights.has(kind)) this.#weights.set(kind, this.random.next() < 0.3 ? 0 : 1);

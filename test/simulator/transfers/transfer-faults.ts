@@ -14,7 +14,8 @@ const STALL_WINDOW_MS = 30;
 /** Maximum sync latency of a healthy disk. */
 const SYNC_MS_MAX = 2;
 /**
- * How long one voter misses writes before the victim loses its store. The other voter is then silent for `SILENT_MS`.
+ * How long one voter is kept from receiving writes before the victim loses its store. Messages from the remaining voter
+ * are then dropped for `SILENT_MS`.
  */
 const BEHIND_MS = 400;
 const SILENT_MS = 3_000;
@@ -32,7 +33,7 @@ export class TransferFaults {
   readonly #nemesis: Nemesis;
   readonly #learner: Learner;
   readonly #victim: SimulatedNode | undefined;
-  /** The id of the latest transfer that sent each node a chunk. */
+  /** The id of the transfer that most recently sent a chunk to each node. */
   readonly #receiving = new Map<SimulatedNode, number>();
   /**
    * True while the victim is about to lose its store. Its Prepares are withheld so that no peer learns of its last
@@ -89,7 +90,7 @@ export class TransferFaults {
 
   #served(source: SimulatedNode, receiver: SimulatedNode, { transferId, last }: TransferChunk): void {
     const context = this.#context;
-    // Favor the first and last chunks, which are the ones that get synced.
+    // Inject faults mostly on a transfer's first and last chunks, because those are the ones that get synced.
     const weight = last || this.#receiving.get(receiver) !== transferId ? 1 : 0.03;
     this.#receiving.set(receiver, transferId);
     if (context.shouldInject("syncStall", 0.2 * weight, receiver.nodeId)) this.#stall(receiver, "slowness");
@@ -101,8 +102,8 @@ export class TransferFaults {
   }
 
   /**
-   * May withhold a Prepare and wipe its sender. After restarting, the node can reuse the round while the old Prepare is
-   * replayed (see `late-messages.ts`).
+   * Randomly decides whether to withhold a Prepare and wipe its sender's disk. Returns true to withhold it. After
+   * restarting, the node may reuse the same round while the old Prepare is replayed (see `late-messages.ts`).
    */
   #forgetsBallot(node: SimulatedNode): boolean {
     if (this.#isWipePending) return true;
@@ -116,8 +117,9 @@ export class TransferFaults {
   }
 
   /**
-   * Makes the victim lose entries that only one other voter has, then silences that voter. Its links stay up, so
-   * replies that it sent before the victim's restart can still arrive (R16, R38).
+   * Wipes the victim's disk when only one other voter, the witness, shares its latest entries, and then drops the
+   * witness's messages. The witness's links stay up, so replies that it sent before the victim restarted can still
+   * arrive (R16, R38).
    */
   async #silenceWitness(victim: SimulatedNode, voters: readonly SimulatedNode[]): Promise<void> {
     const { world } = this.#context.cluster;

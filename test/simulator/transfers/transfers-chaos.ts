@@ -27,7 +27,7 @@ type Options = Pick<ChaosOptions, "seed" | "without" | "log">;
 
 const CHAOS_MS = 40_000;
 const CLIENTS = 2;
-/** The cluster has one additional node, the learner. */
+/** Number of voters. The cluster has one more node, which is the learner. */
 const VOTERS = 3;
 const FAULTS: readonly FaultKind[] = ["crash", "powerCut", "isolate", "cutPair", "badNetwork", "blackout"];
 const LOSSES: readonly FaultKind[] = ["lostStore", "lostStore", "olderStore", "olderDirectory"];
@@ -83,7 +83,10 @@ export async function runTransfersChaos(options: Options): Promise<SeedReport> {
   };
 }
 
-/** Forces transfers with either a short log or one bad disk. Using both could lose the majority. */
+/**
+ * Generates a cluster configuration that forces transfers, using either a short log or one bad disk. Using both could
+ * leave the partition without a majority.
+ */
 function shapeOf(random: Random): Shape {
   const { settings, ...shape } = drawShape(random);
   const hasBadDisk = random.next() < 0.6;
@@ -92,7 +95,7 @@ function shapeOf(random: Random): Shape {
     nodeCount: VOTERS + 1,
     replicationFactor: VOTERS,
     partitionCount: 1,
-    // Usually pick the preferred leader, which campaigns whenever it comes back.
+    // Usually give the bad disk to the preferred leader, because that node campaigns every time it comes back.
     corruptible: hasBadDisk ? [random.next() < 0.6 ? 0 : 1] : [],
     settings: {
       ...settings,

@@ -78,7 +78,7 @@ export class SimulatedClock implements Clock {
     this.#pausedUntilMs = Math.max(this.#pausedUntilMs, atMs);
   }
 
-  /** End of the pause in simulation time. In the past if the clock is not paused. */
+  /** When the current pause ends, in simulation time. If the clock is not paused, this time is in the past. */
   get pausedUntilMs(): number {
     return this.#pausedUntilMs;
   }

@@ -96,8 +96,9 @@ export class SimulatedDisk {
   }
 
   /**
-   * Simulates a process crash. With `powerCut`, unsynced writes are lost, though the oldest ones often survive. A real
-   * `kill -9` can go either way, because the store buffers unsynced writes in memory for up to a second.
+   * Simulates a process crash. With `powerCut`, unsynced writes are lost, though the oldest ones often survive. Without
+   * it, they all survive. A real `kill -9` can have either effect, because the store buffers unsynced writes in memory
+   * for up to a second.
    */
   crash({ powerCut }: { readonly powerCut: boolean }): void {
     const unsynced = this.#memory.unsyncedWrites;
@@ -160,7 +161,8 @@ export class SimulatedDisk {
     const delayMs = durable
       ? nextBetween(this.#random, low, high) * this.slowness
       : nextBetween(this.#random, 0.01, 0.2);
-    // The real store resolves unsynced writes in a microtask, unless RocksDB is behind (ADR 0011).
+    // By default, do not delay unsynced writes. The real store resolves them in a microtask, unless RocksDB is falling
+    // behind (ADR 0011).
     if (durable || this.#options.lateness || this.writeMs > 0) await this.#sleep(delayMs + this.writeMs);
     if (full) throw new Error("no space left on device");
     if (fails) throw new Error("fdatasync: input/output error");

@@ -35,8 +35,8 @@ export class FlippedBits {
     const flipped = Uint8Array.from(row.value);
     flipped[bit >> 3]! ^= 1 << (bit & 7);
     const original = this.originalOf(family, row);
-    // Flipping the same bit twice restores the original. Recording that would mark the healthy copies on other disks as
-    // corrupt.
+    // Do not record a flip that restores the original value, as happens when the same bit flips twice. The healthy
+    // copies on other disks would be marked as corrupt.
     if (compareBytes(flipped, original) !== 0)
       this.#flips.set(keyOf(family, row.key, flipped), { kind: options.kind, owner, original });
     return flipped;

@@ -8,6 +8,7 @@ import { replayOf, type Replay } from "../../../storage/journal/journal.js";
 import { blankSectors } from "../../../storage/journal/sectors.js";
 
 /**
+ * The kinds of journal damage:
  * - `lastRecord`, `anyRecord`: a synced record is zeroed or has a bit flipped.
  * - `tornWrite`: a power cut damages a sector of the next record, which was never acknowledged.
  */

@@ -155,8 +155,8 @@ export class Network {
   }
 
   /**
-   * Delivers a message after `delayMs`, ignoring link order. The receiver may restart in the meantime, but must be
-   * linked on arrival.
+   * Delivers a message after `delayMs`, possibly out of order. The receiver may restart in the meantime, but the
+   * message is dropped unless the link is up when it arrives.
    */
   deliverLater({ from, to, message }: Envelope, delayMs: number): void {
     this.#world.after(delayMs, () => this.#deliver(from, to, message));

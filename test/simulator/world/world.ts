@@ -16,7 +16,7 @@ interface Event {
   cancelled: boolean;
 }
 
-/** Stops a livelocked cluster. No normal one-minute run needs this many events. */
+/** Maximum number of events per run, which stops a livelocked cluster. A normal one-minute run needs fewer. */
 const EVENTS_MAX = 5_000_000;
 
 const realTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

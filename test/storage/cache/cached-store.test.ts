@@ -86,7 +86,7 @@ describe("the row cache", () => {
     const { store } = underTest(budgetBytes);
     const rows = (name: string, length: number) =>
       Array.from({ length }, (_, i) => put(0, `${name}${i}`, "x".repeat(400)));
-    // More than the small queue holds.
+    // More rows than the cache's small queue can hold.
     const hot = rows("hot", 150);
     await store.write([...rows("old", 1_000), ...hot], NOW);
     for (let round = 0; round < 6; round++) for (const { key } of hot) await store.get(0, key);

@@ -1,4 +1,4 @@
-/** Every compaction would hit an unreadable block again, so a corrupt database must not be reopened. */
+/** A corrupt database must not be reopened, because every compaction would hit the unreadable block again. */
 import { existsSync } from "node:fs";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ import { systemFileSync } from "../../../storage/directory/file-sync.js";
 import { makeDirectory, openStore, removeDirectory } from "../rocks-directory.js";
 
 const ROWS = 500;
-/** Each start adds one SST file, and this many in one family trigger a compaction. */
+/** Each start adds one SST file, so this many starts are enough to trigger a compaction. */
 const STARTS_MAX = 12;
 
 let directory: string;
@@ -73,7 +73,7 @@ async function fill(value: number): Promise<unknown> {
     () => failed,
   );
   await store.close();
-  // The compaction can also fail the store after the write, while it closes.
+  // The compaction can also make the store fail after the write, while the store is closing.
   return Promise.race([failed, written]);
 }
 

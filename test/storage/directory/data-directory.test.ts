@@ -121,7 +121,8 @@ describe("a data directory", () => {
   it("cannot be opened twice, and can after it was closed", async () => {
     const directory = await open();
     await expect(open()).rejects.toMatchObject({ code: "DirectoryInUse", name: "DirectoryInUseError" });
-    // With classic POSIX locks, the refused open would have dropped the lock when it closed its file.
+    // Try again, to check that the lock is still held. With classic POSIX locks, the refused open would have dropped
+    // the lock when it closed its file.
     await expect(open()).rejects.toMatchObject({ code: "DirectoryInUse" });
     await directory.close();
     const again = await open();

@@ -4,7 +4,7 @@ import { DiskHeartbeat } from "../../../storage/directory/disk-heartbeat.js";
 import type { FileSync } from "../../../storage/directory/file-sync.js";
 import { makeDirectory, removeDirectory } from "../rocks-directory.js";
 
-/** The test controls time and the disk manually. */
+/** A fake clock and disk that the test controls manually. */
 class Bench implements Pick<FileSync, "writeDurably"> {
   nowMs = 0;
   readonly failures: unknown[] = [];

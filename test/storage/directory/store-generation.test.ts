@@ -1,6 +1,6 @@
 /**
- * Goal: a missing or replaced store loses its vote and a healthy one never does, wherever the process is killed while
- * opening it. Method: kill the process after each durable step of the open in turn.
+ * Goal: a node loses its vote if its store is missing or replaced, and never if the store is healthy, no matter when
+ * the process is killed while opening the store. Method: kill the process after each durable step in turn.
  */
 import { describe, expect, it } from "vitest";
 import { MemoryStore } from "../../support/memory-store.js";

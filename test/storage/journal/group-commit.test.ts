@@ -18,7 +18,7 @@ function write(key: string, until: "visible" | "applied" | "durable", value = "v
 beforeEach(async () => {
   disk = new ModelDisk();
   log = [];
-  // The first write of a run takes a checkpoint.
+  // The first write after opening takes a checkpoint, so do that before the test starts counting.
   await Promise.all([disk.commit.write([], "durable"), disk.endAll()]);
   Object.assign(disk.begun, { apply: 0, sync: 0, journal: 0 });
 });
@@ -44,7 +44,7 @@ describe("group commit", () => {
     await disk.end("apply");
     expect(log).toEqual([]);
     await disk.end("sync");
-    // The journal must first record that the database has the write (J8).
+    // The write is not done yet. The journal must first record that the database has it (J8).
     expect(log).toEqual([]);
     await disk.end("journal");
     expect(log).toEqual(["large"]);

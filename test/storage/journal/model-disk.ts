@@ -66,7 +66,7 @@ export class ModelDisk {
   readonly failures: unknown[] = [];
   readonly #random: SeededRandom;
   readonly #file: Buffer;
-  /** The last synced state, followed by every later one. */
+  /** The last synced database state, followed by all later states. */
   readonly #states: Database[];
   #writing: { readonly blocks: Buffer; readonly position: number } | undefined;
 

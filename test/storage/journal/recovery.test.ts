@@ -37,8 +37,8 @@ async function fill(path: string, byte: number): Promise<void> {
 }
 
 /**
- * Journal offset of the nth write after the first. It is preceded by the opening record and the first checkpoint's
- * record.
+ * Returns the journal offset of write number `write`, where the first write is number 0. The journal starts with the
+ * opening record and the first checkpoint's record.
  */
 const offsetOf = (write: number): number => (write + 1) * BLOCK_BYTES;
 
@@ -68,7 +68,7 @@ describe("a store after a crash", () => {
 
   it("names a disk that fails during the replay, and loses nothing by it", async () => {
     let syncs = 0;
-    // The first sync comes before the replay.
+    // Let the first sync succeed, since it comes before the replay, and fail the later ones.
     const fdatasync = async (): Promise<void> => {
       if (++syncs > 1) throw new Error("ENOSPC: no space left on device");
     };
@@ -90,7 +90,7 @@ describe("a store after a crash", () => {
     "reports a flipped bit at byte %i of the last record, unless it is harmless",
     async (at) => {
       await damageRecord(4, at);
-      // The record itself is shorter than 100 bytes.
+      // The record itself is shorter than 100 bytes, so a flipped bit beyond that is harmless.
       const expected = at < 100 ? { keys: "abcd", hasDamagedTail: true } : { keys: "abcde" };
       for (let i = 0; i < 2; i++) expect(await found("crashed")).toEqual({ ...expected, isLossy: false });
     },

@@ -3,7 +3,10 @@ import type { ReadRequest } from "../../../storage/rocks/native-batches.js";
 import { ReadBatcher } from "../../../storage/rocks/read-batcher.js";
 import { bytes } from "../store-contract.js";
 
-/** Reads that complete when the test says so. A key returns itself, `!` fails, and `-` is not found. */
+/**
+ * Fake reads that complete when the test says so. Each key's value is the key itself, except that `!` fails and `-` is
+ * not found.
+ */
 class SlowReads {
   readonly batches: (readonly ReadRequest[])[] = [];
   #turn: (() => void)[] = [];

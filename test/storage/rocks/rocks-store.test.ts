@@ -50,7 +50,7 @@ async function textAt(store: RocksStore, key: string): Promise<string | undefine
   return value && Buffer.from(value).toString("latin1");
 }
 
-/** The first write of a run takes more syncs than the others (J6). */
+/** Makes the first write after opening, which takes more syncs than later writes (J6). */
 function beginRun(store: RocksStore): Promise<void> {
   return store.write([], { sync: "always" });
 }

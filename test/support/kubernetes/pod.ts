@@ -105,7 +105,7 @@ export class Pod {
     this.#process?.kill("SIGTERM");
     await this.#ended;
     clearTimeout(killer);
-    // Stricter than Kubernetes, which would only record an event.
+    // Treat a failed `preStop` hook as an error. Kubernetes itself would only record an event.
     if (preStopCode !== 0) throw new Error(`preStop of ${this.name} ended with ${preStopCode}`);
     return { ms: performance.now() - startedMs, killed };
   }
@@ -161,7 +161,10 @@ export class Pod {
   }
 }
 
-/** Like the kubelet, accepts any certificate and does not sign the request. */
+/**
+ * Sends an HTTP probe and resolves to true if it succeeds. Like the kubelet, it accepts any certificate and does not
+ * sign the request.
+ */
 function succeeds(url: URL, timeoutMs: number): Promise<boolean> {
   const get = url.protocol === "https:" ? httpsGet : httpGet;
   const options = { agent: false, rejectUnauthorized: false, signal: AbortSignal.timeout(timeoutMs) };

@@ -1,6 +1,6 @@
 /**
- * Validates Kubernetes objects without a cluster. The `kubernetes-models` schemas catch missing and invalid values but
- * allow unknown fields, so its TypeScript types are used to catch those.
+ * Validates Kubernetes objects without a cluster. The `kubernetes-models` schemas catch missing and invalid values.
+ * They allow unknown fields, so the package's TypeScript types are used to find such fields.
  */
 import { fileURLToPath } from "node:url";
 import ts from "typescript";

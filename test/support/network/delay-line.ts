@@ -22,7 +22,10 @@ export class DelayLine {
   readonly #namespace: string;
   readonly #number: number;
   readonly #directory = new TemporaryDirectory("covey-delay-");
-  /** Both programs exit when their stdin closes, so they cannot outlive this process. */
+  /**
+   * The `vde_switch` and `wirefilter` processes. Both exit when their stdin closes, so they cannot outlive this
+   * process.
+   */
   readonly #programs: ChildProcessWithoutNullStreams[] = [];
 
   /** Inserts a delay line between the switch in `namespace` and the host at `port<number>`. */

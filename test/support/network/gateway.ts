@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { REPOSITORY } from "../local-nodes.js";
 import type { Network } from "./network.js";
 
-/** Uses the compiled file, because it runs as a separate process. */
+/** Path of the gateway program. It runs as a separate process, so this must be the compiled file. */
 const PROGRAM = join(REPOSITORY, "dist/test/support/network/gateway-main.js");
 
 export class Gateway {
@@ -18,7 +18,7 @@ export class Gateway {
   /** Forwarded connections originate from `host`. */
   constructor(network: Network, host: string) {
     const [program, ...args] = network.command(host);
-    // Prefix the command that `fork` would normally run with the host's command.
+    // Run the child on `host` by putting the host's command prefix in front of the usual Node.js command.
     this.#process = fork(PROGRAM, [], {
       execPath: program!,
       execArgv: [...args, process.execPath],
@@ -43,7 +43,8 @@ export class Gateway {
     const server = createServer();
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const { port: local } = server.address() as AddressInfo;
-    // The socket stays bound to this namespace's loopback, even though the child accepts its connections.
+    // Hand the listening socket to the child. It stays bound to this process's loopback interface, even though the
+    // child runs in another network namespace.
     await new Promise<void>((resolve, reject) => {
       this.#process.once("exit", (code) => reject(new Error(`the gateway ended with exit code ${code}`)));
       this.#process.send({ host, port }, server, (error) => (error === null ? resolve() : reject(error)));

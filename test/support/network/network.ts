@@ -19,7 +19,7 @@ const SUBNET = "10.77.0";
 /** Prefix of the namespace names, as listed by `ip netns`. */
 const PREFIX = "covey-test";
 
-/** `ip netns exec` overlays a namespace's files from this folder on those in /etc. */
+/** `ip netns exec` mounts a namespace's files from this directory over the files with the same names in /etc. */
 const ETC = "/etc/netns";
 
 /** Shell snippet that takes a hostname followed by the command to run with it. */

@@ -98,7 +98,7 @@ describe("the feed of global indexes", () => {
       await put(id, "red", text + awayIds).catch((error: unknown) => {
         refusal = error as typeof refusal;
       });
-      // The driver reads in the background.
+      // Yield to the event loop, so that the feed driver's background reads can run.
       await new Promise(setImmediate);
     }
     expect(refusal).toMatchObject({
@@ -132,7 +132,7 @@ describe("the feed of global indexes", () => {
     await node.feedRunner.stop();
     const scans = node.partitions.localPartitions().map(({ view }) => {
       const scan = view.scan.bind(view);
-      // Delay every read after the first acknowledgement until those rows have been deleted.
+      // Hold back every outbox read after the first acknowledgment until the acknowledged rows have been deleted.
       return vi.spyOn(view, "scan").mockImplementation(async (range) => {
         const rows = await scan(range);
         if (node.feeding.counters.runs > runs) await late;

@@ -1,6 +1,6 @@
 /**
- * Tests which changes a partition sends to each target and when: runs, acknowledgements, and rereads after a target was
- * down.
+ * Tests which changes a partition sends to each target partition, and when. Covers runs (batches of changes),
+ * acknowledgments, and rereading the outbox after a target was down.
  */
 import { beforeEach, describe, expect, it } from "vitest";
 import { comparePositions, POSITION_NONE, type Position } from "../../../../core/position.js";
@@ -24,7 +24,10 @@ class Source {
     this.feeder.notice();
   }
 
-  /** `limit` is the number of rows per page. A page may only split an entry that is longer than the page. */
+  /**
+   * Serves the feeder's reads from the outbox, `limit` rows per page. A log entry's rows are split across pages only if
+   * they do not fit on one.
+   */
   read(limit = 10_000): void {
     for (let after = this.feeder.nextRead(); after !== undefined; after = this.feeder.nextRead()) {
       if (++this.readCount > 10_000) throw new Error("it never stops reading");

@@ -1,4 +1,7 @@
-/** A partition loads every item in a backfill command, and client writes have to wait for it. */
+/**
+ * Tests backfills over large items. A partition loads every item listed in a backfill command, and client writes have
+ * to wait until it is done.
+ */
 import { beforeEach, describe, expect, it } from "vitest";
 import { Backfill } from "../../../../database/jobs/indexes/backfill.js";
 import { decodeCommand } from "../../../../database/commands/write-command.js";

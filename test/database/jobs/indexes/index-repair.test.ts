@@ -31,7 +31,7 @@ describe("the repair of indexes", () => {
       .map(({ key, value }) => Buffer.from(jsonOfRow(node.tables, key, value)).toString())
       .sort();
   const table = () => node.tables.usable("Things");
-  /** Repairs the table once, whether or not that is due. */
+  /** Repairs the table's indexes once, whether or not a repair is due. */
   const repair = (tableId: number) => {
     const once = new TaskRunner(job.name, node.jobContext);
     once.start();

@@ -84,7 +84,8 @@ describe("the schema changer", () => {
     await expect.poll(indexState).toBe("active");
     const { rows, runs } = node.feeding.counters;
     expect(rows).toBe(ids.length);
-    // A page of 100 items yields about 12 rows per target.
+    // A page of 100 items yields only about 12 rows per target, so a higher average shows that runs combine several
+    // pages.
     expect(rows / runs).toBeGreaterThan(25);
 
     const targets = new Set<number>();

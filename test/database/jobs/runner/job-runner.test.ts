@@ -14,7 +14,10 @@ beforeEach(() => {
   node = new SingleNode();
 });
 
-/** `random` is the share of the jitter that is added to every delay. This node is the first replica of even partitions. */
+/**
+ * Starts a job runner on a node that is the first replica of the even-numbered partitions. `random` is the fraction of
+ * the maximum jitter that is added to every delay.
+ */
 function start(job: Partial<Job>, random = 0): JobRunner {
   const runner = new JobRunner(
     {

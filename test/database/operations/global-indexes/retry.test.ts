@@ -1,6 +1,6 @@
 /**
- * An index can be created between two attempts at a write. Only the partition knows whether the first attempt took
- * effect (R11).
+ * Tests writes that are retried after an index was created between the attempts. Only the partition knows whether the
+ * first attempt took effect (R11).
  */
 import { beforeEach, describe, expect, it } from "vitest";
 import { addGlobalIndex, derivedDataOf, withDerivedData } from "../../../../database/tables/derived-data.js";

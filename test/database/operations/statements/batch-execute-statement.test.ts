@@ -202,7 +202,7 @@ describe("BatchExecuteStatement", () => {
     await node.run("BatchExecuteStatement", {
       Statements: [one, two, one, { Statement: "SELECT * FROM Nothing" }],
     });
-    // A statement that is too long is not even parsed.
+    // A statement that is too long is rejected before it is parsed, so it is not counted for its table.
     await node.error("ExecuteStatement", { Statement: "SELECT * FROM Two".padEnd(8193) });
     expect(counted).toEqual([
       "ExecuteStatement One",

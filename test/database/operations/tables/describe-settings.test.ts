@@ -35,7 +35,7 @@ describe("descriptions of settings", () => {
       code: "TableNotFoundException",
       message: "Table not found: Missing",
     });
-    // Once before describing the table, and again before rejecting the request.
+    // The catalog is refreshed once before describing the table, and again before rejecting the request.
     expect(refreshed).toHaveBeenCalledTimes(2);
   });
 

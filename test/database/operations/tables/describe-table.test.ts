@@ -3,7 +3,7 @@ import { throttled } from "../../../../core/errors.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
-/** Longer than table stats are cached. */
+/** Long enough for cached table stats to expire. */
 const LATER_MS = 10_000;
 
 describe("DescribeTable", () => {
@@ -26,7 +26,7 @@ describe("DescribeTable", () => {
   it("counts items and bytes of the table and its indexes exactly", async () => {
     expect(await stats()).toEqual([0, 0, 0, 0]);
     await put("a", { name: { S: "abc" }, v: { S: "x".repeat(10) } });
-    // Names and values: pk 2 + 1, sk 2 + 2, name 4 + 3, v 1 + 10.
+    // Bytes of name + value per attribute: pk 2 + 1, sk 2 + 2, name 4 + 3, v 1 + 10.
     expect(await stats()).toEqual([1, 25, 1, 14]);
     await put("b", {});
     expect(await stats()).toEqual([2, 32, 1, 14]);

@@ -1,4 +1,7 @@
-/** Builds actions on the table Accounts (key `id:S`), and puts a node into the states that reject them. */
+/**
+ * Helpers that build transaction actions on the table Accounts (key `id:S`), and that put a node into states in which
+ * it rejects them.
+ */
 import { onTestFinished, vi } from "vitest";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
 import { collectionKey } from "../../../../database/records/record-key.js";

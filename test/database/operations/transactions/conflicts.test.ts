@@ -1,4 +1,4 @@
-/** Tests the AWS SDK's responses for items locked by a transaction. */
+/** Tests the responses that the AWS SDK receives when it accesses items locked by a transaction. */
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
 import type { SdkNode } from "../../../support/sdk-node.js";

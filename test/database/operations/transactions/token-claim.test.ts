@@ -1,4 +1,7 @@
-/** Tests T13 for requests that share no partition, where only the token claim can detect the mismatch. */
+/**
+ * Tests two different requests that use the same token but share no partition (T13). Only the claim on the token can
+ * detect that mismatch.
+ */
 import { beforeEach, describe, expect, it } from "vitest";
 import { CoveyError, unknownOutcome } from "../../../../core/errors.js";
 import { partitionOfToken, tokenOf } from "../../../../core/token.js";
@@ -14,7 +17,9 @@ const MISMATCH = { code: "IdempotentParameterMismatchException", outcome: "none"
 
 describe("the claim of a token", () => {
   let node: SingleNode;
-  /** Two ids each. The four ids and the claim are all in different partitions. */
+  /**
+   * `first` and `second` hold two item ids each. The four items and the token's claim are all in different partitions.
+   */
   let first: string[];
   let second: string[];
 

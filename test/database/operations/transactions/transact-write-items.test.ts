@@ -132,7 +132,8 @@ describe("the limits of TransactWriteItems", () => {
     await expect(write(numbered(45, (id) => add(id, 1)))).rejects.toMatchObject(
       canceledFor(...numbered(45, () => reason)),
     );
-    // Deletes count too, because a stream enabled before they finish would include the old items.
+    // Deletes count toward the entry size too. If a stream were enabled before they finished, its records would include
+    // the old items.
     await expect(write(numbered(45, remove))).rejects.toMatchObject(
       canceledFor(...numbered(45, () => reason)),
     );

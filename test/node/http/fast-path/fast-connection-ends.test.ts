@@ -9,7 +9,7 @@ import { RawClient, rawRequest, turns } from "../raw-client.js";
 import { SteppedClock } from "../stepped-clock.js";
 
 const REQUEST = rawRequest('{"id":1}');
-/** More than the OS buffers for a client that does not read. */
+/** More data than the OS will buffer for a client that does not read. */
 const HUGE_BYTES = 16 * 1024 * 1024;
 const TIMED_OUT = "HTTP/1.1 408 Request Timeout\r\nConnection: close\r\n\r\n";
 

@@ -16,7 +16,7 @@ async function connected(): Promise<RawClient> {
   return client;
 }
 
-/** Returns the input's `id` and `bytes` bytes of text. */
+/** Responds with the request's `id` and a text that is `bytes` bytes long. */
 const echo = ({ input }: Call): unknown => {
   const { id, bytes = 0 } = input as { id: number; bytes?: number };
   return { id, text: "é".repeat(bytes / 2) };
@@ -309,8 +309,8 @@ describe("any requests, in any pieces", () => {
         endpoint.database.respond = late ? (call) => turns(1).then(() => echo(call)) : echo;
         const before = await endpoint.handedOver();
         const client = await RawClient.connect(endpoint.port);
-        // If a client sends Expect without waiting, node:http can put the 100 Continue in the middle of a long
-        // response.
+        // Keep the responses to Expect requests short. If a client sends Expect without waiting, node:http can put the
+        // 100 Continue in the middle of a long response.
         const bytesOf = (id: number) => (kinds[id] === "asking" ? 0 : responseBytes[id]!);
         const bytes = Buffer.concat(kinds.map((one, id) => requestOf(one, id, bytesOf(id))));
         const ends = cuts.map((cut) => Math.floor(cut * bytes.length)).sort((a, b) => a - b);

@@ -205,7 +205,7 @@ describe("left to node:http is", () => {
     const { length } = REQUEST_LINE;
     const bytes = headOf(LEAST);
     for (let at = bytes.indexOf("\r"); at >= 0; at = bytes.indexOf("\r", at + 1)) {
-      if (at === bytes.length - 4) continue; // Removing this one leaves the head incomplete, which the next test covers.
+      if (at === bytes.length - 4) continue; // Removing this CR leaves the head incomplete, which the next test covers.
       const without = Buffer.concat([bytes.subarray(0, at), bytes.subarray(at + 1)]);
       expect([OTHER, INCOMPLETE], String(at > length)).toContain(readHead(without));
     }

@@ -1,4 +1,4 @@
-/** Tests the limits on the work and memory that unauthenticated clients can cost the gate. */
+/** Tests the limits on how much work and memory unauthenticated clients can make the gate spend. */
 import { mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,5 +1,6 @@
 /**
- * On every port, unauthenticated connections are evicted first (W5, W6) and cannot cause much work with few bytes (W7).
+ * On every port, unauthenticated connections are evicted first (W5, W6), and cannot trigger a lot of work by sending a
+ * few bytes (W7).
  */
 import { once } from "node:events";
 import { connect as connectHttp2, type ClientHttp2Session } from "node:http2";
@@ -35,7 +36,7 @@ async function open(port: number, options?: ConnectionOptions): Promise<Socket> 
   return socket.on("error", () => socket.destroy());
 }
 
-/** Resolves to the status, or to "closed". */
+/** Sends a request and resolves to the HTTP status, or to "closed" if the connection closes first. */
 function ask(socket: Socket, request: string | Buffer): Promise<string> {
   return new Promise((resolve) => {
     if (socket.destroyed) resolve("closed");

@@ -37,7 +37,7 @@ function open(on: ClientHttp2Session, path: string, more = {}): ClientHttp2Strea
   return stream.on("error", () => stream.destroy()).resume();
 }
 
-/** Resolves to the gRPC status. */
+/** Calls GetStatus and resolves to the gRPC status code. */
 async function getStatus(on: ClientHttp2Session, more = {}): Promise<string> {
   const stream = open(on, clusterService.GetStatus.path, more).end(Buffer.alloc(5));
   let status = "none";

@@ -31,7 +31,7 @@ beforeEach(async () => {
   };
   fixture.database.respond = ({ operation, context }) => {
     context.authorize!({ action: `dynamodb:${operation}`, resource: "*" });
-    // The minimum that a stream follower needs to continue.
+    // The smallest response that lets a stream follower continue.
     return {
       StreamDescription: { Shards: [{ ShardId: "s" }] },
       ShardIterator: "i",

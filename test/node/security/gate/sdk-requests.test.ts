@@ -1,7 +1,7 @@
 /**
- * Requests of four AWS SDKs. `sdk-requests.json` has the bytes that a bare TCP listener received, as Latin-1 and split at
- * CRLF, when each SDK (with default settings, the listener as its endpoint, and the made-up credentials below) sent a PutItem
- * with an access key and a GetItem with a session token.
+ * Tests requests recorded from four AWS SDKs. Each SDK sent a PutItem with an access key and a GetItem with a session
+ * token to a bare TCP listener, using default settings and the made-up credentials below. `sdk-requests.json` holds the
+ * received bytes as Latin-1, split at CRLF.
  *
  * `npm run test:long fuzz` tries all 255 other values of each byte instead of three.
  */
@@ -64,7 +64,7 @@ function changed(bytes: Buffer, at: number, mask: number): Buffer {
   return copy;
 }
 
-/** Returns undefined if the fast path does not recognize the bytes as a request. */
+/** Returns the gate's verdict on a request, or undefined if the fast path does not recognize the bytes as one. */
 function verdictOn(bytes: Buffer): string | undefined {
   const head = readHead(bytes);
   if (typeof head === "symbol") return undefined;

@@ -60,7 +60,7 @@ export function framed(message: Buffer = Buffer.alloc(0)): Buffer {
   return frame;
 }
 
-/** Resolves to the gRPC status, or to "none". */
+/** Resolves to the gRPC status once the stream closes, or to "none" if there was no status. */
 export function statusOf(stream: ClientHttp2Stream): Promise<string> {
   let status = "none";
   for (const event of ["response", "trailers"])
