@@ -121,10 +121,13 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
     ["replication/requests/client-requests.ts", `consistency === "strong" || trace`, "trace"],
     "log",
   ),
-  mutant(
-    "M8",
-    "a repair compares with memory",
-    ["replication/scrub/scrub-source.ts", "await disk.getMany(", "await store.getMany("],
-    "log",
-  ),
+  {
+    ...mutant(
+      "M8",
+      "a repair compares with memory",
+      ["replication/scrub/scrub-source.ts", "await disk.getMany(", "await store.getMany("],
+      "log",
+    ),
+    seed: 405,
+  },
 ];

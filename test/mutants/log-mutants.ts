@@ -49,8 +49,20 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: "an amnesiac voter: the promise is forgotten at a restart",
     rule: "R1, R16",
+    seed: 853,
     patches: [
       { file: RESTORE, from: "promised: decodeBallot(promise),", to: "promised: decodeBallot(undefined)," },
+    ],
+  },
+  {
+    name: "a restart leaves the promise below the ballot of a transferred log",
+    rule: "R1",
+    patches: [
+      {
+        file: "replication/consensus/replica.ts",
+        from: "if (restored.canVote) this.promiseAtLeast(this.#log.lastBallot);",
+        to: "",
+      },
     ],
   },
   {

@@ -25,6 +25,7 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
   {
     name: "replicas hear each other whatever configuration they have",
     rule: "R31",
+    seed: 362,
     foundBy: "topology",
     patches: [{ file: NODE, from: "if (message.epoch === epoch) {", to: "if (message.epoch > 0) {" }],
   },
