@@ -101,7 +101,7 @@ export class LeaseTable {
   /** Creates a lease, with no owner by default. Resolves to `undefined` if the lease already exists. */
   async add(name: string, owner = ""): Promise<Lease | undefined> {
     const lease = { name, owner, counter: 0, checkpoint: "" };
-    const response = await bestEffort(
+    const response = await unlessRefused(
       this.#options.client.putItem({
         tableName: this.#options.tableName,
         item: itemOf(lease),
@@ -123,7 +123,7 @@ export class LeaseTable {
 
   /** Deletes the item unless it has changed since it was read. */
   async #remove({ name, counter }: Lease): Promise<void> {
-    await bestEffort(
+    await unlessRefused(
       this.#options.client.deleteItem({
         tableName: this.#options.tableName,
         key: { [KEY]: name },
@@ -136,7 +136,7 @@ export class LeaseTable {
 
   async #change(lease: Lease, owner: string, checkpoint: string): Promise<Lease | undefined> {
     const changed = { ...lease, owner, checkpoint, counter: lease.counter + 1 };
-    const response = await bestEffort(
+    const response = await unlessRefused(
       this.#options.client.putItem({
         tableName: this.#options.tableName,
         item: itemOf(changed),
@@ -153,7 +153,7 @@ function isHeartbeat({ name }: Lease): boolean {
   return name.startsWith(WORKER_PREFIX);
 }
 
-async function bestEffort<T>(write: Promise<T>): Promise<T | undefined> {
+async function unlessRefused<T>(write: Promise<T>): Promise<T | undefined> {
   try {
     return await write;
   } catch (error) {

@@ -73,13 +73,13 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
     switch (event.kind) {
       case "foreignCluster":
         return logger.error(
-          { ...associatedData(event), clusterId: event.clusterId },
+          { ...logFieldsOf(event), clusterId: event.clusterId },
           "node of another cluster refused",
         );
       case "nameConflict":
         if (event.refusedSelf) onNameTaken(event);
         return logger.error(
-          associatedData(event),
+          logFieldsOf(event),
           event.refusedSelf
             ? "this node's name is taken by another node: choose another name"
             : "node refused because its name is taken",
@@ -87,12 +87,12 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
       case "identityConflict":
         if (event.refusedSelf) return onCopied(event);
         return logger.error(
-          associatedData(event),
+          logFieldsOf(event),
           "node refused because it runs on a copy of this data directory",
         );
       case "storeFenced":
         if (event.refusedSelf) return onFenced(event);
-        return logger.error(associatedData(event), "node refused because it was removed from this cluster");
+        return logger.error(logFieldsOf(event), "node refused because it was removed from this cluster");
       case "packetRefused":
         return logger.warn(
           { address: textOf(event.address), reason: event.reason },
@@ -122,11 +122,7 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
 }
 
 /** Returns the log fields that identify the node an event refers to. */
-function associatedData(event: {
-  readonly nodeId: NodeId;
-  readonly name?: string;
-  readonly address: Address;
-}) {
+function logFieldsOf(event: { readonly nodeId: NodeId; readonly name?: string; readonly address: Address }) {
   return { peer: event.nodeId, peerName: event.name, address: textOf(event.address) };
 }
 

@@ -350,8 +350,8 @@ export const RECORDS: {
     lastIndex: io.unsigned(14, message.lastIndex),
     fromIndex: io.unsigned(15, message.fromIndex),
   })),
-  commitQuestion: record(31, (io, message) => ({
-    kind: "commitQuestion",
+  commitRequest: record(31, (io, message) => ({
+    kind: "commitRequest",
     partition: io.unsigned32(1, message.partition),
     epoch: io.unsigned(2, message.epoch),
     question: io.unsigned(10, message.question),

@@ -926,13 +926,13 @@ export const covey = $root.covey = (() => {
                 Record.prototype.hintRequest = null;
                 Record.prototype.hints = null;
                 Record.prototype.hintOffer = null;
-                Record.prototype.commitQuestion = null;
+                Record.prototype.commitRequest = null;
                 Record.prototype.commitReply = null;
 
                 let $oneOfFields;
 
                 $Object.defineProperty(Record.prototype, "message", {
-                    get: $util.oneOfGetter($oneOfFields = ["accept", "accepted", "acceptRefused", "confirm", "confirmed", "forward", "forwardReply", "digest", "preVote", "preVoteReply", "prepare", "promised", "fetch", "fetched", "takeOver", "catchUp", "caughtUp", "transferRequest", "transferChunk", "control", "scrubRequest", "scrubReply", "scrubRowsRequest", "scrubRows", "scrubHeal", "quorumRead", "quorumReadReply", "hintRequest", "hints", "hintOffer", "commitQuestion", "commitReply"]),
+                    get: $util.oneOfGetter($oneOfFields = ["accept", "accepted", "acceptRefused", "confirm", "confirmed", "forward", "forwardReply", "digest", "preVote", "preVoteReply", "prepare", "promised", "fetch", "fetched", "takeOver", "catchUp", "caughtUp", "transferRequest", "transferChunk", "control", "scrubRequest", "scrubReply", "scrubRowsRequest", "scrubRows", "scrubHeal", "quorumRead", "quorumReadReply", "hintRequest", "hints", "hintOffer", "commitRequest", "commitReply"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -1007,8 +1007,8 @@ export const covey = $root.covey = (() => {
                         $root.covey.peer.v1.Hints.encode(message.hints, writer.uint32(234).fork(), _depth + 1).ldelim();
                     if (message.hintOffer != null && $Object.hasOwnProperty.call(message, "hintOffer"))
                         $root.covey.peer.v1.HintOffer.encode(message.hintOffer, writer.uint32(242).fork(), _depth + 1).ldelim();
-                    if (message.commitQuestion != null && $Object.hasOwnProperty.call(message, "commitQuestion"))
-                        $root.covey.peer.v1.CommitRequest.encode(message.commitQuestion, writer.uint32(250).fork(), _depth + 1).ldelim();
+                    if (message.commitRequest != null && $Object.hasOwnProperty.call(message, "commitRequest"))
+                        $root.covey.peer.v1.CommitRequest.encode(message.commitRequest, writer.uint32(250).fork(), _depth + 1).ldelim();
                     if (message.commitReply != null && $Object.hasOwnProperty.call(message, "commitReply"))
                         $root.covey.peer.v1.CommitReply.encode(message.commitReply, writer.uint32(258).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
@@ -1257,8 +1257,8 @@ export const covey = $root.covey = (() => {
                         case 31: {
                                 if (wireType !== 2)
                                     break;
-                                message.commitQuestion = $root.covey.peer.v1.CommitRequest.decode(reader, reader.size(), $undefined, _depth + 1, message.commitQuestion);
-                                message.message = "commitQuestion";
+                                message.commitRequest = $root.covey.peer.v1.CommitRequest.decode(reader, reader.size(), $undefined, _depth + 1, message.commitRequest);
+                                message.message = "commitRequest";
                                 continue;
                             }
                         case 32: {

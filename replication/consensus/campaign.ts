@@ -159,12 +159,12 @@ export class Campaign {
       // The peer has trimmed entries that we need, so we could only catch up by a transfer. Ask the peer to become the
       // leader instead.
       this.#outgoing.send(from, { kind: "takeOver", ...headerOf(this.#parts), ballot });
-      this.settleOtherAttempt(nowMs);
+      this.giveUp(nowMs);
       return undefined;
     }
     // Abandon the campaign if adopting this log would undo a committed entry (R40).
     if (message.lastIndex < this.#log.commitIndex || this.#log.conflictsWith(message.entries)) {
-      this.settleOtherAttempt(nowMs);
+      this.giveUp(nowMs);
       return undefined;
     }
     this.#log.adopt(message.entries);
@@ -182,11 +182,11 @@ export class Campaign {
   /** Abandons the campaign if it has timed out. */
   tick(nowMs: number): void {
     if (this.#stage.kind !== "none" && nowMs - this.#stage.sinceMs > this.#parts.settings.campaignMs)
-      this.settleOtherAttempt(nowMs);
+      this.giveUp(nowMs);
   }
 
   /** Ends the campaign and backs off. */
-  settleOtherAttempt(nowMs: number): void {
+  giveUp(nowMs: number): void {
     this.#stage = NONE;
     this.backOff(nowMs);
   }
@@ -206,7 +206,7 @@ export class Campaign {
     if (this.#stage.kind !== "asking") return;
     const { outcome } = this.#stage.tally;
     if (outcome === "won") this.prepare(nowMs);
-    else if (outcome === "lost") this.settleOtherAttempt(nowMs);
+    else if (outcome === "lost") this.giveUp(nowMs);
   }
 
   /**
@@ -219,7 +219,7 @@ export class Campaign {
     const { ballot, promises } = stage;
     const { outcome } = stage.tally;
     if (outcome === "lost") {
-      this.settleOtherAttempt(nowMs);
+      this.giveUp(nowMs);
       return undefined;
     }
     if (outcome === "open" || !promises.has(this.#self)) return undefined;

@@ -138,7 +138,7 @@ export interface Confirmed extends BallotHeader {
  * committed (R37).
  */
 export interface CommitRequest extends MessageHeader {
-  readonly kind: "commitQuestion";
+  readonly kind: "commitRequest";
   /** Request id, unique until the sender restarts. */
   readonly question: number;
 }

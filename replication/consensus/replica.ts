@@ -226,7 +226,7 @@ export class Replica {
         return this.#acceptor.confirm(from, message, nowMs);
       case "confirmed":
         return this.#proposerWith(message.ballot)?.confirmed(from, message, nowMs);
-      case "commitQuestion":
+      case "commitRequest":
         return this.#onCommitQuestion(from, message);
       case "commitReply":
         return this.#acceptor.commitReply(message);
@@ -334,7 +334,7 @@ export class Replica {
       proposer.reconfigured(isNewEpoch, nowMs);
       this.#advanceCommit(proposer);
     } else if (this.isCampaigning && isNewEpoch) {
-      this.#campaign.settleOtherAttempt(nowMs);
+      this.#campaign.giveUp(nowMs);
     }
   }
 

@@ -91,7 +91,7 @@ export class OperationTable {
   }
 
   /** Whether an operation that began at `beganMs` on the monotonic clock may have been forgotten. */
-  mayHaveLostWrites(beganMs: number): boolean {
+  mayHaveForgotten(beganMs: number): boolean {
     return beganMs <= this.#forgottenMs;
   }
 

@@ -140,7 +140,7 @@ export class CurrentReads {
       const leader = this.#otherLeader;
       // With no leader to ask, send nothing. The request expires when the reads waiting for it time out.
       if (leader === undefined) return;
-      transport.send(leader, { kind: "commitQuestion", ...consensus.header, question: this.#asked });
+      transport.send(leader, { kind: "commitRequest", ...consensus.header, question: this.#asked });
     });
   }
 

@@ -269,7 +269,7 @@ export class WritePipeline {
     if (operationId !== "") {
       const before = operations.find(operationId);
       if (before !== undefined) return this.#replayResult(write, before);
-      if (operations.mayHaveLostWrites(beganMs)) return this.#settle(write, this.#unknownOutcome(FORGOTTEN));
+      if (operations.mayHaveForgotten(beganMs)) return this.#settle(write, this.#unknownOutcome(FORGOTTEN));
     }
     // Skip a request that has timed out, because no one is waiting for the result.
     if (deadlineMs <= nowMs) return this.#settle(write, { kind: "elsewhere", hint: undefined });

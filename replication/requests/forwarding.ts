@@ -148,15 +148,12 @@ export class Forwarding {
   }
 
   linkBroke(peer: NodeId): void {
-    this.#settleOtherAttempt(({ to }) => to === peer, `the connection to node ${peer} was lost`);
+    this.#giveUp(({ to }) => to === peer, `the connection to node ${peer} was lost`);
   }
 
   /** Settles the forwarded requests that are past their deadline at `nowMs`. */
   expire(nowMs: number): void {
-    this.#settleOtherAttempt(
-      ({ request }) => request.deadlineMs <= nowMs,
-      "the leader did not reply in time",
-    );
+    this.#giveUp(({ request }) => request.deadlineMs <= nowMs, "the leader did not reply in time");
   }
 
   /** Stops serving requests locally, because the node has failed. */
@@ -179,7 +176,7 @@ export class Forwarding {
     }
   }
 
-  #settleOtherAttempt(which: (forwarded: Forwarded) => boolean, why: string): void {
+  #giveUp(which: (forwarded: Forwarded) => boolean, why: string): void {
     for (const forwarded of this.#forwarded.takeAll(which)) {
       const isWrite = forwarded.request.operation === "write";
       this.#ended(forwarded, isWrite ? { kind: "unknown", why } : { kind: "elsewhere", hint: undefined });

@@ -111,7 +111,7 @@ export class RowCache {
 
   /** Like `Reader.scan`, but returns `MISS` if any part of the result is not cached. */
   scan(family: Family, range: Range): Row[] | typeof MISS {
-    const place = this.#associatedData(family, range);
+    const place = this.#locate(family, range);
     if (place === undefined) return MISS;
     const { collection, span } = place;
     const listed = this.#current(family, collection);
@@ -195,7 +195,7 @@ export class RowCache {
 
   /** Like `keep`, but for the result of a scan. */
   keepRange(family: Family, range: Range, rows: readonly Row[], asOf: number): void {
-    const place = this.#associatedData(family, range);
+    const place = this.#locate(family, range);
     if (place === undefined) return;
     this.#misses++;
     const { collection } = place;
@@ -281,7 +281,7 @@ export class RowCache {
   }
 
   /** Splits a range into its collection and span. Returns undefined if the range is not cacheable. */
-  #associatedData(family: Family, range: Range): { collection: EntryKey; span: Span } | undefined {
+  #locate(family: Family, range: Range): { collection: EntryKey; span: Span } | undefined {
     const { gte, lt, limit } = range;
     if (limit < 1 || !this.#isWanted(family, gte) || compareBytes(gte, lt) >= 0) return undefined;
     const length = this.#layout.collectionLength(gte);

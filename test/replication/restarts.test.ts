@@ -132,7 +132,7 @@ test("an eventual read does not take the commit index that an earlier start was 
   await restart(n3);
   let questions = 0;
   cluster.network.tap = (_from, _to, { kind }) => {
-    if (kind !== "commitQuestion") return;
+    if (kind !== "commitRequest") return;
     questions++;
     n3.driver.onMessage(late.from, late.message);
   };

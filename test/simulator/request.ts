@@ -36,9 +36,9 @@ export function request(
     });
   });
   const timedOut = new Promise<RequestOutcome>((resolve) => {
-    const settleOtherAttempt = (): void => resolve({ kind: "unknown" });
-    const cancel = world.after(requestTimeoutMs + PATIENCE_MS, settleOtherAttempt);
-    void clock.ended.then(settleOtherAttempt);
+    const giveUp = (): void => resolve({ kind: "unknown" });
+    const cancel = world.after(requestTimeoutMs + PATIENCE_MS, giveUp);
+    void clock.ended.then(giveUp);
     void replied.then(cancel);
   });
   return Promise.race([replied, timedOut]);

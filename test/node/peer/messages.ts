@@ -105,8 +105,8 @@ export const messagesByKind = {
     round: count,
     commitIndex: count,
   }),
-  commitQuestion: fc.record({
-    kind: fc.constant("commitQuestion" as const),
+  commitRequest: fc.record({
+    kind: fc.constant("commitRequest" as const),
     ...replica,
     question: count,
   }),

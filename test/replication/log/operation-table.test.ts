@@ -65,13 +65,14 @@ describe("the table of operations", () => {
 
   it("knows up to what time it has forgotten operations", () => {
     const table = tableOf(5);
-    expect(table.mayHaveLostWrites(-1e9)).toBe(false);
+    expect(table.mayHaveForgotten(-1e9)).toBe(false);
     table.expire(1_000);
-    expect([1_000 - WINDOW_MS, 1_001 - WINDOW_MS].map((beganMs) => table.mayHaveLostWrites(beganMs))).toEqual(
-      [true, false],
-    );
+    expect([1_000 - WINDOW_MS, 1_001 - WINDOW_MS].map((beganMs) => table.mayHaveForgotten(beganMs))).toEqual([
+      true,
+      false,
+    ]);
     table.expire(1_000 + WINDOW_MS);
-    expect([999, 1_000, 1_001].map((beganMs) => table.mayHaveLostWrites(beganMs))).toEqual([
+    expect([999, 1_000, 1_001].map((beganMs) => table.mayHaveForgotten(beganMs))).toEqual([
       true,
       true,
       false,
@@ -87,7 +88,7 @@ describe("the table of operations", () => {
     expect(table.size).toBe(75);
     expect([25, 26, 100].map((index) => isKnown(table, index))).toEqual([false, true, true]);
     // Every forgotten operation had been received by 1,000 ms.
-    expect([1_000, 1_001].map((beganMs) => table.mayHaveLostWrites(beganMs))).toEqual([true, false]);
+    expect([1_000, 1_001].map((beganMs) => table.mayHaveForgotten(beganMs))).toEqual([true, false]);
     // Records on disk are kept for the whole window.
     expect(table.expiredTo).toBe(0);
   });
@@ -177,7 +178,7 @@ describe("the table of operations", () => {
             // Arrival times are only as precise as the `expire` calls, so an operation may be kept for longer than the
             // window.
             if (nowMs - receivedMs < WINDOW_MS) expect(found?.index).toBe(at);
-            else if (found === undefined) expect(table.mayHaveLostWrites(receivedMs)).toBe(true);
+            else if (found === undefined) expect(table.mayHaveForgotten(receivedMs)).toBe(true);
           }
         }
       }),

@@ -46,7 +46,7 @@ describe("an eventual read (R37)", () => {
     return { value: value!, tookMs: world.nowMs - startMs };
   }
 
-  const questions = (): number => sent.filter((kind) => kind === "commitQuestion").length;
+  const questions = (): number => sent.filter((kind) => kind === "commitRequest").length;
 
   it.each([0, 1, 2, 3])("at node %i shows the write that the node has just acknowledged", async (node) => {
     for (let value = 1; value <= 50; value++) {

@@ -304,8 +304,8 @@ class TopologyChaos {
       const targets = [...partitions.entries()]
         .filter(() => random.next() < 0.6)
         .map(([partition, { replicas }]) => {
-          const unauthenticated = shuffle(random, staying).filter((nodeId) => !replicas.includes(nodeId));
-          const wanted = new Set([...unauthenticated, ...shuffle(random, staying)]);
+          const nonReplicas = shuffle(random, staying).filter((nodeId) => !replicas.includes(nodeId));
+          const wanted = new Set([...nonReplicas, ...shuffle(random, staying)]);
           return { partition, replicas: [...wanted].slice(0, count) };
         });
       return [{ kind: "commitPlan", basedOn: epoch, targets }];

@@ -16,7 +16,7 @@ const REPLIES: Partial<Record<Kind, readonly Kind[]>> = {
   catchUp: ["caughtUp", "transferChunk"],
   prepare: ["promised"],
   fetch: ["fetched"],
-  commitQuestion: ["commitReply"],
+  commitRequest: ["commitReply"],
   quorumRead: ["quorumReadReply"],
   forward: ["forwardReply"],
 };
