@@ -62,7 +62,7 @@ const Flag = { hadOld: 1, hasNew: 2, byService: 4, oldImage: 8 } as const;
 export interface StreamRecordHead {
   /** The storage key of the item. */
   readonly itemKey: Uint8Array;
-  /** Time of the change in milliseconds since the epoch, as agreed by a majority of clocks (X16). */
+  /** Milliseconds since the epoch: the latest time that most voters' clocks had passed at the change (X16). */
   readonly timeMs: number;
   /** Whether the item existed before and after the change. */
   readonly hadOld: boolean;

@@ -374,7 +374,7 @@ class TransactionWrite {
     if (table === "unknown") return TOO_EARLY;
     if (table === "dropped") return tableNotFound(this.#tableRecordOf(write.key));
     const keys = keysOfItemWrite(write.key, table);
-    // Retry later if some rows were not loaded, which happens when this node did not know the table at the time.
+    // Retry later if rows are missing. This happens if the node did not know the table yet when it loaded them.
     if (!keys.every((key) => this.#draft.isLoaded(key))) return TOO_EARLY;
     const values = keys.map((key) => this.#draft.get(key));
     const context = { ...this.#context, values };

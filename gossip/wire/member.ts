@@ -73,7 +73,7 @@ export interface Member extends MemberRecord {
 }
 
 /**
- * The highest allowed incarnation. It is low enough that incrementing it to refute a claim still gives a safe integer.
+ * The highest allowed incarnation. It is low enough that incrementing it to refute a suspicion still gives a safe integer.
  */
 export const INCARNATION_MAX = 2 ** 52;
 

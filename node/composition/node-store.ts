@@ -1,7 +1,7 @@
 /**
  * Opens a node's store and tracks whether it can be trusted (R16). A store is distrusted if it has lost synced writes,
- * is corrupt, or is not the store that the node used before. The node's replicas then cannot vote until they have asked
- * the other voters what they might have promised or accepted, and have been rebuilt from peers
+ * is corrupt, or is not the store that the node used before. A replica on such a store may have forgotten its own
+ * promises and accepted entries, so it cannot vote until it has queried the other voters and been rebuilt from its peers
  * (replication/partition/voter-state-query.ts). The store is trusted again once all replicas are rebuilt.
  *
  * If only the journal's last record is damaged, the replicas query the other voters in the same way but keep their data

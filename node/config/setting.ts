@@ -24,7 +24,7 @@ export interface SettingDescription {
 
 export const descriptions = z.registry<SettingDescription>();
 
-/** The description fields that callers of the helpers below must supply. */
+/** The text that describes a setting in the help and the reference. */
 type SettingText = Pick<SettingDescription, "summary" | "cost" | "defaultText" | "flag"> & {
   readonly placeholder?: string;
 };

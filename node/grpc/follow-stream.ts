@@ -235,7 +235,10 @@ class Follower {
     return this.#options.versionOf?.(idle.partition) === idle.version;
   }
 
-  /** Captures the partition's version. Call it before the read, so that no change is missed. */
+  /**
+   * Records the partition's version, so that polls can skip this shard until the version changes or `UNREAD_MS_MAX`
+   * has passed. Call it before reading the shard, so that a write during the read is not missed.
+   */
   #idleFromNow({ iterator }: Shard): Idle | undefined {
     const { versionOf, clock } = this.#options;
     if (versionOf === undefined) return undefined;

@@ -434,8 +434,8 @@ export class Replica {
   }
 
   /**
-   * Evicts the applied entries that every replica has from memory, then more applied entries, oldest first, until the
-   * tail is within its limit. They remain on disk.
+   * Drops applied entries from memory once every replica has them. If the in-memory tail is still over its limit,
+   * drops more applied entries, oldest first. The entries remain on disk.
    */
   releaseTail(appliedIndex: LogIndex): void {
     if (this.#proposer !== undefined) this.#log.learnMatched(this.#proposer.matchedEverywhere);

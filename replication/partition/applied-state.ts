@@ -210,7 +210,7 @@ export class AppliedState {
   }
 }
 
-/** Returns the applied state as the layer above sees it, without versions or replication's own records. */
+/** Returns the applied state as the layer above sees it. Only `getVersions` includes the rows' versions. */
 export function partitionView(store: Reader, family: Family, locks = new Locks()): PartitionView {
   return {
     get: async (key) => bareValue(await store.get(family, key)),

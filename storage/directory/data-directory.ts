@@ -280,7 +280,7 @@ export class DataDirectory implements GenerationRecord {
   }
 
   /**
-   * Durably records that the store was opened at generation `startGeneration` and is now at `startGeneration + 1`. Also
+   * Durably advances the store's generation to `startGeneration + 1`, and keeps `startGeneration` in memory. Also
    * clears `lossAccepted`, which is valid for only one start.
    */
   async recordStart(startGeneration: number): Promise<void> {

@@ -37,7 +37,7 @@ export interface OutboxRow extends FedChange {
   readonly target: PartitionId;
   /** Combined size of the key and value. */
   readonly bytes: number;
-  /** True if the row's index is not readable yet, so the row can be deferred. */
+  /** True if the row belongs to a global index that is still being backfilled, so its delivery can be deferred. */
   readonly canWait: boolean;
 }
 
