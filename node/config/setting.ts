@@ -33,7 +33,7 @@ interface NumberSettingText extends SettingText {
   readonly range: readonly [min: number, max: number];
 }
 
-interface QuantityWords extends SettingText {
+interface QuantityText extends SettingText {
   /** The lowest and the highest value, with units. */
   readonly range: readonly [min: string, max: string];
 }
@@ -64,16 +64,16 @@ export function port(standard: number, words: SettingText) {
 }
 
 /** Defines a duration setting. Its value is in milliseconds, so its name must end in `Ms`. */
-export function duration(standard: string, words: QuantityWords) {
+export function duration(standard: string, words: QuantityText) {
   return quantity(DURATION, standard, words);
 }
 
 /** Defines a size setting. Its value is in bytes, so its name must contain `Bytes`. */
-export function size(standard: string, words: QuantityWords) {
+export function size(standard: string, words: QuantityText) {
   return quantity(SIZE, standard, words);
 }
 
-function quantity(kind: Quantity, standard: string, { range: [min, max], ...words }: QuantityWords) {
+function quantity(kind: Quantity, standard: string, { range: [min, max], ...words }: QuantityText) {
   const schema = z
     .union([z.string(), z.number()])
     .transform((value) => parseQuantity(kind, String(value)))
