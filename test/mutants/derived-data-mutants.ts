@@ -86,7 +86,7 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
   {
     name: "a repair does not backfill items without a row",
     rule: "X12",
-    seed: 76,
+    seed: 81,
     foundBy,
     patches: [{ file: TABLE_REPAIR, from: "      await this.#forward(index);\n", to: "" }],
   },
@@ -196,6 +196,7 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
   {
     name: "an index is filled from items without the writes to them that are under way",
     rule: "X9",
+    seed: 82,
     foundBy,
     patches: [
       { file: FILL_WRITE, from: "    keys,\n", to: "    keys,\n    isFill: true,\n" },
@@ -250,6 +251,7 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
   {
     name: "the leader's clock decides what has expired",
     rule: "X16",
+    seed: 82,
     foundBy,
     patches: [
       {

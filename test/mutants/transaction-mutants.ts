@@ -67,6 +67,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
   {
     name: "a decision takes any prepare of its attempt",
     rule: "T5",
+    seed: 56,
     foundBy,
     patches: [{ file: REPLICA, from: "partition === record.decider && index === record.index", to: "true" }],
   },
