@@ -172,6 +172,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
   {
     name: "an absent item has no version",
     rule: "T16",
+    seed: 113,
     foundBy,
     patches: [{ file: ITEM_READ, from: "readLastDeletion(records[i])", to: "0" }],
   },
