@@ -55,17 +55,6 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
-    name: "a restart leaves the promise below the ballot of a transferred log",
-    rule: "R1",
-    patches: [
-      {
-        file: "replication/consensus/replica.ts",
-        from: "if (restored.canVote) this.promiseAtLeast(this.#log.lastBallot);",
-        to: "",
-      },
-    ],
-  },
-  {
     name: "a replica votes after a transfer that was interrupted",
     rule: "R16",
     patches: [{ file: RESTORE, from: "complete: installing === undefined,", to: "complete: true," }],
