@@ -1,4 +1,5 @@
 import { defineConfig } from "vitest/config";
+import { IS_LONG } from "./test/harness/mode.js";
 import { SkipReporter } from "./test/harness/skip-reporter.js";
 import { HEAP_FLAGS } from "./test/simulator/seeds/heap-flags.js";
 
@@ -23,6 +24,13 @@ const INTEGRATION = [
 ];
 
 const END_TO_END = ["test/{end-to-end,clients}/**/*.test.ts"];
+
+/** The slowest end-to-end tests. CI's 20 minutes have no room for them, so only `npm run test:long` runs them. */
+const LONG_ONLY = [
+  "test/end-to-end/{kubernetes,autoscale}/**",
+  "test/end-to-end/topology/{growth,kills}.test.ts",
+  "test/end-to-end/faults/chaos.test.ts",
+];
 
 export default defineConfig({
   test: {
@@ -70,6 +78,7 @@ export default defineConfig({
           // Clusters of real processes are mostly idle, so two of them fit on two cores.
           name: "end-to-end",
           include: END_TO_END,
+          exclude: IS_LONG ? [] : LONG_ONLY,
           globalSetup: ["test/end-to-end/build.ts"],
           // Skip the ballast file, or every new node would write and sync 128 MiB.
           env: { COVEY_BALLAST_SIZE: "0" },

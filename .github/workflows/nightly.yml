@@ -16,7 +16,21 @@ jobs:
       matrix:
         # The names in test/harness/long.ts, except `image`, which needs a Debian host.
         name:
-          [sim, mutants, fuzz, chaos, kills, transactions, handoff, growth, autoscale, disks, kubelet, soak]
+          [
+            sim,
+            mutants,
+            fuzz,
+            chaos,
+            network,
+            kills,
+            transactions,
+            handoff,
+            growth,
+            autoscale,
+            disks,
+            kubelet,
+            soak,
+          ]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4

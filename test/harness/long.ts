@@ -33,6 +33,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "injects random faults into real nodes for ten minutes and writes chaos.html (root)",
     command: (seed) => ["node", "dist/test/chaos/main.js", "--seed", seed],
   },
+  network: {
+    summary: "cuts links, shifts clocks and cuts power in a fixed order (root)",
+    command: endToEnd("faults/chaos.test.ts"),
+  },
   kills: {
     summary: "kills each node under load, and each participant at each step of a move",
     command: endToEnd("topology/kills.test.ts", "faults/kill-node.test.ts"),
