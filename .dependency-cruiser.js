@@ -44,7 +44,6 @@ const pureImports = [
 const packageHomes = {
   "@grpc/grpc-js": ["node", "client"],
   "rocksdb-native": ["storage"],
-  "fs-native-extensions": ["storage"],
   protobufjs: ["node", "client", "proto"],
   hashring: ["ring"],
   "sodium-native": ["core", "access"],

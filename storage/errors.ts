@@ -36,7 +36,7 @@ export class StorageError extends Error {
 }
 
 export class DirectoryInUseError extends StorageError {
-  constructor(directory: string, cause?: unknown) {
+  constructor(directory: string, cause: unknown) {
     super("DirectoryInUse", `another process has ${directory} open`, { cause });
   }
 }

@@ -9,14 +9,14 @@
  * distrusts a store if the machine crashed while running with `os` durability (R14). `store-admission.ts` does so if
  * the store's generation is behind the one recorded here.
  */
-import { chmod, readdir, readFile, rm, type FileHandle } from "node:fs/promises";
+import { chmod, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { makeDirectories } from "./make-directories.js";
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
 import { FormatError, parseDocument } from "../../core/json-document.js";
 import { NodeKey } from "../../core/node-key.js";
-import { LOCK_NAME, lockDirectory } from "./directory-lock.js";
+import { DirectoryLock, LOCK_NAME } from "./directory-lock.js";
 import {
   DirectoryNotWritableError,
   ForeignDirectoryError,
@@ -109,7 +109,7 @@ export class DataDirectory implements GenerationRecord {
   readonly startId: string;
   readonly isLossAccepted: boolean;
   readonly #sync: FileSync;
-  readonly #lock: FileHandle;
+  readonly #lock: DirectoryLock;
   #identity: Identity;
   /**
    * The current store generation. It may be ahead of the identity file, which is safe because the store records it too.
@@ -122,7 +122,7 @@ export class DataDirectory implements GenerationRecord {
   private constructor(
     { path, newId }: DataDirectoryOptions,
     identity: Identity,
-    lock: FileHandle,
+    lock: DirectoryLock,
     sync: FileSync,
   ) {
     this.path = path;
@@ -143,7 +143,7 @@ export class DataDirectory implements GenerationRecord {
   static async open(options: DataDirectoryOptions): Promise<DataDirectory> {
     const { path, durability, fileSync = systemFileSync, machineBoot = linuxBoot } = options;
     await prepare(path, fileSync);
-    const lock = await lockDirectory(path);
+    const lock = await DirectoryLock.acquire(path);
     try {
       const found = await readIdentity(path);
       if (found?.retired === true) await empty(path);
@@ -168,7 +168,7 @@ export class DataDirectory implements GenerationRecord {
       await directory.#change({});
       return directory;
     } catch (error) {
-      await lock.close();
+      await lock.release();
       throw error;
     }
   }
@@ -305,7 +305,7 @@ export class DataDirectory implements GenerationRecord {
   /** Records a clean shutdown and releases the lock. Call it after the store has closed cleanly. */
   async close(): Promise<void> {
     await this.#change({ run: { ...this.#identity.run, stopped: true } });
-    await this.#lock.close();
+    await this.#lock.release();
   }
 
   /**
@@ -313,7 +313,7 @@ export class DataDirectory implements GenerationRecord {
    * failure.
    */
   async abandon(): Promise<void> {
-    await this.#lock.close();
+    await this.#lock.release();
   }
 
   #change(change: Partial<Identity>): Promise<void> {

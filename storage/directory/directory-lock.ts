@@ -1,32 +1,44 @@
 /**
  * Prevents a data directory from being opened twice, by the same process or another one.
  *
- * The operating system holds the lock and releases it when the process dies. A PID file would be stale after a crash,
- * and ambiguous between two containers that both run as PID 1.
+ * Node.js has no file locks, and a PID file would be stale after a crash, and ambiguous between two containers that both
+ * run as PID 1. So the lock is an empty RocksDB database, whose file lock the operating system releases when the process
+ * dies. The store's own database opens too late for this. Opening the lock also fails early on a full or failing disk.
+ *
+ * Rejected: `fs-native-extensions`, whose version 1.6.0 crashes on Node.js 20.
  */
-import { open, type FileHandle } from "node:fs/promises";
 import { join } from "node:path";
-import { tryLock } from "fs-native-extensions";
-import { DirectoryInUseError, DirectoryNotWritableError } from "../errors.js";
+import RocksDB from "rocksdb-native";
+import { DirectoryInUseError, DirectoryNotWritableError, messageOf } from "../errors.js";
 
-/** Name of the lock file in the data directory. */
+/** Name of the lock in the data directory. */
 export const LOCK_NAME = "lock";
 
-/**
- * Locks the directory and returns the lock file's handle. Closing the handle releases the lock. Never delete the file,
- * or another process could create and lock a new one.
- *
- * Throws `DirectoryInUseError` or `DirectoryNotWritableError`.
- */
-export async function lockDirectory(directory: string): Promise<FileHandle> {
-  let file: FileHandle | undefined;
-  try {
-    file = await open(join(directory, LOCK_NAME), "a", 0o600);
-    if (tryLock(file.fd)) return file;
-  } catch (cause) {
-    await file?.close();
-    throw new DirectoryNotWritableError(directory, cause);
+export class DirectoryLock {
+  readonly #db: RocksDB;
+
+  private constructor(db: RocksDB) {
+    this.#db = db;
   }
-  await file.close();
-  throw new DirectoryInUseError(directory);
+
+  /** Throws `DirectoryInUseError` or `DirectoryNotWritableError`. */
+  static async acquire(directory: string): Promise<DirectoryLock> {
+    const db = new RocksDB(join(directory, LOCK_NAME), { maxBackgroundJobs: 1 });
+    try {
+      await db.ready();
+    } catch (cause) {
+      if (isLockError(cause)) throw new DirectoryInUseError(directory, cause);
+      throw new DirectoryNotWritableError(directory, cause);
+    }
+    return new DirectoryLock(db);
+  }
+
+  async release(): Promise<void> {
+    await this.#db.close();
+  }
+}
+
+/** Whether RocksDB failed to open a database because it is locked. Only the message says so, not the error code. */
+export function isLockError(error: unknown): boolean {
+  return /LOCK: /.test(messageOf(error));
 }

@@ -11,6 +11,7 @@ import RocksDB from "rocksdb-native";
 import type { Clock } from "../../core/clock.js";
 import { dropBallast, ensureBallast, isDiskFull } from "../directory/ballast.js";
 import { corruptionMark, markCorrupt } from "../directory/corrupt-store.js";
+import { isLockError } from "../directory/directory-lock.js";
 import {
   DirectoryInUseError,
   DirectoryNotWritableError,
@@ -170,7 +171,7 @@ function openError(directory: string, cause: unknown): unknown {
   // EINVAL means that the database has more column families than we requested. The failed open leaves it unmodified.
   if ((cause as NodeJS.ErrnoException).code === "EINVAL") return new StoreForeignError(directory, cause);
   const message = messageOf(cause);
-  if (message.includes("LOCK: ")) return new DirectoryInUseError(directory, cause);
+  if (isLockError(cause)) return new DirectoryInUseError(directory, cause);
   if (/permission denied|read-only file system|no space left/i.test(message)) {
     return new DirectoryNotWritableError(directory, cause);
   }

@@ -14,7 +14,7 @@ export async function bundle(): Promise<string> {
     input: join(REPOSITORY, "dist", "node", "main.js"),
     platform: "node",
     // Do not bundle native addons, or the OpenTelemetry API, which the node must share with a preloaded tracing SDK.
-    external: ["rocksdb-native", "sodium-native", "fs-native-extensions", "@opentelemetry/api"],
+    external: ["rocksdb-native", "sodium-native", "@opentelemetry/api"],
     plugins: [{ name: "keep-locations", transform: { filter: { code: "import.meta." }, handler: located } }],
     output: { dir: directory, comments: false },
   });
