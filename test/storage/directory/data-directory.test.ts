@@ -139,7 +139,7 @@ describe("a data directory", () => {
 
   it("may be the root of a file system, or what an interrupted format left", async () => {
     await mkdir(join(path, "lost+found"), { recursive: true });
-    await writeFile(join(path, "lock"), "");
+    await mkdir(join(path, "lock"));
     await writeFile(join(path, "covey.json.new"), '{"format":');
     await (await open()).close();
   });
