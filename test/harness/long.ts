@@ -38,8 +38,8 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     command: endToEnd("faults/chaos.test.ts"),
   },
   kills: {
-    summary: "kills each node under load, and each participant at each step of a move",
-    command: endToEnd("topology/kills.test.ts", "faults/kill-node.test.ts"),
+    summary: "kills each node under load, all nodes together, and each participant at each step of a move",
+    command: endToEnd("topology/kills.test.ts", "faults/kill-node.test.ts", "faults/restart-all.test.ts"),
   },
   transactions: {
     summary: "runs transactions while nodes are killed, including a two-minute bank workload",
@@ -50,8 +50,8 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     command: endToEnd("faults/handoff.test.ts"),
   },
   growth: {
-    summary: "grows and shrinks a cluster under full load, with more partitions and data",
-    command: endToEnd("topology/growth.test.ts"),
+    summary: "adds, removes and replaces nodes, also under full load",
+    command: endToEnd("topology/growth.test.ts", "topology/changes.test.ts"),
   },
   autoscale: { summary: "doubles the load on an autoscaled cluster", command: endToEnd("autoscale") },
   disks: { summary: "repeats power cuts and other disk faults (root)", command: endToEnd("disks") },
