@@ -4,6 +4,7 @@
  */
 import { Command, Option } from "commander";
 import { SystemClock } from "../core/system.js";
+import { isWildcard } from "../node/config/exposure.js";
 import { defaultOf, descriptionOf, flagOf, variableOf } from "../node/config/names.js";
 import { configurationReference } from "../node/config/reference.js";
 import { FILE_VARIABLE, resolveConfig } from "../node/config/resolve.js";
@@ -61,10 +62,14 @@ export function createProgram(startNode: StartNode): Command {
  * same container.
  */
 function localAddress(listener: "admin" | "http", environment: NodeJS.ProcessEnv): string {
-  const host = environment[variableOf(`${listener}Host`)] ?? "127.0.0.1";
+  const host =
+    environment[variableOf(`${listener}Host`)] ||
+    environment[variableOf("host")] ||
+    settings.shape.host.parse(undefined);
   const port =
-    environment[variableOf(`${listener}Port`)] ?? settings.shape[`${listener}Port`].parse(undefined);
-  return `${host === "0.0.0.0" || host === "::" ? "127.0.0.1" : host}:${port}`;
+    environment[variableOf(`${listener}Port`)] || settings.shape[`${listener}Port`].parse(undefined);
+  if (isWildcard(host)) return `127.0.0.1:${port}`;
+  return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
 function addStartCommand(program: Command, startNode: StartNode): void {

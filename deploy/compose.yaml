@@ -24,10 +24,7 @@ x-settings: &settings
   COVEY_EXPECT: "3"
   COVEY_SEEDS: node-1:7946,node-2:7946,node-3:7946
   COVEY_CLUSTER_SECRET_FILE: &secret /etc/covey/secret/cluster-secret
-  COVEY_GOSSIP_HOST: 0.0.0.0
-  COVEY_GRPC_HOST: 0.0.0.0
-  COVEY_HTTP_HOST: 0.0.0.0
-  COVEY_ADMIN_HOST: 0.0.0.0
+  COVEY_HOST: 0.0.0.0
 
 services:
   # Creates the cluster secret once. It is in a volume, so it lasts as long as the data: until `down --volumes`.

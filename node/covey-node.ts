@@ -32,6 +32,7 @@ import { NodeStatus } from "./composition/node-status.js";
 import { openDirectory } from "./composition/open-directory.js";
 import { ClusterServices } from "./composition/cluster-services.js";
 import { PeerLinks, storePeersOf } from "./composition/peer-links.js";
+import { checkReachable } from "./config/reachability.js";
 import type { NodeConfig } from "./config/settings.js";
 import { Endpoints } from "./endpoints.js";
 import type { Ports } from "./listener.js";
@@ -62,6 +63,7 @@ const SEEDS_MS = 3_000;
  * reports the progress.
  */
 export async function startNode(config: NodeConfig, logger: Logger): Promise<RunningNode> {
+  await checkReachable(config, logger);
   const directory = await openDirectory(config);
   const node = await makeNode(config, logger, directory);
   try {

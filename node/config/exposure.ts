@@ -1,8 +1,8 @@
 /** Detects whether a node listens beyond loopback (D1). */
 import { BlockList, isIP } from "node:net";
 
-const HOST_SETTINGS = ["httpHost", "grpcHost", "gossipHost", "adminHost"] as const;
-type HostSetting = (typeof HOST_SETTINGS)[number];
+const LISTENER_HOSTS = ["httpHost", "grpcHost", "gossipHost", "adminHost"] as const;
+export type ListenerHost = (typeof LISTENER_HOSTS)[number];
 
 const LOOPBACK = new BlockList();
 LOOPBACK.addSubnet("127.0.0.0", 8);
@@ -11,11 +11,24 @@ LOOPBACK.addAddress("::1", "ipv6");
 /**
  * Returns the first host setting that is not a loopback address. `localhost` is the only host name treated as loopback.
  */
-export function exposedHost(hosts: Readonly<Record<HostSetting, string>>): HostSetting | undefined {
-  return HOST_SETTINGS.find((setting) => !isLoopback(hosts[setting]));
+export function exposedHost(hosts: Readonly<Record<ListenerHost, string>>): ListenerHost | undefined {
+  return LISTENER_HOSTS.find((setting) => !isLoopback(hosts[setting]));
 }
 
 export function isLoopback(host: string): boolean {
   const version = isIP(host);
   return version === 0 ? host === "localhost" : LOOPBACK.check(host, version === 4 ? "ipv4" : "ipv6");
+}
+
+/** Returns true for the addresses that stand for all of a machine's addresses. */
+export function isWildcard(host: string): boolean {
+  return host === "0.0.0.0" || host === "::";
+}
+
+/** Returns the name of the setting from which a listener got its host, for error messages. */
+export function sourceOf(
+  hosts: Readonly<Record<ListenerHost | "host", string>>,
+  listener: ListenerHost,
+): ListenerHost | "host" {
+  return hosts[listener] === hosts.host ? "host" : listener;
 }

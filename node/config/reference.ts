@@ -10,8 +10,17 @@ A node reads each setting from the first of these sources that has it: a flag of
 the JSON file named by \`--config\` or \`COVEY_CONFIG\`, the default. If a value is invalid, the node does not start, and
 one line names the setting, the value and its source.
 
+This file is for the first of three machines. The other two differ only in \`host\`, and all three have the same secret,
+which \`covey secret new\` prints.
+
 \`\`\`json
-{ "dataDirectory": "/var/lib/covey", "seeds": ["10.0.0.1:7946", "10.0.0.2:7946"], "expect": 3, "requestTimeout": "5s" }
+{
+  "dataDirectory": "/var/lib/covey",
+  "host": "10.0.0.1",
+  "seeds": ["10.0.0.1:7946", "10.0.0.2:7946", "10.0.0.3:7946"],
+  "expect": 3,
+  "clusterSecretFile": "/etc/covey/cluster-secret"
+}
 \`\`\`
 
 Most clusters need only the [essential settings](#essential-settings). Sizes look like \`128MiB\`, \`1.5GiB\` or \`500MB\`; a

@@ -1,10 +1,7 @@
 /** Validation rules that involve more than one setting. */
-import { exposedHost } from "./exposure.js";
+import { exposedHost, isWildcard, sourceOf } from "./exposure.js";
 import { DURATION, formatQuantity, SIZE } from "./quantities.js";
 import type { NodeConfig } from "./settings.js";
-
-/** Wildcard addresses, which cannot be advertised. */
-const WILDCARD_HOSTS = new Set(["0.0.0.0", "::"]);
 
 /**
  * Minimum ratio of `memoryBytesMax` to `requestBytesMax`. It ensures that the largest request fits in the memory share
@@ -15,8 +12,10 @@ const REQUESTS_HELD_MIN = 10;
 /** Returns one message for each violated rule. */
 export function brokenRules(config: NodeConfig): string[] {
   const problems: string[] = [];
-  if (WILDCARD_HOSTS.has(config.advertiseHost)) {
-    problems.push(`advertiseHost is required: other nodes cannot reach gossipHost = "${config.gossipHost}"`);
+  if (isWildcard(config.advertiseHost)) {
+    problems.push(
+      `advertiseHost is required: other nodes cannot reach ${sourceOf(config, "gossipHost")} = "${config.gossipHost}"`,
+    );
   }
   if (config.httpHeadersTimeoutMs > config.httpReceiveTimeoutMs) {
     problems.push(
@@ -49,7 +48,7 @@ function securityProblems(config: NodeConfig): string[] {
       ? [`${setting} needs a cluster secret: set clusterSecretFile`]
       : [];
   }
-  const where = `${exposed} = "${config[exposed]}" is beyond loopback`;
+  const where = `${sourceOf(config, exposed)} = "${config[exposed]}" is beyond loopback`;
   if (sources.length === 0)
     return [
       `${where}: set clusterSecretFile ("covey secret new" prints a secret), or set insecure = true to let anyone read and write`,

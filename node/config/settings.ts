@@ -6,7 +6,7 @@ import { z } from "zod";
 import { ACCOUNT_ID_PATTERN, DEFAULT_ARN_SCOPE, REGION_PATTERN, type ArnScope } from "../../core/ids.js";
 import { HOST_PATTERN } from "../known-hosts.js";
 import { isOrigin } from "../page-guard.js";
-import { exposedHost } from "./exposure.js";
+import { exposedHost, type ListenerHost } from "./exposure.js";
 import { securitySettings } from "./security-settings.js";
 import {
   choice,
@@ -130,23 +130,26 @@ const cluster = {
   }),
 };
 
+/** Defines the host of one listener, which overrides `host`. */
+const listenerHost = (summary: string) => optionalHost({ summary, defaultText: "`host`" });
+
 const network = {
+  host: host("127.0.0.1", {
+    summary: "Host on which the node listens: for gossip, gRPC, the DynamoDB endpoint and the admin port",
+    cost: "In a cluster of several machines, set it to the address at which the others reach this one, or to `0.0.0.0` together with `advertiseHost`. If any port is beyond loopback, the node needs a cluster secret, uses TLS and verifies signatures.",
+  }),
   advertiseHost: optionalHost({
     summary: "Host at which other nodes and clients reach this node",
-    defaultText: "`gossipHost`, which must then be a single address, not `0.0.0.0` or `::`",
+    defaultText:
+      "the host on which gossip listens, which must then be a single address, not `0.0.0.0` or `::`",
   }),
-  gossipHost: host("127.0.0.1", { summary: "Host on which gossip listens, over UDP and TCP" }),
+  gossipHost: listenerHost("Host on which gossip listens, over UDP and TCP"),
   gossipPort: port(7946, { summary: "Port for gossip between nodes" }),
-  grpcHost: host("127.0.0.1", {
-    summary: "Host on which gRPC listens for other nodes and Covey's own clients",
-  }),
+  grpcHost: listenerHost("Host on which gRPC listens for other nodes and Covey's own clients"),
   grpcPort: port(7000, { summary: "Port for gRPC" }),
-  httpHost: host("127.0.0.1", {
-    summary: "Host on which the DynamoDB endpoint listens",
-    cost: "If any port is beyond loopback, the node needs a cluster secret, uses TLS and verifies signatures.",
-  }),
+  httpHost: listenerHost("Host on which the DynamoDB endpoint listens"),
   httpPort: port(8000, { summary: "Port of the DynamoDB endpoint" }),
-  adminHost: host("127.0.0.1", { summary: "Host on which the admin port listens" }),
+  adminHost: listenerHost("Host on which the admin port listens"),
   adminPort: port(8080, { summary: "Port of the admin pages: health, metrics, status and topology" }),
   allowedHosts: setting(z.array(z.string().regex(HOST_PATTERN)).max(ALLOWED_MAX).readonly().default([]), {
     kind: "list",
@@ -332,10 +335,8 @@ const ESSENTIAL: readonly SettingName[] = [
   "expect",
   "zone",
   "clusterSecretFile",
+  "host",
   "advertiseHost",
-  "gossipHost",
-  "grpcHost",
-  "httpHost",
 ];
 
 /** All settings, grouped by their heading in the help and the reference. */
@@ -367,7 +368,15 @@ type Given = z.output<typeof settings>;
 
 /** Settings whose default depends on other settings, or must be distinguishable from an explicit value. */
 type Derived =
-  keyof ArnScope | "name" | "expect" | "partitions" | "replicationFactor" | "advertiseHost" | "tls" | "auth";
+  | keyof ArnScope
+  | ListenerHost
+  | "name"
+  | "expect"
+  | "partitions"
+  | "replicationFactor"
+  | "advertiseHost"
+  | "tls"
+  | "auth";
 
 /** A complete, validated configuration. Hosts and ports are as configured rather than as bound, so a port may be 0. */
 export type NodeConfig = Readonly<Omit<Given, Derived> & { [K in Derived]-?: NonNullable<Given[K]> }> & {
@@ -378,9 +387,16 @@ export type NodeConfig = Readonly<Omit<Given, Derived> & { [K in Derived]-?: Non
 /** Fills in the defaults that depend on other settings. */
 export function withDerivedSettings(given: Given, hostName: string): NodeConfig {
   const expect = given.expect ?? (given.seeds.length === 0 ? 1 : 0);
-  const isSecure = exposedHost(given) !== undefined && !given.insecure;
+  const hosts = {
+    gossipHost: given.gossipHost ?? given.host,
+    grpcHost: given.grpcHost ?? given.host,
+    httpHost: given.httpHost ?? given.host,
+    adminHost: given.adminHost ?? given.host,
+  };
+  const isSecure = exposedHost(hosts) !== undefined && !given.insecure;
   return {
     ...given,
+    ...hosts,
     tls: given.tls ?? isSecure,
     auth: given.auth ?? (isSecure ? "verify" : "any"),
     expect,
@@ -395,6 +411,6 @@ export function withDerivedSettings(given: Given, hostName: string): NodeConfig 
       region: given.region,
       accountId: given.accountId,
     },
-    advertiseHost: given.advertiseHost ?? given.gossipHost,
+    advertiseHost: given.advertiseHost ?? hosts.gossipHost,
   };
 }

@@ -1,5 +1,5 @@
 import { CommanderError } from "commander";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createProgram } from "../../cli/program.js";
 import { flagOf, variableOf } from "../../node/config/names.js";
 import { settingGroups, settingNames } from "../../node/config/settings.js";
@@ -61,6 +61,17 @@ it("marks required options in the help", () => {
   const required = commands.flatMap(({ options }) => options).filter(({ mandatory }) => mandatory);
   expect(required.length).toBeGreaterThan(0);
   for (const { flags, description } of required) expect(`${flags} ${description}`).toMatch(/\(required\)$/);
+});
+
+it.each([
+  [{}, "127.0.0.1:8080"],
+  [{ COVEY_HOST: "10.0.0.1", COVEY_ADMIN_HOST: "" }, "10.0.0.1:8080"],
+  [{ COVEY_HOST: "10.0.0.1", COVEY_ADMIN_HOST: "::1", COVEY_ADMIN_PORT: "9" }, "[::1]:9"],
+  [{ COVEY_HOST: "0.0.0.0" }, "127.0.0.1:8080"],
+])("with %j, commands use the admin port at %s", async (environment, address) => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
+  expect((await output("status", "--help")).printed).toContain(`"${address}"`);
 });
 
 describe("covey sink", () => {

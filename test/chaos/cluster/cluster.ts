@@ -78,10 +78,7 @@ export class Cluster {
         COVEY_SEEDS: names.map((seed) => `${seed}:${PORTS.gossip}`).join(","),
         COVEY_ADVERTISE_HOST: name,
         COVEY_INSECURE: "true",
-        COVEY_GOSSIP_HOST: "0.0.0.0",
-        COVEY_GRPC_HOST: "0.0.0.0",
-        COVEY_HTTP_HOST: "0.0.0.0",
-        COVEY_ADMIN_HOST: "0.0.0.0",
+        COVEY_HOST: "0.0.0.0",
         ...settings,
       };
       const { network } = this;

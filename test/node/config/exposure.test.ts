@@ -10,6 +10,7 @@ describe("a node (D1)", () => {
   });
 
   it.each([
+    { host: "192.0.2.1" },
     { httpHost: "0.0.0.0" },
     { grpcHost: "::" },
     { gossipHost: "192.0.2.1" },

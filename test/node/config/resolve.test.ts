@@ -58,6 +58,17 @@ describe("defaults that follow from others", () => {
     expect(config.advertiseHost).toBe("127.0.0.1");
   });
 
+  it("host applies to every listener that has no host of its own", () => {
+    const environment = { COVEY_ADMIN_HOST: "127.0.0.1", COVEY_CLUSTER_SECRET_FILE: "secret" };
+    expect(resolve({ host: "10.0.0.1" }, environment).config).toMatchObject({
+      gossipHost: "10.0.0.1",
+      grpcHost: "10.0.0.1",
+      httpHost: "10.0.0.1",
+      adminHost: "127.0.0.1",
+      advertiseHost: "10.0.0.1",
+    });
+  });
+
   it("a node with seeds joins and forms nothing", () => {
     expect(resolve({ seeds: "a:7946" }).config).toMatchObject({ expect: 0, partitions: 128 });
   });
@@ -189,7 +200,7 @@ describe("what is wrong is said in one line", () => {
 
   it.each<[ConfigSources["flags"], RegExp]>([
     [{ gossipHost: "0.0.0.0" }, /^advertiseHost is required: .* gossipHost = "0.0.0.0"/],
-    [{ gossipHost: "::" }, /^advertiseHost is required/],
+    [{ host: "::" }, /^advertiseHost is required: .* host = "::"/],
     [{ httpHeadersTimeoutMs: "40s" }, /^httpHeadersTimeout = 40s must not exceed httpReceiveTimeout = 30s$/],
     [{ memoryBytesMax: "20480" }, /^memorySizeMax = 20KiB must be at least 10 times requestSizeMax = 16MiB$/],
     [{ httpPort: "7000" }, /^httpPort and grpcPort must differ, but both are 7000$/],
