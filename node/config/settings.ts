@@ -31,6 +31,7 @@ const NAME_WORDS = {
 /** `host:port` or `[address]:port`. */
 const ADDRESS = /^(\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+):([1-9]\d{0,4})$/;
 const SEEDS_MAX = 64;
+const PARTITIONS_MAX = 1_024;
 
 /** Maximum number of entries in `allowedHosts` and `allowedOrigins`. */
 const ALLOWED_MAX = 100;
@@ -98,7 +99,7 @@ const cluster = {
     z
       .int()
       .min(1)
-      .max(1_024)
+      .max(PARTITIONS_MAX)
       .refine((value) => Number.isInteger(Math.log2(value)))
       .optional(),
     {
@@ -106,8 +107,8 @@ const cluster = {
       placeholder: "number",
       expected: "a power of two from 1 to 1024",
       summary: "Number of partitions of a new cluster; cannot be changed later",
-      defaultText: "128, or 8 if `expect` is 1",
-      cost: "More partitions spread load and recovery more evenly over many nodes, but cost memory and open files on each node, and each stream has one shard per partition. Plan for ten per node at the cluster's largest size. Set it if the cluster starts with one node and will grow, because the work cannot be spread over more nodes than there are partitions.",
+      defaultText: "8 if `expect` is 1, 64 for up to 8 nodes, 128 for up to 16, and so on",
+      cost: "More partitions spread load and recovery more evenly over many nodes, but cost memory and open files on each node, and each stream has one shard per partition. A cluster can grow to about a third as many nodes as it has partitions; see [Choose the number of partitions](operations.md#choose-the-number-of-partitions).",
     },
   ),
   replicationFactor: optionalCount({
@@ -357,12 +358,18 @@ function othersOf(topic: Partial<typeof settings.shape>): SettingName[] {
 }
 
 const REPLICATION_FACTOR = 3;
-const PARTITIONS = 128;
-/**
- * Default partition count for a cluster that starts with one node. Such clusters are mostly used for development, where
- * streams with 128 shards are inconvenient.
- */
+/** A cluster that starts with one node is mostly used for development, where streams with many shards are inconvenient. */
 const PARTITIONS_ALONE = 8;
+/** Lets three nodes grow to about twenty, while a stream's shards still fit in one page of DescribeStream. */
+const PARTITIONS_SMALL_CLUSTER = 64;
+const PARTITIONS_PER_NODE = 8;
+
+/** Returns the default number of partitions for a cluster that starts with `nodes` nodes. */
+function partitionsFor(nodes: number): number {
+  if (nodes === 1) return PARTITIONS_ALONE;
+  const wanted = Math.max(nodes * PARTITIONS_PER_NODE, PARTITIONS_SMALL_CLUSTER);
+  return Math.min(2 ** Math.ceil(Math.log2(wanted)), PARTITIONS_MAX);
+}
 
 type Given = z.output<typeof settings>;
 
@@ -400,7 +407,7 @@ export function withDerivedSettings(given: Given, hostName: string): NodeConfig 
     tls: given.tls ?? isSecure,
     auth: given.auth ?? (isSecure ? "verify" : "any"),
     expect,
-    partitions: given.partitions ?? (expect === 1 ? PARTITIONS_ALONE : PARTITIONS),
+    partitions: given.partitions ?? partitionsFor(expect),
     name: given.name ?? (NAME.test(hostName) ? hostName : "covey"),
     replicationFactor: given.replicationFactor ?? REPLICATION_FACTOR,
     region: given.region ?? DEFAULT_ARN_SCOPE.region,

@@ -3,7 +3,7 @@
  * otherwise. It can then serve all the data alone (alone.ts).
  * Method: kills one of three nodes while clients write to the others. Metrics show how it caught up.
  *
- * `npm run test:long handoff` keeps the node down for a minute under full load, with 128 partitions, and times its
+ * `npm run test:long handoff` keeps the node down for a minute under full load, with 64 partitions, and times its
  * recovery.
  */
 import { setTimeout as delay } from "node:timers/promises";

@@ -15,7 +15,7 @@ const TABLE = "messages";
 const LANES = 8;
 /** `npm run test:long kills` kills each node in turn. */
 const VICTIMS = IS_LONG ? [0, 1, 2] : [SEED % 3];
-/** Writes per writer. The two writers' random ids hit all 128 partitions with a probability of 99.9 %. */
+/** Writes per writer. The two writers' random ids hit all 64 partitions almost certainly. */
 const WRITES = 750;
 /** Longest time that a write may take. A few seconds is typical, but a busy machine can take longer. */
 const WRITE_MS_MAX = 60_000;

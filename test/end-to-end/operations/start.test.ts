@@ -131,7 +131,7 @@ describe("npm start", needs("ps"), () => {
 
     const second = startCluster(placement, "--nodes", "4");
     await second.shown(/^growing from 3 to 4 nodes: node-4 will join/);
-    await second.shown(/^all partitions have moved; replicas per node: .*node-4 9\d/);
+    await second.shown(/^all partitions have moved; replicas per node: .*node-4 4\d/);
     second.signal("SIGINT");
     expect(await second.ended).toBe(0);
 

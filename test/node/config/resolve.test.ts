@@ -70,7 +70,7 @@ describe("defaults that follow from others", () => {
   });
 
   it("a node with seeds joins and forms nothing", () => {
-    expect(resolve({ seeds: "a:7946" }).config).toMatchObject({ expect: 0, partitions: 128 });
+    expect(resolve({ seeds: "a:7946" }).config).toMatchObject({ expect: 0 });
   });
 
   it.each([2, 3, 5])(
@@ -83,7 +83,20 @@ describe("defaults that follow from others", () => {
 
   it("as many partitions as were asked for, of however many nodes", () => {
     expect(resolve({ partitions: "32" }).config.partitions).toBe(32);
-    expect(resolve({ expect: "3" }).config.partitions).toBe(128);
+    expect(resolve({ expect: "30", partitions: "32" }).config.partitions).toBe(32);
+  });
+
+  it.each([
+    [1, 8],
+    [2, 64],
+    [8, 64],
+    [9, 128],
+    [16, 128],
+    [17, 256],
+    [65, 1_024],
+    [1_000, 1_024],
+  ])("a cluster that starts with %d nodes has %d partitions", (nodes, partitions) => {
+    expect(resolve({ expect: String(nodes) }).config.partitions).toBe(partitions);
   });
 });
 
