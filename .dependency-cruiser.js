@@ -79,7 +79,7 @@ export default {
       name: `${folder}-may-use-${allowed.join("-") || "nothing-else"}`,
       severity: "error",
       from: { path: inside(folder) },
-      to: { dependencyTypes: ["local"], pathNot: inside(folder, ...allowed) },
+      to: { dependencyTypes: ["local"], pathNot: [inside(folder, ...allowed), "^package[.]json$"] },
     })),
     {
       name: "pure-code-imports-only-pure-code",

@@ -24,8 +24,7 @@ import { profileLines } from "./profile-report.js";
 import { machineLines, measurementLines } from "./report.js";
 
 const SAMPLING_MICROSECONDS = 250;
-const BUILT = fileURLToPath(new URL("../", import.meta.url));
-const SOURCES = resolve(BUILT, "..");
+const SOURCES = fileURLToPath(new URL("../../", import.meta.url));
 
 try {
   await main(parseOptions(process.argv.slice(2)));
@@ -80,8 +79,7 @@ async function measureCluster(nodes: number, options: BenchOptions): Promise<Mea
     }
   });
   if (profiles !== undefined) {
-    for (const line of await profileLines(profiles, measured, { built: BUILT, sources: SOURCES }))
-      console.log(line);
+    for (const line of await profileLines(profiles, measured, SOURCES)) console.log(line);
   }
   return measured.map(({ measurement }) => measurement);
 }

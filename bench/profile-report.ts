@@ -10,13 +10,13 @@ import { SourcePositions } from "./profile/source-position.js";
 const FUNCTIONS_MAX = 40;
 
 /**
- * Returns the report's lines. `directory` holds one .cpuprofile per node. `built` and `sources` are the roots of the
- * compiled files and their sources.
+ * Returns the report's lines. `directory` holds one .cpuprofile per node. `sources` is the root of the repository,
+ * with a trailing slash.
  */
 export async function profileLines(
   directory: string,
   profiled: readonly Measured[],
-  { built, sources }: { built: string; sources: string },
+  sources: string,
 ): Promise<string[]> {
   const files = (await readdir(directory)).filter((file) => file.endsWith(".cpuprofile"));
   const profiles = await Promise.all(
@@ -26,7 +26,9 @@ export async function profileLines(
   return profiled.flatMap(({ measurement, interval, threads }) => {
     const { nodes, protocol, operations } = measurement;
     const perOperation = (microseconds: number) => (microseconds / operations).toFixed(2).padStart(8);
-    const times = profiles.flatMap((profile) => functionTimes(profile, interval));
+    const times = profiles
+      .flatMap((profile) => functionTimes(profile, interval))
+      .map((time) => ({ ...time, frame: positions.inSource(time.frame) }));
     const lines = [
       "",
       `${loadName(measurement)}, ${nodes} nodes, ${protocol}: µs per operation, all nodes`,
@@ -37,7 +39,7 @@ export async function profileLines(
     lines.push("  main thread by group");
     const groups = summed(
       times,
-      ({ frame }) => groupOf(frame, built),
+      ({ frame }) => groupOf(frame, sources),
       (time) => time.selfMicroseconds,
     );
     for (const [group, microseconds] of descending(groups))
@@ -52,7 +54,7 @@ export async function profileLines(
     }
     lines.push("  main thread by function with what it called: Covey's own");
     const own = summed(
-      times.filter(({ frame }) => frame.url.includes(built) && !frame.url.includes("/node_modules/")),
+      times.filter(({ frame }) => frame.url.includes(sources) && !frame.url.includes("/node_modules/")),
       nameOf,
       (time) => time.totalMicroseconds,
     );

@@ -11,6 +11,7 @@ import { FILE_VARIABLE, resolveConfig } from "../node/config/resolve.js";
 import { settingGroups, settings, type SettingName } from "../node/config/settings.js";
 import { createLogger } from "../node/logging.js";
 import { EXIT_CANNOT_START, runNodeProcess, type StartNode } from "../node/node-process.js";
+import { VERSION } from "../node/version.js";
 import { StartError } from "../core/start-error.js";
 import { addClusterCommands } from "./commands.js";
 import { confirm } from "./confirm.js";
@@ -20,6 +21,7 @@ import { addSinkCommand } from "./sink.js";
 export function createProgram(startNode: StartNode): Command {
   const program = new Command("covey")
     .description("A masterless key-value cluster that speaks the DynamoDB API")
+    .version(VERSION, "--version", "print the version")
     .configureOutput({ outputError: (message, write) => write(oneLine(message)) });
   addStartCommand(program, startNode);
   program

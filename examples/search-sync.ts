@@ -52,7 +52,7 @@ export async function searchSync(options: SearchSyncOptions): Promise<void> {
 
   const [program, ...first] = options.covey ?? [
     process.execPath,
-    fileURLToPath(new URL("../node/main.js", import.meta.url)),
+    fileURLToPath(new URL("../covey/covey.cjs", import.meta.url)),
   ];
   const follow = [
     "sink",

@@ -49,8 +49,7 @@ import { storageProblem } from "./storage-problem.js";
 import { RECOVERY_TOPIC } from "../cluster/topology/recovery-message.js";
 import { TOPOLOGY_TOPIC } from "../cluster/topology/topology-message.js";
 import { readStoredTopology } from "../cluster/topology/topology-record.js";
-
-export const VERSION = "0.1.0";
+import { VERSION } from "./version.js";
 
 /**
  * How long a restarted member waits for its seeds to reply before it starts serving. A seed may report that the member

@@ -10,7 +10,7 @@ import { EXIT_CANNOT_START } from "./node-process.js";
 import { StartError } from "../core/start-error.js";
 import { V8_FLAGS } from "./v8-flags.js";
 
-const main = fileURLToPath(new URL("main.js", import.meta.url));
+const main = fileURLToPath(new URL("../covey/covey.cjs", import.meta.url));
 
 // Ignore write errors, so that the nodes are still stopped after the terminal has closed.
 process.stdout.on("error", () => undefined);

@@ -6,8 +6,16 @@ import { createProgram } from "../cli/program.js";
 // Records, keys and frames are small and numerous. Larger pools reduce allocation and garbage collection.
 Buffer.poolSize = 64 * 1024;
 
+// Node.js would exit with code 0 if a command waited for something that can no longer happen.
+function reportUnfinished(): never {
+  throw new Error("the command stopped before it finished");
+}
+process.once("beforeExit", reportUnfinished);
+
 // Import the node lazily, so that other commands start faster.
-await createProgram(async (config, logger) => {
+void createProgram(async (config, logger) => {
   const { startNode } = await import("./covey-node.js");
   return startNode(config, logger);
-}).parseAsync();
+})
+  .parseAsync()
+  .then(() => process.off("beforeExit", reportUnfinished));

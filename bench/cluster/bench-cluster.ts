@@ -1,5 +1,5 @@
 /** A cluster of real node processes on free local ports, with temporary data directories. */
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -48,7 +48,9 @@ export class BenchCluster {
   }): Promise<BenchCluster> {
     const { nodes, nodeFlags, build = OWN_BUILD } = options;
     const directory = await mkdtemp(join(tmpdir(), "covey-bench-"));
-    const program = fileURLToPath(new URL("node/main.js", build));
+    const manifest = new URL("../package.json", build);
+    const { bin } = JSON.parse(await readFile(manifest, "utf8")) as { bin: { covey: string } };
+    const program = fileURLToPath(new URL(bin.covey, manifest));
     const { V8_FLAGS } = (await import(new URL("node/v8-flags.js", build).href)) as typeof v8Flags;
     const secured = options.security && (await securedPlan(directory, options.security));
     const placement = await freePlacement(directory, nodes);

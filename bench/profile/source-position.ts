@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { SourceMap } from "node:module";
 import { dirname, relative, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import type { CallFrame } from "./cpu-profile.js";
 
 export class SourcePositions {
@@ -14,19 +14,21 @@ export class SourcePositions {
     this.#root = root;
   }
 
-  /**
-   * Returns "file:line" with a one-based line. Falls back to the built file if there is no source map, and returns ""
-   * for a frame with no file.
-   */
-  of({ url, lineNumber, columnNumber }: CallFrame): string {
-    if (!url.startsWith("file:")) return url === "" ? "" : `${url}:${lineNumber + 1}`;
-    const path = fileURLToPath(url);
-    const entry = this.#mapOf(path)?.findEntry(lineNumber, columnNumber);
-    if (entry && "originalSource" in entry) {
-      const source = resolve(dirname(path), entry.originalSource);
-      return `${relative(this.#root, source)}:${entry.originalLine + 1}`;
-    }
-    return `${relative(this.#root, path)}:${lineNumber + 1}`;
+  /** Returns the frame with its position in the source file, or unchanged if there is no source map. */
+  inSource(frame: CallFrame): CallFrame {
+    if (!frame.url.startsWith("file:")) return frame;
+    const path = fileURLToPath(frame.url);
+    const entry = this.#mapOf(path)?.findEntry(frame.lineNumber, frame.columnNumber);
+    if (!entry || !("originalSource" in entry)) return frame;
+    const url = pathToFileURL(resolve(dirname(path), entry.originalSource)).href;
+    return { ...frame, url, lineNumber: entry.originalLine, columnNumber: entry.originalColumn };
+  }
+
+  /** Returns "file:line" in the source with a one-based line, or "" for a frame with no file. */
+  of(frame: CallFrame): string {
+    const { url, lineNumber } = this.inSource(frame);
+    if (url === "") return "";
+    return `${url.startsWith("file:") ? relative(this.#root, fileURLToPath(url)) : url}:${lineNumber + 1}`;
   }
 
   #mapOf(path: string): SourceMap | undefined {

@@ -2,8 +2,8 @@
  * Converts each unary request of covey.v1.Database to DynamoDB JSON, and the JSON result to the typed response. The
  * converters are derived from the protobuf contract, so new fields are converted automatically.
  */
-import { fileURLToPath } from "node:url";
 import protobuf from "protobufjs/light.js";
+import contract from "../../proto/generated/database.json" with { type: "json" };
 import type { UnaryOperation } from "../../proto/services.js";
 import { attributeValue, item } from "./attribute-values.js";
 import { byName, enumeration, list, message, plain, timestamp, wrappedList, type Field } from "./fields.js";
@@ -20,8 +20,7 @@ const SPECIAL = new Map<string, Field<object>>([
   ["Timestamp", timestamp],
 ]);
 
-const contract = fileURLToPath(new URL("../../proto/generated/database.json", import.meta.url));
-const { methodsArray } = protobuf.loadSync(contract).lookupService("covey.v1.Database");
+const { methodsArray } = protobuf.Root.fromJSON(contract).lookupService("covey.v1.Database");
 
 export const conversions = Object.fromEntries(
   methodsArray

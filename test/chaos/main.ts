@@ -41,7 +41,7 @@ const result = await run({
   faults: planFaults(seed, names ?? NEMESES.map(({ name }) => name)),
   durationMs: Number(values.minutes) * 60_000,
   changesTopology: !values["fixed-members"],
-  build: broken?.path,
+  build: broken && `${broken.path}/covey/covey.cjs`,
   say: (line) => console.log(`${((Date.now() - startMs) / 1_000).toFixed().padStart(5)} s  ${line}`),
 });
 await broken?.remove();

@@ -2,23 +2,15 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { REPOSITORY } from "../support/local-nodes.js";
-import { bundle } from "./bundle.js";
+import { MAIN, REPOSITORY } from "../support/local-nodes.js";
 
 const SOURCES =
-  "core proto gossip ring storage replication cluster access database node client sinks cli test/support".split(
+  "core proto gossip ring storage replication cluster access database node client sinks cli deploy/package test/support".split(
     " ",
   );
-/** The last file that a build writes. */
-const BUILT = join(REPOSITORY, "dist", "proto", "generated", "covey.js");
 
-export default async function setup(): Promise<void> {
-  build();
-  process.env["BUNDLED_MAIN"] = await bundle();
-}
-
-function build(): void {
-  if (modifiedMs(BUILT) >= Math.max(...SOURCES.map(newestMs))) return;
+export default function build(): void {
+  if (modifiedMs(MAIN) >= Math.max(...SOURCES.map(newestMs))) return;
   execFileSync("npm", ["run", "--silent", "build"], { cwd: REPOSITORY, stdio: "inherit" });
 }
 

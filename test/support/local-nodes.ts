@@ -28,8 +28,8 @@ const LOG_TAIL_LINES = 20;
 
 /** The repository root, even when this file runs from `dist`. */
 export const REPOSITORY = fileURLToPath(new URL("../../", import.meta.url)).replace(/\/dist\/$/, "/");
-/** The `covey` program. End-to-end tests use the bundle, which starts faster (see `test/end-to-end/bundle.ts`). */
-export const MAIN = process.env["BUNDLED_MAIN"] ?? join(REPOSITORY, "dist", "node", "main.js");
+/** The `covey` program. It is the bundle that the package ships. */
+export const MAIN = join(REPOSITORY, "dist", "covey", "covey.cjs");
 
 export interface LocalNodesOptions {
   /** Number of nodes. Defaults to 3. */

@@ -2,15 +2,15 @@ import { expect, test } from "vitest";
 import { groupOf } from "../../../bench/profile/function-group.js";
 import { readStat } from "../../../bench/profile/thread-times.js";
 
-const ROOT = "/covey/dist/";
+const ROOT = "/covey/";
 
 test.each([
   ["(garbage collector)", "", "garbage collection"],
   ["(program)", "", "native code and system calls"],
   ["writev", "", "built-in functions"],
   ["emit", "node:events", "Node.js"],
-  ["f", "file:///covey/dist/storage/rocks-store.js", "storage"],
-  ["f", "file:///covey/dist/node/http/deep/response.js", "node/http"],
+  ["f", "file:///covey/storage/rocks-store.js", "storage"],
+  ["f", "file:///covey/node/http/deep/response.js", "node/http"],
   ["f", "file:///covey/node_modules/@grpc/grpc-js/src/call.js", "@grpc/grpc-js"],
   ["f", "file:///covey/node_modules/rocksdb-native/lib/batch.js", "rocksdb-native"],
   ["f", "file:///elsewhere/a.js", "other"],

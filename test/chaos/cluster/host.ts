@@ -7,7 +7,7 @@ import { closeSync, openSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { MALLOC_ENVIRONMENT } from "../../../node/malloc-environment.js";
-import { REPOSITORY } from "../../support/local-nodes.js";
+import { MAIN } from "../../support/local-nodes.js";
 import { LoopDisk } from "../../support/loop-disk.js";
 import type { Network } from "../../support/network/network.js";
 
@@ -21,7 +21,7 @@ export interface HostOptions {
   readonly network: Network;
   /** Directory for logs and fault control files. */
   readonly directory: string;
-  /** A built copy of the repository to run the node from. Defaults to this repository. */
+  /** The bundled program to run. Defaults to this repository's. */
   readonly build?: string;
   /** Environment variables for the node, in addition to those for its disk and clock. */
   readonly environment: Readonly<Record<string, string>>;
@@ -48,7 +48,7 @@ export class Host {
   /** Starts the node. Throws if it is already running. */
   launch(): void {
     if (this.isRunning) throw new Error(`${this.name} is running`);
-    const { network, environment, build = REPOSITORY } = this.#options;
+    const { network, environment, build } = this.#options;
     const variables = {
       ...MALLOC_ENVIRONMENT,
       ...environment,
@@ -60,7 +60,7 @@ export class Host {
     const [program, ...args] = [
       ...[...network.command(this.name), "env"],
       ...Object.entries(variables).map(([name, value]) => `${name}=${value}`),
-      ...[process.execPath, join(build, "dist/node/main.js"), "start", "--stop-with-parent"],
+      ...[process.execPath, build ?? MAIN, "start", "--stop-with-parent"],
     ];
     const log = openSync(this.logFile, "a");
     const child = spawn(program!, args, { detached: true, stdio: ["pipe", log, log] });

@@ -1,9 +1,8 @@
 /** `covey sink` keeps a search index in sync with a table, despite a lost node and a temporary outage of the index. */
-import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
 import { searchSync } from "../../../examples/search-sync.js";
-import { REPOSITORY } from "../../support/local-nodes.js";
+import { MAIN } from "../../support/local-nodes.js";
 import { SearchCluster } from "../../support/search-cluster.js";
 import { useNodes } from "../support/use-nodes.js";
 
@@ -22,7 +21,7 @@ describe("a search index", () => {
       // List the node that will be killed first, so that the sink connects to it.
       nodes: [lost!, first!, other!],
       searchUrl: search.url,
-      covey: [process.execPath, join(REPOSITORY, "dist", "node", "main.js")],
+      covey: [process.execPath, MAIN],
       halfway: () => nodes().kill(1),
     });
     await using client = new CoveyClient({ endpoints: [first!] });

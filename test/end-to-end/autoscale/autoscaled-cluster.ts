@@ -1,6 +1,6 @@
 /** Three real nodes under write load, and a StatefulSet that can add more. */
 import { KubernetesApi } from "../../support/kubernetes-api.js";
-import { LocalNodes } from "../../support/local-nodes.js";
+import { LocalNodes, MAIN } from "../../support/local-nodes.js";
 import { createMessageTable, missing, sdkClient } from "../support/message-table.js";
 import { Program } from "../support/program.js";
 import { PacedWriter } from "./paced-writer.js";
@@ -47,7 +47,7 @@ export class AutoscaledCluster {
 
   autoscale(...options: string[]): Program {
     const admin = this.nodes.admin.slice(0, INITIAL_MEMBERS).map((url) => url.slice("http://".length));
-    return new Program("node/main.js", [
+    return new Program(MAIN, [
       "autoscale",
       ...["--statefulset", "node", "--namespace", "shop", "--api-server", this.api.url],
       ...["--admin", admin.join(), "--target-disk", "100", "--max", String(this.nodes.count)],

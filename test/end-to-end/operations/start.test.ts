@@ -9,6 +9,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { MAIN } from "../../support/local-nodes.js";
 import type { Placement } from "../../../cli/local-cluster/plan.js";
 import { needs } from "../../harness/requirements.js";
 import { freePlacement } from "../../support/free-placement.js";
@@ -221,7 +222,7 @@ describe("covey start", needs("ps"), () => {
     await Promise.all([once(socket, "listening"), once(server, "listening")]);
     try {
       await expectOneLine(
-        run("node/main.js", [
+        run(MAIN, [
           "start",
           ...["--data", placement.data],
           ...purposes.flatMap((each) => [each.flag, `${placement[each.port]}`]),
@@ -241,7 +242,7 @@ describe("covey start", needs("ps"), () => {
     const program = startCluster(placement, "--nodes", "1");
     await program.shown(/^covey ready/);
     const args = purposes.flatMap(({ flag }) => [flag, "0"]);
-    const other = run("node/main.js", ["start", "--data", join(directory, "node-1", "data"), ...args]);
+    const other = run(MAIN, ["start", "--data", join(directory, "node-1", "data"), ...args]);
     expect(await other.ended).toBe(1);
     expect(other.errors).toMatch(/^covey: another process has .* open$/m);
   });

@@ -10,7 +10,7 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { REPOSITORY } from "../../support/local-nodes.js";
+import { MAIN } from "../../support/local-nodes.js";
 import { tableRequest } from "../../support/tables.js";
 import { PATIENCE_MS, until } from "../support/patience.js";
 import { useNodes } from "../support/use-nodes.js";
@@ -149,9 +149,8 @@ it("leaves nothing but sort keys in any file", async () => {
 });
 
 async function keys(verb: string, i: number): Promise<string> {
-  const main = join(REPOSITORY, "dist", "node", "main.js");
   const { host } = new URL(nodes().admin[i]!);
-  return (await promisify(execFile)(process.execPath, [main, "keys", verb, TableName, "--admin", host]))
+  return (await promisify(execFile)(process.execPath, [MAIN, "keys", verb, TableName, "--admin", host]))
     .stdout;
 }
 

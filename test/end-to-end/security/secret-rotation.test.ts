@@ -14,6 +14,7 @@ import {
   PutUserPolicyCommand,
 } from "@aws-sdk/client-iam";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { MAIN } from "../../support/local-nodes.js";
 import { ClusterSecret, parseSecrets } from "../../../access/secret/cluster-secret.js";
 import { authorityCertificates } from "../../../access/tls/authority.js";
 import { CoveyClient } from "../../../client/index.js";
@@ -41,7 +42,7 @@ describe("the cluster secret", () => {
 
   async function covey(...args: string[]): Promise<string> {
     const target = ["--admin", new URL(nodes().admin[0]!).host, "--cluster-secret-file", nodes().secretFile];
-    const program = new Program("node/main.js", [...args, ...target]);
+    const program = new Program(MAIN, [...args, ...target]);
     await program.ended;
     return program.output + program.errors;
   }

@@ -17,12 +17,11 @@ import { authorityOf } from "../../../access/tls/authority.js";
 import { leafCertificate } from "../../../access/tls/certificate.js";
 import { CoveyClient } from "../../../client/index.js";
 import { needs } from "../../harness/requirements.js";
-import { LocalNodes, REPOSITORY } from "../../support/local-nodes.js";
+import { LocalNodes, MAIN } from "../../support/local-nodes.js";
 import { createTable } from "../support/message-table.js";
 import { PATIENCE_MS } from "../support/patience.js";
 import { capture } from "./capture.js";
 
-const MAIN = join(REPOSITORY, "dist", "node", "main.js");
 const ALL = [0, 1, 2];
 const TABLE = "messages";
 const DAY_MS = 24 * 3_600_000;

@@ -11,7 +11,7 @@ export class Program {
   readonly ended: Promise<number | null>;
   readonly #killAtExit = (): void => void this.#process.kill("SIGKILL");
 
-  /** `file` is either absolute or relative to the build directory, such as "node/main.js". */
+  /** `file` is either absolute or relative to the build directory, such as "node/local-cluster.js". */
   constructor(file: string, args: readonly string[]) {
     this.#process = spawn(process.execPath, [resolvePath(REPOSITORY, "dist", file), ...args], {
       stdio: ["ignore", "pipe", "pipe"],

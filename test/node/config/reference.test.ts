@@ -4,7 +4,7 @@ import { configurationReference } from "../../../node/config/reference.js";
 
 it("docs/configuration.md is what `covey settings` prints", () => {
   const document = readFileSync(new URL("../../../docs/configuration.md", import.meta.url), "utf8");
-  expect(document, "run: node dist/node/main.js settings > docs/configuration.md").toBe(
+  expect(document, "run: node dist/covey/covey.cjs settings > docs/configuration.md").toBe(
     configurationReference(),
   );
 });

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { V8_FLAGS } from "../../../node/v8-flags.js";
 import type { KubernetesApi } from "../kubernetes-api.js";
-import { REPOSITORY } from "../local-nodes.js";
+import { MAIN } from "../local-nodes.js";
 import { Gateway } from "../network/gateway.js";
 import { Network } from "../network/network.js";
 import type { KubernetesObject } from "./kubectl.js";
@@ -47,8 +47,7 @@ export class MiniCluster {
     this.#objects = objects;
     this.namespace = new Namespace(objects, api, this.#directory);
     this.#set = statefulSetOf(this.#objects);
-    const main = join(REPOSITORY, "dist/node/main.js");
-    const program = `#!/bin/sh\nexec ${process.execPath} ${V8_FLAGS.join(" ")} ${main} "$@"\n`;
+    const program = `#!/bin/sh\nexec ${process.execPath} ${V8_FLAGS.join(" ")} ${MAIN} "$@"\n`;
     writeFileSync(join(this.#directory, "covey"), program, { mode: 0o755 });
   }
 
