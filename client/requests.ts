@@ -45,7 +45,14 @@ interface Throughput {
   readonly writeCapacityUnits: number;
 }
 
+/** Recorded and described, without effect. It can only increase. */
+interface WarmThroughput {
+  readonly readUnitsPerSecond?: number;
+  readonly writeUnitsPerSecond?: number;
+}
+
 interface IndexThroughput {
+  readonly warmThroughput?: WarmThroughput;
   /** Only for tables with billing mode "PROVISIONED". */
   readonly provisionedThroughput?: Throughput;
   /** Only for on-demand tables. Use -1 for no limit. */
@@ -89,6 +96,7 @@ export interface CreateTableInput {
   /** Default "PAY_PER_REQUEST". */
   readonly billingMode?: "PROVISIONED" | "PAY_PER_REQUEST";
   readonly provisionedThroughput?: Throughput;
+  readonly warmThroughput?: WarmThroughput;
 }
 
 export interface UpdateTableInput {
@@ -96,6 +104,7 @@ export interface UpdateTableInput {
   readonly attributeDefinitions?: readonly AttributeDefinition[];
   readonly streamSpecification?: StreamSpecification;
   readonly deletionProtectionEnabled?: boolean;
+  readonly warmThroughput?: WarmThroughput;
   readonly globalSecondaryIndexUpdates?: readonly (
     | { readonly create: GlobalIndex }
     | { readonly update: { readonly indexName: string } & IndexThroughput }
@@ -123,6 +132,7 @@ export interface TableDescription {
   readonly latestStreamLabel?: string;
   readonly itemCount?: number;
   readonly tableSizeBytes?: number;
+  readonly warmThroughput?: WarmThroughput;
 }
 
 export interface TableOutput {

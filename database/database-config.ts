@@ -1,9 +1,15 @@
-/** Deployment details that appear in responses. */
+/** The settings that operations depend on. */
 import { DEFAULT_ARN_SCOPE, type ArnScope } from "../core/ids.js";
 
 export interface DatabaseConfig extends ArnScope {
   /** The address at which clients reach the cluster, as returned by DescribeEndpoints. */
   readonly endpoint: string;
+  /** Whether a table may name a KMS key, which is recorded but never used. */
+  readonly acceptKmsKeys: boolean;
 }
 
-export const DEFAULT_CONFIG: DatabaseConfig = { ...DEFAULT_ARN_SCOPE, endpoint: "localhost:8000" };
+export const DEFAULT_CONFIG: DatabaseConfig = {
+  ...DEFAULT_ARN_SCOPE,
+  endpoint: "localhost:8000",
+  acceptKmsKeys: false,
+};

@@ -5,7 +5,7 @@
 import { CoveyError } from "../../core/errors.js";
 import type { Epoch } from "../../core/ids.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
-import type { OnDemandThroughput, ProjectionType, Throughput } from "./index-settings.js";
+import type { OnDemandThroughput, ProjectionType, Throughput, WarmThroughput } from "./index-settings.js";
 
 /** Lower ids are reserved for local indexes, so an id identifies an index of either kind. */
 export const FIRST_DERIVED_ID = 16;
@@ -40,6 +40,8 @@ export interface GlobalIndex {
   /** The throughput before the last UpdateTable; see `TableDefinition`. */
   readonly replacedThroughput?: Throughput & { readonly atRevision: number };
   readonly onDemandThroughput?: OnDemandThroughput | undefined;
+  /** Read it with `warmThroughputOf`. */
+  readonly warmThroughput?: WarmThroughput;
 }
 
 export type StreamView = "KEYS_ONLY" | "NEW_IMAGE" | "OLD_IMAGE" | "NEW_AND_OLD_IMAGES";

@@ -2,7 +2,7 @@
 import type { TableKeyring } from "../../access/sealing/table-keyring.js";
 import type { DerivedData, GlobalIndex } from "./derived-data.js";
 import type { KeyAttribute, KeySchema } from "../expressions/expressions.js";
-import type { OnDemandThroughput, ProjectionType, Throughput } from "./index-settings.js";
+import type { OnDemandThroughput, ProjectionType, Throughput, WarmThroughput } from "./index-settings.js";
 
 export type BillingMode = "PROVISIONED" | "PAY_PER_REQUEST";
 
@@ -57,13 +57,18 @@ export interface TableDefinition {
    */
   readonly replacedThroughput?: Throughput & { readonly atRevision: number };
   readonly onDemandThroughput?: OnDemandThroughput;
+  /** Read it with `warmThroughputOf`. */
+  readonly warmThroughput?: WarmThroughput;
   /** Absent until a client sets it. */
   readonly tableClass?: string;
   readonly deletionProtection: boolean;
   /** Absent if the table is stored in plaintext. This never changes after creation. */
   readonly keyring?: TableKeyring;
-  /** As in DynamoDB, DescribeTable reports encryption only if a client explicitly requested it. */
-  readonly showsEncryption?: boolean;
+  /**
+   * What a client asked for with SSESpecification. As in DynamoDB, DescribeTable reports encryption only if it is
+   * enabled here. The KMS key is only recorded.
+   */
+  readonly describedEncryption?: { readonly isEnabled: boolean; readonly kmsKeyId?: string };
   readonly tags: readonly Tag[];
   /** The table's policy is keyed by TABLE_POLICY, and each stream's policy by its label. */
   readonly policies?: Readonly<Record<string, ResourcePolicy>>;

@@ -4,17 +4,18 @@ import type { KeyAttribute } from "../expressions/expressions.js";
 import type { DatabaseConfig } from "../database-config.js";
 import { derivedDataOf, latestStream, type GlobalIndex, type TableStream } from "./derived-data.js";
 import type { TableStatus } from "./table-catalog.js";
-import type { OnDemandThroughput, Throughput } from "./index-settings.js";
+import {
+  warmThroughputOf,
+  type Capacity,
+  type OnDemandThroughput,
+  type Throughput,
+} from "./index-settings.js";
 import {
   usedAttributes,
   type LocalIndex,
   type TableProperties,
   type TableIndex,
 } from "./table-definition.js";
-
-/** The default warm throughput of an on-demand table. */
-const ON_DEMAND_READ_UNITS = 12_000;
-const ON_DEMAND_WRITE_UNITS = 4_000;
 
 export function tableArn(config: DatabaseConfig, name: string): string {
   return `arn:aws:dynamodb:${config.region}:${config.accountId}:table/${name}`;
@@ -58,7 +59,7 @@ export function describeTable(
     TableArn: arn,
     TableId: table.uuid,
     ...describeBilling(table),
-    WarmThroughput: describeWarmThroughput(table, throughput),
+    WarmThroughput: describeWarmThroughput(table, table),
     ...(table.localIndexes.length > 0 && {
       LocalSecondaryIndexes: table.localIndexes.map((index) => describeLocalIndex(index, indexes)),
     }),
@@ -66,9 +67,7 @@ export function describeTable(
       GlobalSecondaryIndexes: globalIndexes.map((index) => describeGlobalIndex(index, indexes)),
     }),
     ...describeStream(config, table),
-    ...(table.showsEncryption === true && {
-      SSEDescription: { Status: "ENABLED", SSEType: "AES256" },
-    }),
+    ...describeEncryption(config, table),
     ...(table.tableClass !== undefined && { TableClassSummary: { TableClass: table.tableClass } }),
     DeletionProtectionEnabled: table.deletionProtection,
     ...describeOnDemandThroughput(table.onDemandThroughput),
@@ -97,14 +96,23 @@ function describeOnDemandThroughput(throughput: OnDemandThroughput | undefined):
   };
 }
 
-/** Describes the warm throughput, which is the provisioned throughput or, for an on-demand table, a fixed default. */
-function describeWarmThroughput({ billingMode }: TableProperties, throughput: Throughput): object {
-  const isOnDemand = billingMode === "PAY_PER_REQUEST";
-  return {
-    ReadUnitsPerSecond: isOnDemand ? ON_DEMAND_READ_UNITS : throughput.readUnits,
-    WriteUnitsPerSecond: isOnDemand ? ON_DEMAND_WRITE_UNITS : throughput.writeUnits,
-    Status: "ACTIVE",
-  };
+function describeWarmThroughput({ billingMode }: TableProperties, capacity: Capacity): object {
+  const { readUnits, writeUnits } = warmThroughputOf(capacity, billingMode === "PAY_PER_REQUEST");
+  return { ReadUnitsPerSecond: readUnits, WriteUnitsPerSecond: writeUnits, Status: "ACTIVE" };
+}
+
+function describeEncryption(config: DatabaseConfig, { describedEncryption }: TableProperties): object {
+  if (describedEncryption?.isEnabled !== true) return {};
+  const { kmsKeyId: id } = describedEncryption;
+  const type =
+    id === undefined ? { SSEType: "AES256" } : { SSEType: "KMS", KMSMasterKeyArn: kmsKeyArn(config, id) };
+  return { SSEDescription: { Status: "ENABLED", ...type } };
+}
+
+/** Converts a key id, alias or ARN to an ARN. There is no KMS to resolve an alias, so it gets its own ARN. */
+function kmsKeyArn({ region, accountId }: DatabaseConfig, id: string): string {
+  if (id.startsWith("arn:")) return id;
+  return `arn:aws:kms:${region}:${accountId}:${id.startsWith("alias/") ? id : `key/${id}`}`;
 }
 
 function describeThroughput(throughput: Throughput): object {
@@ -174,7 +182,7 @@ function describeGlobalIndex(index: GlobalIndex, { table, status, arn, stats }: 
     ProvisionedThroughput: describeThroughput(throughput),
     ...describeStats(index, arn, stats),
     ...describeOnDemandThroughput(index.onDemandThroughput),
-    WarmThroughput: describeWarmThroughput(table, throughput),
+    WarmThroughput: describeWarmThroughput(table, index),
   };
 }
 

@@ -22,6 +22,7 @@ const capacity = {
   throughput,
   replacedThroughput: throughput.extend({ atRevision: z.number() }).exactOptional(),
   onDemandThroughput: units.exactOptional(),
+  warmThroughput: units.exactOptional(),
 };
 const index = z.looseObject({
   id: z.number(),
@@ -73,7 +74,9 @@ const propertiesSchema = z.looseObject({
   tableClass: z.string().exactOptional(),
   deletionProtection: z.boolean(),
   keyring: z.looseObject({ current: z.number(), wrapped: z.record(z.string(), z.string()) }).exactOptional(),
-  showsEncryption: z.boolean().exactOptional(),
+  describedEncryption: z
+    .looseObject({ isEnabled: z.boolean(), kmsKeyId: z.string().exactOptional() })
+    .exactOptional(),
   tags: z.array(z.looseObject({ Key: z.string(), Value: z.string() })),
   policies: z.record(z.string(), z.looseObject({ json: z.string(), revisionId: z.string() })).exactOptional(),
 });

@@ -14,11 +14,17 @@ export interface OnDemandSpec {
   readonly MaxWriteRequestUnits?: number;
 }
 
+export interface WarmSpec {
+  readonly ReadUnitsPerSecond?: number;
+  readonly WriteUnitsPerSecond?: number;
+}
+
 /** An index's throughput settings in a CreateTable or UpdateTable request. */
 export interface IndexThroughput {
   readonly IndexName: string;
   readonly ProvisionedThroughput?: ProvisionedThroughput;
   readonly OnDemandThroughput?: OnDemandSpec;
+  readonly WarmThroughput?: WarmSpec;
 }
 
 const NO_LIMIT = -1;
@@ -48,7 +54,8 @@ export function checkThroughputBounds(throughput: ProvisionedThroughput): void {
   checkUnits("WriteCapacityUnits", throughput.WriteCapacityUnits);
 }
 
-function checkUnits(member: string, units: number): void {
+/** Throws ValidationException if `units` exceeds the maximum. */
+export function checkUnits(member: string, units: number): void {
   if (units <= UNITS_MAX) return;
   throw validationError(`Given value ${units} for ${member} is out of bounds`);
 }

@@ -5,7 +5,7 @@ import type { KeyAttribute } from "../expressions/expressions.js";
 import type { GlobalIndex } from "../tables/derived-data.js";
 import type { ProjectionType } from "../tables/index-settings.js";
 import type { LocalIndex } from "../tables/table-definition.js";
-import { onDemandThroughputOf, type OnDemandSpec, type ProvisionedThroughput } from "./billing.js";
+import { onDemandThroughputOf, type IndexThroughput } from "./billing.js";
 import { invalid } from "./problems.js";
 import { renderValue } from "./render.js";
 import { KEY_SCHEMA } from "./table-members.js";
@@ -29,10 +29,7 @@ export interface IndexSpec {
   };
 }
 
-export interface GlobalIndexSpec extends IndexSpec {
-  readonly ProvisionedThroughput?: ProvisionedThroughput;
-  readonly OnDemandThroughput?: OnDemandSpec;
-}
+export interface GlobalIndexSpec extends IndexSpec, IndexThroughput {}
 
 const LOCAL_KEYS_MAX = 2;
 /** A global index key can have up to this many partition attributes, and the same number of sort attributes. */

@@ -1,5 +1,5 @@
 /** Member shapes for table requests. */
-import { BOOLEAN, INDEX_NAME, PROVISIONED_THROUGHPUT, TEXT } from "./members.js";
+import { BOOLEAN, INDEX_NAME, PROVISIONED_THROUGHPUT } from "./members.js";
 import { structure, type ListShape, type Shape } from "./shape.js";
 
 const MODEL_NAME: Shape = { kind: "string", required: true, lengthMin: 1, lengthMax: 255 };
@@ -54,7 +54,11 @@ const ON_DEMAND_THROUGHPUT: Shape = structure("OnDemandThroughput", {
   MaxWriteRequestUnits: { kind: "integer", javaType: "Long" },
 });
 
-export const WARM_THROUGHPUT: Shape = { kind: "unsupported", feature: "Warm throughput settings" };
+export const WARM_THROUGHPUT: Shape = structure("WarmThroughput", {
+  ReadUnitsPerSecond: { kind: "integer", javaType: "Long" },
+  WriteUnitsPerSecond: { kind: "integer", javaType: "Long" },
+});
+
 export const GLOBAL_TABLES: Shape = { kind: "unsupported", feature: "Global tables" };
 export const VECTOR_INDEXES: Shape = { kind: "unsupported", feature: "Vector indexes" };
 
@@ -95,7 +99,7 @@ export const SETTINGS: Readonly<Record<string, Shape>> = {
   SSESpecification: structure("SSESpecification", {
     Enabled: BOOLEAN,
     SSEType: { kind: "string", values: ["AES256", "KMS"] },
-    KMSMasterKeyId: TEXT,
+    KMSMasterKeyId: { kind: "string", lengthMin: 1, lengthMax: 2_048 },
   }),
   OnDemandThroughput: ON_DEMAND_THROUGHPUT,
   TableClass: { kind: "string", values: ["STANDARD", "STANDARD_INFREQUENT_ACCESS"] },

@@ -241,7 +241,7 @@ export class ClusterServices {
       coordinator: { nodeId: directory.nodeId, startId: directory.startId, bootCount: directory.bootCount },
       isLinked: (nodeId) => transport.isLinked(nodeId),
       account: identities && (() => identities.catalog.account),
-      config: { ...topology.arnScope, endpoint },
+      config: { ...topology.arnScope, endpoint, acceptKmsKeys: config.acceptKmsKeys },
     });
     secretLoader?.protect(this.keys);
   }

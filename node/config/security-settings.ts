@@ -66,4 +66,9 @@ export const securitySettings = {
       "Whether tables that are created through this node are encrypted on disk, if there is a cluster secret",
     cost: "Give all nodes the same value. Existing tables are not affected. Encryption costs a few µs for each item that is read or written.",
   }),
+  acceptKmsKeys: toggle(false, {
+    summary:
+      "Whether CreateTable and UpdateTable accept a `KMSMasterKeyId`, so that definitions written for AWS apply",
+    cost: "The key is recorded and described, but protects nothing: Covey never calls KMS, and disabling the key does not lock the table. Give all nodes the same value.",
+  }),
 };

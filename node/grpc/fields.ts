@@ -86,6 +86,7 @@ export function fromEntries<T>(entries: Iterable<readonly [string, T]>): Record<
 /** Exceptions to the rule that the JSON name is the capitalized protobuf name. */
 const RENAMED: Readonly<Record<string, string>> = {
   sizeEstimateRangeGb: "SizeEstimateRangeGB",
+  kmsMasterKeyArn: "KMSMasterKeyArn",
   sseDescription: "SSEDescription",
   sseType: "SSEType",
   eventId: "eventID",

@@ -5394,6 +5394,9 @@ export namespace covey {
             /** An IAM policy document: JSON, up to 20 KB. */
             resourcePolicy?: (string|null);
 
+            /** CreateTableRequest warmThroughput. */
+            warmThroughput?: (covey.v1.WarmThroughputSpecification.$Properties|null);
+
             /**
              * Creates a new CreateTableRequest instance using the specified properties.
              * @param [properties] Properties to set
@@ -5461,6 +5464,9 @@ export namespace covey {
 
                 /** An IAM policy document: JSON, up to 20 KB. */
                 resourcePolicy?: (string|null);
+
+                /** CreateTableRequest warmThroughput */
+                warmThroughput?: (covey.v1.WarmThroughputSpecification.$Properties|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -5850,6 +5856,9 @@ export namespace covey {
             /** UpdateTableRequest deletionProtectionEnabled. */
             deletionProtectionEnabled?: (boolean|null);
 
+            /** UpdateTableRequest warmThroughput. */
+            warmThroughput?: (covey.v1.WarmThroughputSpecification.$Properties|null);
+
             /**
              * Creates a new UpdateTableRequest instance using the specified properties.
              * @param [properties] Properties to set
@@ -5906,6 +5915,9 @@ export namespace covey {
                 /** UpdateTableRequest deletionProtectionEnabled */
                 deletionProtectionEnabled?: (boolean|null);
 
+                /** UpdateTableRequest warmThroughput */
+                warmThroughput?: (covey.v1.WarmThroughputSpecification.$Properties|null);
+
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
             }
@@ -5920,6 +5932,7 @@ export namespace covey {
               streamSpecification?: covey.v1.StreamSpecification.$Shape|null;
               tableClass?: covey.v1.TableClass|null;
               deletionProtectionEnabled?: boolean|null;
+              warmThroughput?: covey.v1.WarmThroughputSpecification.$Shape|null;
               $unknowns?: Uint8Array[];
             };
         }
@@ -6042,6 +6055,9 @@ export namespace covey {
             /** UpdateGlobalSecondaryIndexAction onDemandThroughput. */
             onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
 
+            /** UpdateGlobalSecondaryIndexAction warmThroughput. */
+            warmThroughput?: (covey.v1.WarmThroughputSpecification.$Properties|null);
+
             /**
              * Creates a new UpdateGlobalSecondaryIndexAction instance using the specified properties.
              * @param [properties] Properties to set
@@ -6082,6 +6098,9 @@ export namespace covey {
 
                 /** UpdateGlobalSecondaryIndexAction onDemandThroughput */
                 onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+                /** UpdateGlobalSecondaryIndexAction warmThroughput */
+                warmThroughput?: (covey.v1.WarmThroughputSpecification.$Properties|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -14563,6 +14582,77 @@ export namespace covey {
         }
 
         /**
+         * Properties of a WarmThroughputSpecification.
+         * @deprecated Use covey.v1.WarmThroughputSpecification.$Properties instead.
+         */
+        interface IWarmThroughputSpecification extends covey.v1.WarmThroughputSpecification.$Properties {
+        }
+
+        /** The warm throughput to record for a table or global index. It can only increase. */
+        class WarmThroughputSpecification {
+
+            /**
+             * Constructs a new WarmThroughputSpecification.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.WarmThroughputSpecification.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** WarmThroughputSpecification readUnitsPerSecond. */
+            readUnitsPerSecond?: (number|null);
+
+            /** WarmThroughputSpecification writeUnitsPerSecond. */
+            writeUnitsPerSecond?: (number|null);
+
+            /**
+             * Creates a new WarmThroughputSpecification instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns WarmThroughputSpecification instance
+             */
+            static create(properties: covey.v1.WarmThroughputSpecification.$Shape): covey.v1.WarmThroughputSpecification & covey.v1.WarmThroughputSpecification.$Shape;
+            static create(properties?: covey.v1.WarmThroughputSpecification.$Properties): covey.v1.WarmThroughputSpecification;
+
+            /**
+             * Encodes the specified WarmThroughputSpecification message. Does not implicitly {@link covey.v1.WarmThroughputSpecification.verify|verify} messages.
+             * @param message WarmThroughputSpecification message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.WarmThroughputSpecification.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a WarmThroughputSpecification message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.WarmThroughputSpecification & covey.v1.WarmThroughputSpecification.$Shape} WarmThroughputSpecification
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.WarmThroughputSpecification & covey.v1.WarmThroughputSpecification.$Shape;
+        }
+
+        namespace WarmThroughputSpecification {
+
+            /** Properties of a WarmThroughputSpecification. */
+            interface $Properties {
+
+                /** WarmThroughputSpecification readUnitsPerSecond */
+                readUnitsPerSecond?: (number|null);
+
+                /** WarmThroughputSpecification writeUnitsPerSecond */
+                writeUnitsPerSecond?: (number|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a WarmThroughputSpecification. */
+            type $Shape = covey.v1.WarmThroughputSpecification.$Properties;
+        }
+
+        /**
          * Properties of a LocalSecondaryIndex.
          * @deprecated Use covey.v1.LocalSecondaryIndex.$Properties instead.
          */
@@ -14673,6 +14763,9 @@ export namespace covey {
             /** GlobalSecondaryIndex onDemandThroughput. */
             onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
 
+            /** GlobalSecondaryIndex warmThroughput. */
+            warmThroughput?: (covey.v1.WarmThroughputSpecification.$Properties|null);
+
             /**
              * Creates a new GlobalSecondaryIndex instance using the specified properties.
              * @param [properties] Properties to set
@@ -14719,6 +14812,9 @@ export namespace covey {
 
                 /** GlobalSecondaryIndex onDemandThroughput */
                 onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+                /** GlobalSecondaryIndex warmThroughput */
+                warmThroughput?: (covey.v1.WarmThroughputSpecification.$Properties|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -15380,8 +15476,8 @@ export namespace covey {
         }
 
         /**
-         * The throughput that a table can handle immediately. Covey does not limit throughput and just reports DynamoDB's
-         * values.
+         * The throughput that a table can handle immediately. Covey does not limit throughput and just reports what was
+         * requested, or DynamoDB's defaults.
          */
         class WarmThroughput {
 
@@ -15477,6 +15573,9 @@ export namespace covey {
             /** SseDescription sseType. */
             sseType: string;
 
+            /** Only recorded: Covey never uses the key. */
+            kmsMasterKeyArn?: (string|null);
+
             /**
              * Creates a new SseDescription instance using the specified properties.
              * @param [properties] Properties to set
@@ -15514,6 +15613,9 @@ export namespace covey {
 
                 /** SseDescription sseType */
                 sseType?: (string|null);
+
+                /** Only recorded: Covey never uses the key. */
+                kmsMasterKeyArn?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

@@ -7741,6 +7741,7 @@ export const covey = $root.covey = (() => {
             CreateTableRequest.prototype.deletionProtectionEnabled = null;
             CreateTableRequest.prototype.tags = $util.emptyArray;
             CreateTableRequest.prototype.resourcePolicy = null;
+            CreateTableRequest.prototype.warmThroughput = null;
 
             let $oneOfFields;
 
@@ -7796,6 +7797,8 @@ export const covey = $root.covey = (() => {
                         $root.covey.v1.Tag.encode(message.tags[i], writer.uint32(90).fork(), _depth + 1).ldelim();
                 if (message.resourcePolicy != null && $Object.hasOwnProperty.call(message, "resourcePolicy"))
                     writer.uint32(98).string(message.resourcePolicy);
+                if (message.warmThroughput != null && $Object.hasOwnProperty.call(message, "warmThroughput"))
+                    $root.covey.v1.WarmThroughputSpecification.encode(message.warmThroughput, writer.uint32(106).fork(), _depth + 1).ldelim();
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -7920,6 +7923,12 @@ export const covey = $root.covey = (() => {
                                 break;
                             message.resourcePolicy = reader.stringVerify();
                             message._resourcePolicy = "resourcePolicy";
+                            continue;
+                        }
+                    case 13: {
+                            if (wireType !== 2)
+                                break;
+                            message.warmThroughput = $root.covey.v1.WarmThroughputSpecification.decode(reader, reader.size(), $undefined, _depth + 1, message.warmThroughput);
                             continue;
                         }
                     }
@@ -8426,6 +8435,7 @@ export const covey = $root.covey = (() => {
             UpdateTableRequest.prototype.streamSpecification = null;
             UpdateTableRequest.prototype.tableClass = 0;
             UpdateTableRequest.prototype.deletionProtectionEnabled = null;
+            UpdateTableRequest.prototype.warmThroughput = null;
 
             let $oneOfFields;
 
@@ -8464,6 +8474,8 @@ export const covey = $root.covey = (() => {
                     writer.uint32(56).int32(message.tableClass);
                 if (message.deletionProtectionEnabled != null && $Object.hasOwnProperty.call(message, "deletionProtectionEnabled"))
                     writer.uint32(64).bool(message.deletionProtectionEnabled);
+                if (message.warmThroughput != null && $Object.hasOwnProperty.call(message, "warmThroughput"))
+                    $root.covey.v1.WarmThroughputSpecification.encode(message.warmThroughput, writer.uint32(74).fork(), _depth + 1).ldelim();
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -8557,6 +8569,12 @@ export const covey = $root.covey = (() => {
                                 break;
                             message.deletionProtectionEnabled = reader.bool();
                             message._deletionProtectionEnabled = "deletionProtectionEnabled";
+                            continue;
+                        }
+                    case 9: {
+                            if (wireType !== 2)
+                                break;
+                            message.warmThroughput = $root.covey.v1.WarmThroughputSpecification.decode(reader, reader.size(), $undefined, _depth + 1, message.warmThroughput);
                             continue;
                         }
                     }
@@ -8702,6 +8720,7 @@ export const covey = $root.covey = (() => {
             UpdateGlobalSecondaryIndexAction.prototype.indexName = "";
             UpdateGlobalSecondaryIndexAction.prototype.provisionedThroughput = null;
             UpdateGlobalSecondaryIndexAction.prototype.onDemandThroughput = null;
+            UpdateGlobalSecondaryIndexAction.prototype.warmThroughput = null;
 
             UpdateGlobalSecondaryIndexAction.create = function(properties) {
                 return new UpdateGlobalSecondaryIndexAction(properties);
@@ -8720,6 +8739,8 @@ export const covey = $root.covey = (() => {
                     $root.covey.v1.ProvisionedThroughput.encode(message.provisionedThroughput, writer.uint32(18).fork(), _depth + 1).ldelim();
                 if (message.onDemandThroughput != null && $Object.hasOwnProperty.call(message, "onDemandThroughput"))
                     $root.covey.v1.OnDemandThroughput.encode(message.onDemandThroughput, writer.uint32(26).fork(), _depth + 1).ldelim();
+                if (message.warmThroughput != null && $Object.hasOwnProperty.call(message, "warmThroughput"))
+                    $root.covey.v1.WarmThroughputSpecification.encode(message.warmThroughput, writer.uint32(34).fork(), _depth + 1).ldelim();
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -8772,6 +8793,12 @@ export const covey = $root.covey = (() => {
                             if (wireType !== 2)
                                 break;
                             message.onDemandThroughput = $root.covey.v1.OnDemandThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.onDemandThroughput);
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            message.warmThroughput = $root.covey.v1.WarmThroughputSpecification.decode(reader, reader.size(), $undefined, _depth + 1, message.warmThroughput);
                             continue;
                         }
                     }
@@ -21318,6 +21345,114 @@ export const covey = $root.covey = (() => {
             return OnDemandThroughput;
         })();
 
+        v1.WarmThroughputSpecification = (function() {
+
+            const WarmThroughputSpecification = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            WarmThroughputSpecification.prototype.readUnitsPerSecond = null;
+            WarmThroughputSpecification.prototype.writeUnitsPerSecond = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(WarmThroughputSpecification.prototype, "_readUnitsPerSecond", {
+                get: $util.oneOfGetter($oneOfFields = ["readUnitsPerSecond"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(WarmThroughputSpecification.prototype, "_writeUnitsPerSecond", {
+                get: $util.oneOfGetter($oneOfFields = ["writeUnitsPerSecond"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            WarmThroughputSpecification.create = function(properties) {
+                return new WarmThroughputSpecification(properties);
+            };
+
+            WarmThroughputSpecification.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.readUnitsPerSecond != null && $Object.hasOwnProperty.call(message, "readUnitsPerSecond"))
+                    writer.uint32(8).int64(message.readUnitsPerSecond);
+                if (message.writeUnitsPerSecond != null && $Object.hasOwnProperty.call(message, "writeUnitsPerSecond"))
+                    writer.uint32(16).int64(message.writeUnitsPerSecond);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            WarmThroughputSpecification.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.WarmThroughputSpecification();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            message.readUnitsPerSecond = reader.int64();
+                            message._readUnitsPerSecond = "readUnitsPerSecond";
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            message.writeUnitsPerSecond = reader.int64();
+                            message._writeUnitsPerSecond = "writeUnitsPerSecond";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return WarmThroughputSpecification;
+        })();
+
         v1.LocalSecondaryIndex = (function() {
 
             const LocalSecondaryIndex = function (properties) {
@@ -21441,6 +21576,7 @@ export const covey = $root.covey = (() => {
             GlobalSecondaryIndex.prototype.projection = null;
             GlobalSecondaryIndex.prototype.provisionedThroughput = null;
             GlobalSecondaryIndex.prototype.onDemandThroughput = null;
+            GlobalSecondaryIndex.prototype.warmThroughput = null;
 
             GlobalSecondaryIndex.create = function(properties) {
                 return new GlobalSecondaryIndex(properties);
@@ -21464,6 +21600,8 @@ export const covey = $root.covey = (() => {
                     $root.covey.v1.ProvisionedThroughput.encode(message.provisionedThroughput, writer.uint32(34).fork(), _depth + 1).ldelim();
                 if (message.onDemandThroughput != null && $Object.hasOwnProperty.call(message, "onDemandThroughput"))
                     $root.covey.v1.OnDemandThroughput.encode(message.onDemandThroughput, writer.uint32(42).fork(), _depth + 1).ldelim();
+                if (message.warmThroughput != null && $Object.hasOwnProperty.call(message, "warmThroughput"))
+                    $root.covey.v1.WarmThroughputSpecification.encode(message.warmThroughput, writer.uint32(50).fork(), _depth + 1).ldelim();
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -21530,6 +21668,12 @@ export const covey = $root.covey = (() => {
                             if (wireType !== 2)
                                 break;
                             message.onDemandThroughput = $root.covey.v1.OnDemandThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.onDemandThroughput);
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 2)
+                                break;
+                            message.warmThroughput = $root.covey.v1.WarmThroughputSpecification.decode(reader, reader.size(), $undefined, _depth + 1, message.warmThroughput);
                             continue;
                         }
                     }
@@ -22559,6 +22703,15 @@ export const covey = $root.covey = (() => {
 
             SseDescription.prototype.status = "";
             SseDescription.prototype.sseType = "";
+            SseDescription.prototype.kmsMasterKeyArn = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(SseDescription.prototype, "_kmsMasterKeyArn", {
+                get: $util.oneOfGetter($oneOfFields = ["kmsMasterKeyArn"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
 
             SseDescription.create = function(properties) {
                 return new SseDescription(properties);
@@ -22575,6 +22728,8 @@ export const covey = $root.covey = (() => {
                     writer.uint32(10).string(message.status);
                 if (message.sseType != null && $Object.hasOwnProperty.call(message, "sseType") && message.sseType !== "")
                     writer.uint32(18).string(message.sseType);
+                if (message.kmsMasterKeyArn != null && $Object.hasOwnProperty.call(message, "kmsMasterKeyArn"))
+                    writer.uint32(26).string(message.kmsMasterKeyArn);
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -22624,6 +22779,13 @@ export const covey = $root.covey = (() => {
                                 message.sseType = value;
                             else
                                 delete message.sseType;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.kmsMasterKeyArn = reader.stringVerify();
+                            message._kmsMasterKeyArn = "kmsMasterKeyArn";
                             continue;
                         }
                     }

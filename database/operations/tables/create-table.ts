@@ -19,6 +19,7 @@ import { tagMap } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { boundPolicy, checkPolicy, newPolicy } from "../policies/policy-members.js";
 import { definedSettings, type TableSettings } from "./table-settings.js";
+import { withWarmThroughput } from "./warm-throughput.js";
 
 interface CreateTableRequest extends TableSpec, TableSettings {
   readonly Tags?: readonly TagInput[];
@@ -118,7 +119,7 @@ function definitionOf(
   const { services, mode, keys } = made;
   const createdAtMs = services.clock.wallMs();
   const throughput = request.ProvisionedThroughput;
-  return {
+  const table: TableProperties = {
     name: made.name,
     uuid: services.newUuid(),
     createdAtMs,
@@ -140,6 +141,7 @@ function definitionOf(
       policies: { [TABLE_POLICY]: newPolicy(made.policy, { createdAtMs, revision: 0 }) },
     }),
     ...(mode === "PAY_PER_REQUEST" && { onDemandSinceMs: createdAtMs }),
-    ...definedSettings(request, services.tables.sealsNewTables),
+    ...definedSettings(request, services.config, services.tables.sealsNewTables),
   };
+  return withWarmThroughput(table, request);
 }

@@ -216,7 +216,7 @@ function updatedThroughput(
   nowMs: number,
 ): Partial<GlobalIndex> {
   const { ProvisionedThroughput: provisioned, OnDemandThroughput: onDemand } = update;
-  if (provisioned === undefined && onDemand === undefined) {
+  if (provisioned === undefined && onDemand === undefined && update.WarmThroughput === undefined) {
     throw invalid(`ProvisionedThroughput or OnDemandThroughput must be specified for index: ${index.name}`);
   }
   if (onDemand !== undefined) checkIndexOnDemand(index.name, onDemand, table.billingMode, { mayClear: true });

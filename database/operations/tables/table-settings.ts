@@ -1,13 +1,15 @@
 /** Table settings shared by CreateTable and UpdateTable. */
 import { validationError } from "../../../core/errors.js";
+import type { DatabaseConfig } from "../../database-config.js";
 import type { BillingMode, TableDefinition } from "../../tables/table-definition.js";
 import {
   onDemandThroughputOf,
   type OnDemandSpec,
   type ProvisionedThroughput,
+  type WarmSpec,
 } from "../../validation/billing.js";
+import { invalid } from "../../validation/problems.js";
 import type { StreamSpecification } from "../../validation/stream-specification.js";
-import { unsupported } from "../../validation/unsupported.js";
 
 /** DynamoDB's default KMS key alias. Specifying it is the same as specifying no key. */
 const DEFAULT_KEY = "alias/aws/dynamodb";
@@ -17,6 +19,7 @@ export interface TableSettings {
   readonly BillingMode?: BillingMode;
   readonly ProvisionedThroughput?: ProvisionedThroughput;
   readonly OnDemandThroughput?: OnDemandSpec;
+  readonly WarmThroughput?: WarmSpec;
   readonly StreamSpecification?: StreamSpecification;
   readonly SSESpecification?: SseSpecification;
   readonly TableClass?: string;
@@ -32,9 +35,10 @@ interface SseSpecification {
 /** Converts the request's settings to table properties. `table` is the existing table, if this is an update. */
 export function definedSettings(
   request: TableSettings,
+  config: DatabaseConfig,
   isEncrypted: boolean,
   table?: TableDefinition,
-): Pick<TableDefinition, "deletionProtection" | "onDemandThroughput" | "tableClass" | "showsEncryption"> {
+): Pick<TableDefinition, "deletionProtection" | "onDemandThroughput" | "tableClass" | "describedEncryption"> {
   const { OnDemandThroughput: onDemand, SSESpecification: encryption, TableClass: tableClass } = request;
   return {
     deletionProtection: request.DeletionProtectionEnabled ?? table?.deletionProtection ?? false,
@@ -42,22 +46,34 @@ export function definedSettings(
       onDemandThroughput: onDemandThroughputOf(onDemand, table?.onDemandThroughput),
     }),
     ...(tableClass !== undefined && { tableClass }),
-    ...(encryption && { showsEncryption: showsEncryption(encryption, isEncrypted) }),
+    ...(encryption && { describedEncryption: describedEncryption(encryption, config, isEncrypted) }),
   };
 }
 
 /**
- * Whether the table's description should show encryption. The request cannot turn encryption on or off. Throws
- * ValidationException if it asks for a KMS key, or for encryption that the table does not have.
+ * Returns the encryption that the table's description should show. The request cannot turn encryption on or off. Throws
+ * ValidationException if it names a KMS key that this node does not accept, or asks for encryption that the table does
+ * not have.
  */
-function showsEncryption(
-  { Enabled: isAsked, KMSMasterKeyId: key }: SseSpecification,
+function describedEncryption(
+  { SSEType: type, KMSMasterKeyId: key, Enabled: isEnabled = key !== undefined }: SseSpecification,
+  { acceptKmsKeys }: DatabaseConfig,
   isEncrypted: boolean,
-): boolean {
-  if (key !== undefined && key !== DEFAULT_KEY) throw unsupported("KMS keys");
-  if (isAsked !== true) return false;
-  if (isEncrypted) return true;
-  throw validationError(
-    "The table cannot be encrypted: it must be created through a node that has a cluster secret and encryptAtRest",
-  );
+): NonNullable<TableDefinition["describedEncryption"]> {
+  const hasOwnKey = key !== undefined && key !== DEFAULT_KEY;
+  if (hasOwnKey) {
+    if (!acceptKmsKeys) {
+      throw validationError(
+        "Covey does not encrypt with KMS keys. To record KMSMasterKeyId without using the key, start the nodes with the setting acceptKmsKeys",
+      );
+    }
+    if (type !== "KMS") throw invalid("SSEType KMS is required if KMSMasterKeyId is specified");
+    if (!isEnabled) throw invalid("SSEType can not be specified if Enabled is false");
+  }
+  if (isEnabled && !isEncrypted) {
+    throw validationError(
+      "The table cannot be encrypted: it must be created through a node that has a cluster secret and encryptAtRest",
+    );
+  }
+  return { isEnabled, ...(hasOwnKey && { kmsKeyId: key }) };
 }

@@ -13,6 +13,7 @@ import { checkIndexUpdates, withIndexUpdates, type IndexUpdates } from "./index-
 import { onTable } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { definedSettings, type TableSettings } from "./table-settings.js";
+import { withWarmThroughput } from "./warm-throughput.js";
 
 type UpdateTableRequest = TableSettings & IndexUpdates;
 
@@ -79,9 +80,9 @@ function changed(table: TableDefinition, request: UpdateTableRequest, services: 
     ...(stream ? withDerivedData(table, changedStream(table, stream, nowMs)) : table),
     ...changedBilling(table, request, nowMs),
     replacedThroughput: { atRevision: table.revision + 1, ...table.throughput },
-    ...definedSettings(request, table.keyring !== undefined, table),
+    ...definedSettings(request, services.config, table.keyring !== undefined, table),
   };
-  return withIndexUpdates(table, changedTable, request, nowMs);
+  return withWarmThroughput(withIndexUpdates(table, changedTable, request, nowMs), request, table);
 }
 
 function changedBilling(

@@ -16,11 +16,12 @@ const policy = (Action: string, Resource: string) =>
   });
 const PROVISIONED = { ReadCapacityUnits: 5, WriteCapacityUnits: 6 };
 const ON_DEMAND = { MaxReadRequestUnits: 7, MaxWriteRequestUnits: 8 };
+const WARM = { ReadUnitsPerSecond: 13_000, WriteUnitsPerSecond: 5_000 };
 const STREAM = { StreamEnabled: true, StreamViewType: "NEW_IMAGE" };
 
 /** Returns a new node with a fixed set of tables and items. */
 async function prepared(): Promise<SingleNode> {
-  const node = new SingleNode({ partitionCount: 2 });
+  const node = new SingleNode({ partitionCount: 2, config: { acceptKmsKeys: true } });
   const request = { StreamSpecification: STREAM, Tags: [{ Key: "team", Value: "a" }] };
   const indexes = { localIndexes: ["local l:N ALL"], globalIndexes: ["global g:N - ALL"] };
   await createTable(node, TableName, "p:S s:N", { ...indexes, request });
@@ -176,7 +177,8 @@ async function tableSamples(node: SingleNode, ResourceArn: string): Promise<read
   const Tags = [{ Key: "team", Value: "b" }];
   const settings = {
     OnDemandThroughput: ON_DEMAND,
-    SSESpecification: { Enabled: true, SSEType: "KMS", KMSMasterKeyId: "alias/aws/dynamodb" },
+    WarmThroughput: WARM,
+    SSESpecification: { Enabled: true, SSEType: "KMS", KMSMasterKeyId: "alias/mine" },
     TableClass: "STANDARD_INFREQUENT_ACCESS",
     DeletionProtectionEnabled: true,
   };
@@ -207,7 +209,7 @@ async function tableSamples(node: SingleNode, ResourceArn: string): Promise<read
       {
         ...table,
         ...settings,
-        GlobalSecondaryIndexes: [{ ...index, OnDemandThroughput: ON_DEMAND }],
+        GlobalSecondaryIndexes: [{ ...index, OnDemandThroughput: ON_DEMAND, WarmThroughput: WARM }],
         StreamSpecification: STREAM,
         Tags,
         ResourcePolicy: policy("dynamodb:*", ResourceArn.replace(TableName, "New")),
@@ -217,7 +219,7 @@ async function tableSamples(node: SingleNode, ResourceArn: string): Promise<read
     ["UpdateTable", { TableName, ...settings }],
     ["UpdateTable", { TableName: "Provisioned", StreamSpecification: STREAM }],
     ["UpdateTable", { TableName: "Others", BillingMode: "PROVISIONED", ProvisionedThroughput }],
-    ...indexUpdates(TableName, { OnDemandThroughput: ON_DEMAND }),
+    ...indexUpdates(TableName, { OnDemandThroughput: ON_DEMAND, WarmThroughput: WARM }),
     ...indexUpdates("Provisioned", { ProvisionedThroughput }),
     ["UpdateTable", { TableName, GlobalSecondaryIndexUpdates: [{ Delete: { IndexName: "global" } }] }],
     ["DeleteTable", { TableName }],

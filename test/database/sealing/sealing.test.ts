@@ -312,10 +312,3 @@ it("a table without keys works, and nothing claims that it is encrypted", async 
   );
   await expect(rotation.rotate(TableName)).rejects.toThrow("is not encrypted");
 });
-
-it("a KMS key is refused", async () => {
-  const SSESpecification = { Enabled: true, KMSMasterKeyId: "mine" };
-  await expect(node.run("UpdateTable", { TableName, SSESpecification })).rejects.toThrow(
-    "KMS keys are not supported",
-  );
-});

@@ -338,11 +338,6 @@ describe("CreateTable refuses global indexes with", () => {
       withIndexes([colorIndex("byColor", { OnDemandThroughput: { MaxWriteRequestUnits: 0 } })]),
       `${INVALID}Requested MaxWriteRequestUnits for OnDemandThroughput for index : byColor is outside of valid range`,
     ],
-    [
-      "warm throughput",
-      withIndexes([colorIndex("byColor", { WarmThroughput: { ReadUnitsPerSecond: 1 } })]),
-      "Warm throughput settings are not supported by this version of Covey",
-    ],
   ];
   for (const [what, input, message] of refused) {
     it(what, async () => {

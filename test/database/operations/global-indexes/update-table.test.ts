@@ -356,10 +356,10 @@ describe("UpdateTable refuses", () => {
       `${INVALID}ProvisionedThroughput or OnDemandThroughput must be specified for index: first`,
     ],
     [
-      "warm throughput",
+      "a lower warm throughput",
       "Things",
-      change("first", { WarmThroughput: { ReadUnitsPerSecond: 13_000 } }),
-      "Warm throughput settings are not supported by this version of Covey",
+      change("first", { WarmThroughput: { ReadUnitsPerSecond: 11_000 } }),
+      `${INVALID}Requested ReadUnitsPerSecond for WarmThroughput for index first is lower than current WarmThroughput, decreasing WarmThroughput is not supported`,
     ],
     [
       "the deletion of a local index",

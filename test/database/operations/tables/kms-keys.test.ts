@@ -1,0 +1,62 @@
+import { expect, it } from "vitest";
+import { SingleNode } from "../../../support/single-node.js";
+import { createTable, tableRequest } from "../../../support/tables.js";
+
+const TableName = "Things";
+const FOREIGN_ARN = "arn:aws:kms:eu-west-1:111122223333:key/1234";
+const ACCEPTING = { config: { acceptKmsKeys: true } };
+
+const withKey = (KMSMasterKeyId: string, more: object = {}) => ({
+  SSESpecification: { Enabled: true, SSEType: "KMS", KMSMasterKeyId, ...more },
+});
+
+async function described(node: SingleNode): Promise<unknown> {
+  return (await node.run("DescribeTable", { TableName })).Table.SSEDescription;
+}
+
+it("refuses a KMS key by default, and names the setting", async () => {
+  const node = new SingleNode();
+  const request = withKey(FOREIGN_ARN);
+  const refusal = { code: "ValidationException", message: expect.stringContaining("acceptKmsKeys") };
+  expect(await node.error("CreateTable", tableRequest(TableName, "p:S", { request }))).toMatchObject(refusal);
+  await createTable(node, TableName, "p:S", { request: withKey("alias/aws/dynamodb") });
+  expect(await node.error("UpdateTable", { TableName, ...request })).toMatchObject(refusal);
+  expect(await described(node)).toEqual({ Status: "ENABLED", SSEType: "AES256" });
+});
+
+it.each([
+  [FOREIGN_ARN, FOREIGN_ARN],
+  ["1234", "arn:aws:kms:us-east-1:000000000000:key/1234"],
+  ["alias/mine", "arn:aws:kms:us-east-1:000000000000:alias/mine"],
+])("describes the key %s by its ARN", async (key, KMSMasterKeyArn) => {
+  const node = new SingleNode(ACCEPTING);
+  await createTable(node, TableName, "p:S", { request: withKey(key) });
+  expect(await described(node)).toEqual({ Status: "ENABLED", SSEType: "KMS", KMSMasterKeyArn });
+});
+
+it("keeps the key until an update replaces or removes it", async () => {
+  const node = new SingleNode(ACCEPTING);
+  await createTable(node, TableName, "p:S", { request: withKey("1234") });
+  const after = async (change: object) => {
+    await node.run("UpdateTable", { TableName, ...change });
+    return await described(node);
+  };
+  expect(await after(withKey(FOREIGN_ARN))).toMatchObject({ KMSMasterKeyArn: FOREIGN_ARN });
+  expect(await after({ DeletionProtectionEnabled: true })).toMatchObject({ KMSMasterKeyArn: FOREIGN_ARN });
+  expect(await after({ SSESpecification: { Enabled: true } })).toEqual({
+    Status: "ENABLED",
+    SSEType: "AES256",
+  });
+  expect(await after({ SSESpecification: { Enabled: false } })).toBeUndefined();
+});
+
+it.each([
+  [withKey("1234", { SSEType: undefined }), true, "SSEType KMS is required"],
+  [withKey("1234", { Enabled: false }), true, "if Enabled is false"],
+  [withKey("k".repeat(2_049)), true, "length less than or equal to 2048"],
+  [withKey("1234"), false, "cannot be encrypted"],
+])("refuses an invalid specification (%#)", async (request, encryptAtRest, message) => {
+  const node = new SingleNode({ ...ACCEPTING, encryptAtRest });
+  const error = await node.error("CreateTable", tableRequest(TableName, "p:S", { request }));
+  expect(error.message).toContain(message);
+});
