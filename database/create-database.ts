@@ -23,6 +23,8 @@ import { AuthorizedTables } from "./operations/permissions/authorized-tables.js"
 import { type Operation, type Services } from "./operations/operation.js";
 import { wasCatalogStale } from "./operations/stale-catalog.js";
 import { LocalReads } from "./replica/local-reads.js";
+import { SynchronousIndexes, type IndexWaitCounters } from "./synchronous-indexes.js";
+import type { IndexMode } from "./tables/indexes-tag.js";
 import type { TableCatalog } from "./tables/table-catalog.js";
 import { NO_METER, type TableMeter } from "./tables/table-meter.js";
 import { TableStatistics } from "./tables/table-statistics.js";
@@ -45,6 +47,8 @@ export interface DatabaseDependencies {
   readonly keys?: Pick<JobsOptions, "secrets" | "newKey" | "membersBehind">;
   /** Maximum bytes of index rows per feed command; see `FeedDriverOptions`. */
   readonly commandBytesMax?: number;
+  /** The mode of tables without the tag `covey:indexes`. Defaults to "asynchronous". */
+  readonly indexes?: IndexMode;
   /** Receives the failures of background jobs. */
   readonly logger: JobsOptions["logger"];
   /** Records per-table metrics. By default nothing is recorded. */
@@ -64,6 +68,7 @@ export interface DatabaseDependencies {
 
 export interface DatabaseWithJobs extends Database {
   readonly jobs: Jobs;
+  readonly indexWaits: Readonly<IndexWaitCounters>;
 }
 
 export function createDatabase(dependencies: DatabaseDependencies): DatabaseWithJobs {
@@ -85,6 +90,7 @@ class Coordinator implements DatabaseWithJobs {
       isLinked = () => true,
       keys = { secrets: undefined, newKey: randomTableKey, membersBehind: () => [] },
       meter = NO_METER,
+      indexes = "asynchronous",
     } = dependencies;
     const isReachable = (nodeId: NodeId): boolean => nodeId === coordinator.nodeId || isLinked(nodeId);
     this.jobs = new Jobs({ ...dependencies, ...keys, lastRecovery, isFirstReplica, isReachable });
@@ -102,10 +108,15 @@ class Coordinator implements DatabaseWithJobs {
       statistics: new TableStatistics(partitions, clock),
       sweepTable: (table) => sweeps.runNow(tableTask(table, partitions)),
       transactions: this.#transactions,
+      synchronousIndexes: new SynchronousIndexes(partitions, clock, indexes),
       meter,
       account: dependencies.account ?? (() => new Account([], this.#services.config)),
       config: { ...DEFAULT_CONFIG, ...config },
     };
+  }
+
+  get indexWaits(): Readonly<IndexWaitCounters> {
+    return this.#services.synchronousIndexes.counters;
   }
 
   start(): void {

@@ -13,6 +13,11 @@ export interface RequestContext extends WriteOptions {
   readonly clientScope?: string | undefined;
   /** Number of statements that share the work budget. A batch sets this when it runs its statements. */
   readonly sharedBy?: number | undefined;
+  /**
+   * Set by a batch. Its writes add their item keys here instead of waiting for synchronous indexes, and the batch waits
+   * once at its end, so that no write runs out of time because others have waited.
+   */
+  readonly awaitedKeys?: Uint8Array[] | undefined;
 }
 
 export interface Database {

@@ -4,15 +4,17 @@
  */
 import { ByteWriter } from "../core/byte-writer.js";
 import type { Clock } from "../core/clock.js";
+import { CoveyError } from "../core/errors.js";
 import type { Evaluation, PartitionMachine, PartitionView, WriteCommand } from "../replication/machine.js";
 import { TimeSlice } from "../replication/time-slice.js";
 import {
   decodeReadRequest,
+  type DeliveryRequest,
   type DerivedReadRequest,
   type KeysRequest,
   type StatisticsRequest,
 } from "./commands/read-request.js";
-import { encodeStats, encodeKeys, encodePage } from "./commands/read-result.js";
+import { encodeIsDelivered, encodeStats, encodeKeys, encodePage } from "./commands/read-result.js";
 import { FINISH_BYTES_MAX } from "./commands/size-limits.js";
 import { encodeStreamPage, encodeStreamPlace } from "./commands/stream-request.js";
 import { writeTableIds } from "./commands/table-ids.js";
@@ -21,6 +23,7 @@ import type { ItemWriteCommand } from "./commands/item-command.js";
 import { decodeCommand } from "./commands/write-command.js";
 import { encodeWriteResult, type Written } from "./commands/write-result.js";
 import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
+import type { FeedDriver } from "./jobs/feed/feed-driver.js";
 import { backfillKey, indexStatisticsKey } from "./records/derived-key.js";
 import { statisticsKey, tableIdOfItemKey } from "./records/record-key.js";
 import {
@@ -37,7 +40,7 @@ import { evaluateItemWrite, keysOfItemWrite, refusal, tableNotFound } from "./re
 import { readPage } from "./replica/page-read.js";
 import { retainWrite } from "./replica/retain-write.js";
 import { readStreamPage, readStreamPlace } from "./replica/stream-read.js";
-import { OutboxBound, type OutboxPressure } from "./replica/outbox-bound.js";
+import { OutboxBound } from "./replica/outbox-bound.js";
 import { participantWrite } from "./replica/transaction-participant.js";
 import { resealWrite } from "./sealing/reseal-write.js";
 import type { TableLookup } from "./tables/table-catalog.js";
@@ -59,8 +62,11 @@ export interface MachineDependencies {
   readonly tables: TableLookup;
   /** Used only to spread expensive reads over several turns of the event loop. */
   readonly clock: Clock;
-  /** Outbox backlogs of the partitions that this node leads. If absent, a backlog never causes writes to be refused. */
-  readonly outboxes?: OutboxPressure;
+  /**
+   * The outboxes of the partitions that this node leads. If absent, a backlog never causes writes to be refused, and
+   * deliveries are never confirmed.
+   */
+  readonly outboxes?: Pick<FeedDriver, "fullness" | "delivery">;
   /** Maximum bytes of a committed transaction to apply per entry (T17). Default: FINISH_BYTES_MAX. */
   readonly finishBytesMax?: number;
   /** Used to build ARNs. */
@@ -74,6 +80,7 @@ export function createMachine(dependencies: MachineDependencies): PartitionMachi
 class DatabaseMachine implements PartitionMachine {
   readonly #tables: TableLookup;
   readonly #slice: TimeSlice;
+  readonly #outboxes: MachineDependencies["outboxes"];
   readonly #outboxBound: OutboxBound | undefined;
   readonly #finishBytesMax: number;
 
@@ -81,6 +88,7 @@ class DatabaseMachine implements PartitionMachine {
     this.#finishBytesMax = finishBytesMax ?? FINISH_BYTES_MAX;
     this.#tables = tables;
     this.#slice = new TimeSlice(clock);
+    this.#outboxes = outboxes;
     this.#outboxBound = outboxes && new OutboxBound(outboxes, { ...DEFAULT_CONFIG, ...config });
   }
 
@@ -133,12 +141,21 @@ class DatabaseMachine implements PartitionMachine {
         return encodeStreamPlace(await readStreamPlace(request, view));
       case "derived":
         return await readDerived(request, view);
+      case "delivery":
+        return await this.#awaitDelivery(request);
       case "inspect":
         return await readVersionedItems(request, view, this.#tables, this.#slice);
       case "record":
       case "claim":
         return await readTransactionRow(request, view);
     }
+  }
+
+  async #awaitDelivery({ keys }: DeliveryRequest): Promise<Uint8Array> {
+    const delivery = await this.#outboxes?.delivery(keys);
+    // This error makes the coordinator look for the current leader.
+    if (delivery === "notLeader") throw new CoveyError("ServiceUnavailable", "this node is not the leader");
+    return encodeIsDelivered(delivery === "delivered");
   }
 
   #itemWrite(command: ItemWriteCommand | ExpireCommand): WriteCommand {

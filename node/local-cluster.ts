@@ -12,6 +12,9 @@ import { V8_FLAGS } from "./v8-flags.js";
 
 const main = fileURLToPath(new URL("../covey/covey.cjs", import.meta.url));
 
+// The nodes inherit this default. People test applications against this cluster, and tests read what they just wrote.
+process.env["COVEY_INDEXES"] ??= "synchronous";
+
 // Ignore write errors, so that the nodes are still stopped after the terminal has closed.
 process.stdout.on("error", () => undefined);
 

@@ -28,6 +28,7 @@ export const ReadCode = uniqueCodes({
   stream: 5,
   derived: 6,
   transaction: 7,
+  delivery: 8,
 });
 export type ReadCode = (typeof ReadCode)[keyof typeof ReadCode];
 

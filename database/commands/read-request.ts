@@ -7,6 +7,7 @@
  *     keys        gte, lt, limit: only the keys of a range
  *     stream      see stream-request.ts
  *     derived     table id, index id: returns its backfill record (backfill-record.ts) and statistics
+ *     delivery    item keys: waits until their global index rows have been delivered
  *     inspect, record, claim  see transaction-read.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
@@ -72,12 +73,20 @@ export interface DerivedReadRequest {
   readonly derivedId: number;
 }
 
+/** Only the leader serves this request, and it replies when the items' global index rows have been delivered (X17). */
+export interface DeliveryRequest {
+  readonly kind: "delivery";
+  /** One or more item keys, from any tables. */
+  readonly keys: readonly Uint8Array[];
+}
+
 export type ReadRequest =
   | GetRequest
   | PageRequest
   | StatisticsRequest
   | KeysRequest
   | DerivedReadRequest
+  | DeliveryRequest
   | TransactionRead
   | StreamPageRequest
   | StreamTimeRequest;
@@ -134,6 +143,11 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
         .uint32(request.tableId)
         .varint(request.derivedId)
         .finish();
+    case "delivery": {
+      const writer = new ByteWriter(128).byte(ReadCode.delivery).varint(request.keys.length);
+      for (const key of request.keys) writer.bytes(key);
+      return writer.finish();
+    }
     case "inspect":
     case "record":
     case "claim":
@@ -181,6 +195,8 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
       return readTransactionRead(reader);
     case ReadCode.derived:
       return { kind: "derived", tableId: reader.uint32(), derivedId: reader.varint() };
+    case ReadCode.delivery:
+      return { kind: "delivery", keys: Array.from({ length: reader.varint() }, () => reader.bytes()) };
     default:
       throw new MalformedRecordError(`unknown read request code ${code satisfies never}`);
   }

@@ -120,3 +120,12 @@ export function decodeKeys(bytes: Uint8Array): readonly Uint8Array[] {
   const reader = new ByteReader(bytes);
   return Array.from({ length: reader.varint() }, () => reader.bytes());
 }
+
+/** Encodes the result of a `delivery` request: 1 if the rows have been delivered, and 0 if the wait ended first. */
+export function encodeIsDelivered(isDelivered: boolean): Uint8Array {
+  return Uint8Array.of(isDelivered ? 1 : 0);
+}
+
+export function decodeIsDelivered(bytes: Uint8Array): boolean {
+  return new ByteReader(bytes).byte() === 1;
+}

@@ -7,6 +7,7 @@ import type { TimeSlice } from "../../replication/time-slice.js";
 import type { DatabaseConfig } from "../database-config.js";
 import type { RequestContext } from "../database.js";
 import type { LocalReads } from "../replica/local-reads.js";
+import type { SynchronousIndexes } from "../synchronous-indexes.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
 import type { TableMeter } from "../tables/table-meter.js";
 import type { TableStatistics } from "../tables/table-statistics.js";
@@ -44,6 +45,7 @@ export interface Services {
   /** Starts deleting the rows of a deleted table in the background. */
   readonly sweepTable: (table: TableDefinition) => void;
   readonly transactions: Pick<Transactions, "write" | "items">;
+  readonly synchronousIndexes: SynchronousIndexes;
   readonly meter: TableMeter;
   readonly clock: Clock;
   /**

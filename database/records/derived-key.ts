@@ -23,6 +23,7 @@ import {
   rangeOfKind,
   rangeOfPrefix,
   statisticsKey,
+  tableIdOfItemKey,
   type ItemAddress,
   type KeyRange,
 } from "./record-key.js";
@@ -33,6 +34,8 @@ const TRIM_NAME = Buffer.from("trim/", "latin1");
 const FED_NAME = Buffer.from("fed/", "latin1");
 /** Offset after the kind and table id. */
 const ITEM_TAIL_AT = 5;
+/** Offset in an item key after the kind, table id and token. */
+const PRIMARY_KEY_AT = 9;
 const INDEX_AT = 5;
 /** Offset after the kind, table id, and index or stream id. */
 const TOKEN_AT = 7;
@@ -103,6 +106,17 @@ export function addressOfGlobalIndexKey(key: Uint8Array, sortCount: number): Glo
 /** Returns a global index row's token, which determines its partition. */
 export function tokenOfGlobalIndexKey(key: Uint8Array): number {
   return new KeyReader(key.subarray(TOKEN_AT)).uint32();
+}
+
+/**
+ * Whether a global index row may belong to the item. It only compares the table and the end of the key, so in rare cases
+ * it also returns true for another item's row.
+ */
+export function isRowOfItem(rowKey: Uint8Array, itemKey: Uint8Array): boolean {
+  const shift = rowKey.length - itemKey.length;
+  for (let at = itemKey.length - 1; at >= PRIMARY_KEY_AT; at--)
+    if (rowKey[at + shift] !== itemKey[at]) return false;
+  return tableIdOfItemKey(rowKey) === tableIdOfItemKey(itemKey);
 }
 
 /** Returns the id of the index that a global index row belongs to. */

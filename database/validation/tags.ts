@@ -1,5 +1,6 @@
 /** Validates table tags, using DynamoDB's error messages. */
 import { validationError } from "../../core/errors.js";
+import { INDEX_MODES, INDEXES_TAG } from "../tables/indexes-tag.js";
 import type { Tag } from "../tables/table-definition.js";
 
 const TAGS_MAX = 50;
@@ -23,6 +24,9 @@ export function checkTags(tags: readonly TagInput[]): readonly Tag[] {
     }
     if (value === undefined || value.length > VALUE_LENGTH_MAX || !TEXT.test(value)) {
       throw validationError(`The Tag Value provided is invalid, Value: ${value ?? "null"}`);
+    }
+    if (key === INDEXES_TAG && !INDEX_MODES.some((mode) => mode === value)) {
+      throw validationError(`The tag ${key} must be ${INDEX_MODES.join(" or ")}, Value: ${value}`);
     }
     if (keys.has(key)) {
       throw validationError(`Duplicate Tag Keys provided as input: Duplicate Tag Key found ${key}`);

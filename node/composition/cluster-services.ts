@@ -166,6 +166,10 @@ export class ClusterServices {
     return this.#database!.jobs;
   }
 
+  get indexWaits(): DatabaseWithJobs["indexWaits"] {
+    return this.#database!.indexWaits;
+  }
+
   /** Available after `start`. */
   get keys(): KeyRotation {
     return this.jobs.keyRotation;
@@ -233,6 +237,7 @@ export class ClusterServices {
       lastRecovery: () => lastRecoveryOf(this.topology.topology),
       isFirstReplica: (partition) => this.#isFirstReplica(partition),
       keys: { secrets, newKey: randomTableKey, membersBehind },
+      indexes: config.indexes,
       logger,
       meter,
       clock,
@@ -282,7 +287,10 @@ export class ClusterServices {
           byId: (id) => this.#tables!.byId(id),
           hasIssued: (id) => this.#tables!.hasIssued(id),
         },
-        outboxes: { fullness: (itemToken, rowToken) => this.jobs.feed.fullness(itemToken, rowToken) },
+        outboxes: {
+          fullness: (itemToken, rowToken) => this.jobs.feed.fullness(itemToken, rowToken),
+          delivery: (itemKeys) => this.jobs.feed.delivery(itemKeys),
+        },
         config: topology.arnScope,
       }),
       systemMachine: new SystemMachine(),

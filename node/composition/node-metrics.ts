@@ -37,5 +37,5 @@ export function registerClusterMetrics(
   registerLeaderMetrics(registry, { replication, transport });
   registerTopologyMetrics(registry, topology, () => services.unappliedSettings.length);
   registerJobMetrics(registry, services.jobs);
-  registerFeedMetrics(registry, services.jobs);
+  registerFeedMetrics(registry, services.jobs, services.indexWaits);
 }

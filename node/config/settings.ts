@@ -4,6 +4,7 @@
  */
 import { z } from "zod";
 import { ACCOUNT_ID_PATTERN, DEFAULT_ARN_SCOPE, REGION_PATTERN, type ArnScope } from "../../core/ids.js";
+import { INDEX_MODES } from "../../database/tables/indexes-tag.js";
 import { HOST_PATTERN } from "../known-hosts.js";
 import { isOrigin } from "../page-guard.js";
 import { exposedHost, type ListenerHost } from "./exposure.js";
@@ -240,6 +241,10 @@ const requests = {
     range: ["100ms", "5m"],
     summary: "Time limit for a request",
     cost: "A lower value frees resources sooner when a majority is unreachable, but leaves the outcome of more writes unknown.",
+  }),
+  indexes: choice(INDEX_MODES, "asynchronous", {
+    summary: "Whether writes wait for global indexes, in tables without the tag `covey:indexes`",
+    cost: "`synchronous`: index reads show every acknowledged write, but a write takes about twice as long, and index reads need a majority, like consistent reads. Give all nodes the same value.",
   }),
   requestBytesMax: size("16MiB", {
     range: ["1KiB", "64MiB"],

@@ -1,9 +1,14 @@
 /** Metrics for the changes that this node has queued for, or sent to, global indexes. */
 import type { Registry } from "prom-client";
 import type { Jobs } from "../../database/jobs/jobs.js";
+import type { IndexWaitCounters } from "../../database/synchronous-indexes.js";
 import { metricsOf } from "./collectors.js";
 
-export function registerFeedMetrics(registry: Registry, { feed, indexRepair }: Jobs): void {
+export function registerFeedMetrics(
+  registry: Registry,
+  { feed, indexRepair }: Jobs,
+  indexWaits: Readonly<IndexWaitCounters>,
+): void {
   const gauge = metricsOf(registry, "gauge");
   const counter = metricsOf(registry, "counter");
   gauge("covey_outbox_bytes", "Bytes of changes waiting for global indexes, by source partition.", () =>
@@ -28,5 +33,15 @@ export function registerFeedMetrics(registry: Registry, { feed, indexRepair }: J
     "covey_outbox_runs_total",
     "Messages in which this node has sent changes to global indexes.",
     () => feed.counters.runs,
+  );
+  counter(
+    "covey_index_waits_total",
+    "Write requests to this node that waited for synchronous global indexes.",
+    () => indexWaits.waits,
+  );
+  counter(
+    "covey_index_wait_timeouts_total",
+    "Write requests to this node that succeeded before a synchronous global index had confirmed their rows.",
+    () => indexWaits.timeouts,
   );
 }

@@ -159,8 +159,7 @@ export class AppliedState {
     turn.applied.push({ family, key: APPLIED_KEY, value: encodeApplied(last) });
     turn.afterVisible.push(() => {
       for (const { key, value } of locked) locks.changed(key, value);
-      this.#becameVisible(last.index, keys);
-      if (outbox.length > 0) this.#options.onOutbox(outbox);
+      this.#becameVisible(last.index, keys, outbox);
     });
   }
 
@@ -199,12 +198,14 @@ export class AppliedState {
     // (R40).
     this.#visibleIndex = index;
     this.#options.locks.replaced(locks);
-    this.#becameVisible(index, undefined);
+    this.#becameVisible(index, undefined, []);
     this.#options.onOutbox();
   }
 
-  #becameVisible(index: LogIndex, keys: readonly Uint8Array[] | undefined): void {
+  #becameVisible(index: LogIndex, keys: readonly Uint8Array[] | undefined, outbox: readonly Row[]): void {
     this.#visibleIndex = Math.max(this.#visibleIndex, index);
+    // Report outbox rows before serving the reads that wait for this index, which may ask about those rows (X17).
+    if (outbox.length > 0) this.#options.onOutbox(outbox);
     this.#pause?.visible(this.#visibleIndex);
     this.#options.onVisible(this.#visibleIndex, keys);
   }

@@ -33,6 +33,7 @@ import type { JobRunner } from "../../database/jobs/runner/job-runner.js";
 import { createMachine } from "../../database/machine.js";
 import type { DatabaseConfig } from "../../database/database-config.js";
 import { mayBeCached } from "../../database/tables/cache-tag.js";
+import type { IndexMode } from "../../database/tables/indexes-tag.js";
 import { TableCatalog } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
 import type { LocalPartition, LocalPartitions as Replicas } from "../../replication/local-partitions.js";
@@ -377,6 +378,7 @@ export class SingleNode {
       readonly partitionCount?: number;
       readonly config?: Partial<DatabaseConfig>;
       readonly meter?: TableMeter;
+      readonly indexes?: IndexMode;
       readonly cacheBytes?: number;
       /** Defaults to true. */
       readonly encryptAtRest?: boolean;
@@ -397,7 +399,10 @@ export class SingleNode {
     const machine = createMachine({
       clock: this.clock,
       tables: this.tables,
-      outboxes: { fullness: (itemToken, rowToken) => this.feeding.fullness(itemToken, rowToken) },
+      outboxes: {
+        fullness: (itemToken, rowToken) => this.feeding.fullness(itemToken, rowToken),
+        delivery: (itemKeys) => this.feeding.delivery(itemKeys),
+      },
     });
     const partitions = new LocalPartitions(store, machine, this.clock);
     this.partitions = partitions;
@@ -419,6 +424,7 @@ export class SingleNode {
       coordinator: { nodeId: "single", startId: "7fffffff", bootCount: 1 },
       account: () => this.account,
       ...(options.config && { config: options.config }),
+      ...(options.indexes && { indexes: options.indexes }),
       ...(options.meter && { meter: options.meter }),
     });
     this.feeding = this.database.jobs.feed;

@@ -10,8 +10,10 @@ import type { Row } from "../../../replication/machine.js";
 import { REPEATABLE } from "../../../replication/partitions.js";
 import { encodeCommand } from "../../commands/write-command.js";
 import { OUTBOX_RANGE } from "../../records/derived-key.js";
+import { addressOfItemKey } from "../../records/record-key.js";
 import type { OutboxPressure } from "../../replica/outbox-bound.js";
 import { partitionTask, type Job, type JobContext, type JobHandle, type Task } from "../runner/job.js";
+import type { Delivery } from "./delivery-waits.js";
 import { SourceFeed, type FeedCounters } from "./source-feed.js";
 
 /** Limits on a partition's pending outbox bytes, per target and in total (X8). */
@@ -126,6 +128,20 @@ export class FeedDriver implements Job, OutboxPressure {
     return Math.max(forTarget / TARGET_BYTES_MAX, feeder.waitingBytes / OUTBOX_BYTES_MAX);
   }
 
+  /**
+   * Waits until the targets have committed every change to the items' index rows that the local replica has applied
+   * (X17), for at most DELIVERY_WAIT_MS. The items must be in one partition.
+   */
+  async delivery(itemKeys: readonly Uint8Array[]): Promise<Delivery> {
+    const { local, partitions } = this.#options;
+    const partition = partitionOfToken(addressOfItemKey(itemKeys[0]!).token, partitions.partitionCount);
+    const replica = local.localPartition(partition);
+    if (this.#runner === undefined || replica?.isProposing !== true) return "notLeader";
+    // A new leader may not have started to feed what its predecessor left in the outbox.
+    if (this.#sourceOf(replica) === undefined) this.notice(partition);
+    return await this.#sourceOf(replica)!.delivery(itemKeys);
+  }
+
   /** Returns the backlog of each partition that this node leads and that has pending changes. */
   stats(): OutboxStats[] {
     const nowMs = this.#options.clock.monotonicMs();
@@ -138,13 +154,19 @@ export class FeedDriver implements Job, OutboxPressure {
 
   #feed(replica: LocalPartition, added?: readonly Row[]): void {
     const { partition } = replica;
-    let source = this.#sources.get(partition);
-    if (source === undefined || source.replica !== replica || source.isStopped) {
-      source?.stop();
+    let source = this.#sourceOf(replica);
+    if (source === undefined) {
+      this.#drop(partition);
       source = new SourceFeed({ ...this.#options, replica, counters: this.counters, runner: this.#runner! });
       this.#sources.set(partition, source);
     }
     source.notice(added);
+  }
+
+  /** Returns the replica's running feed, if it has one. */
+  #sourceOf(replica: LocalPartition): SourceFeed | undefined {
+    const source = this.#sources.get(replica.partition);
+    return source?.replica === replica && !source.isStopped ? source : undefined;
   }
 
   #drop(partition: PartitionId): void {

@@ -84,6 +84,11 @@ class Lane {
     const isUrgent = comparePositions(this.urgentTo, this.acknowledged) > 0;
     return !isUrgent && !this.hasFailed && this.loadedTo === undefined;
   }
+
+  /** Whether rows up to `position` may have been skipped. */
+  hasSkipped(position: Position): boolean {
+    return this.loadedTo !== undefined && comparePositions(this.loadedTo, position) < 0;
+  }
 }
 
 export class Feeder {
@@ -128,6 +133,37 @@ export class Feeder {
   /** The position that the outbox has been read up to, or undefined if it has unread rows. */
   get caughtUpTo(): Position | undefined {
     return this.#hasUnreadRows ? undefined : this.#readTo;
+  }
+
+  /** Whether the outbox has been read up to `position`. */
+  hasRead(position: Position): boolean {
+    return comparePositions(this.#readTo, position) >= 0;
+  }
+
+  /** Whether `target` has applied all of its rows up to `position`. The outbox must have been read that far. */
+  hasDelivered(target: PartitionId, position: Position): boolean {
+    const lane = this.#laneOf(target);
+    const [first] = lane.queue;
+    return (
+      !lane.hasSkipped(position) && (first === undefined || comparePositions(first.position, position) > 0)
+    );
+  }
+
+  /**
+   * Makes the wanted rows up to `position` urgent, and returns for each of their targets the position of its last such
+   * row. Skipped rows are not in memory, so they all count as wanted. The outbox must have been read up to `position`.
+   */
+  expedite(position: Position, isWanted: (rowKey: Uint8Array) => boolean): Map<PartitionId, Position> {
+    const pending = new Map<PartitionId, Position>();
+    const isAwaited = (row: OutboxRow): boolean =>
+      comparePositions(row.position, position) <= 0 && isWanted(row.key);
+    for (const lane of this.#lanes.values()) {
+      const last = lane.hasSkipped(position) ? position : lane.queue.findLast(isAwaited)?.position;
+      if (last === undefined) continue;
+      lane.urgentTo = later(lane.urgentTo, last);
+      pending.set(lane.target, last);
+    }
+    return pending;
   }
 
   /** Signals that the outbox has new rows. */
@@ -265,7 +301,7 @@ export class Feeder {
 
   #load(lane: Lane, row: OutboxRow): void {
     lane.queue.push(row);
-    if (!row.canWait) lane.urgentTo = row.position;
+    if (!row.canWait) lane.urgentTo = later(lane.urgentTo, row.position);
     lane.queuedBytes += row.bytes;
     this.#loadedBytes += row.bytes;
     if (!lane.isInFlight) this.#ready.add(lane);

@@ -25,6 +25,7 @@ import { tableIdOfItemKey } from "../../records/record-key.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
 import type { TableLookup } from "../../tables/table-catalog.js";
 import type { JobHandle, Task } from "../runner/job.js";
+import { DeliveryWaits, type Delivery } from "./delivery-waits.js";
 import { Feeder, splitRun, type OutboxPage, type OutboxRow } from "./feeder.js";
 
 /** Delay before retrying a target after a failed run. */
@@ -56,6 +57,7 @@ export class SourceFeed {
   readonly feeder: Feeder;
   readonly replica: LocalPartition;
   readonly #options: SourceFeedOptions;
+  readonly #waits: DeliveryWaits;
   readonly #cancels = new Set<() => void>();
   #pageRows = PAGE_ROWS_FIRST;
   #isReading = false;
@@ -67,6 +69,7 @@ export class SourceFeed {
     this.#options = options;
     this.replica = options.replica;
     this.feeder = new Feeder(options.replica.partition);
+    this.#waits = new DeliveryWaits(this.feeder, options.clock);
   }
 
   /** True if no rows are waiting to be sent or deleted. */
@@ -82,9 +85,18 @@ export class SourceFeed {
     this.#read();
   }
 
+  /** See `FeedDriver.delivery`. */
+  delivery(itemKeys: readonly Uint8Array[]): Promise<Delivery> {
+    const delivery = this.#waits.add(itemKeys, this.replica.position);
+    this.#waits.check(this.#isReading);
+    this.#send();
+    return delivery;
+  }
+
   /** Stops starting new work. Requests in flight are left to finish. */
   stop(): void {
     this.isStopped = true;
+    this.#waits.stop();
     for (const cancel of this.#cancels) cancel();
     this.#cancels.clear();
   }
@@ -111,6 +123,7 @@ export class SourceFeed {
 
   #take(page: OutboxPage): void {
     this.feeder.read(page);
+    this.#waits.check(this.#isReading);
     // Schedule a sweep if the page contained rows that their targets have already applied.
     if (this.feeder.deletable(1).length > 0) this.#sweepLater();
     this.#send();
@@ -168,11 +181,14 @@ export class SourceFeed {
   async #sendRun(target: PartitionId, run: FeedCommand): Promise<void> {
     const { partitions, clock, counters, runner, commandBytesMax = BATCH_BYTES_MAX } = this.#options;
     const taskId = `feed from partition ${this.replica.partition} to ${target}`;
+    this.#waits.sent(target);
     try {
       let applied = POSITION_NONE;
       for (const command of splitRun(run, commandBytesMax))
         applied = decodePosition(await partitions.write(target, encodeCommand(command), REPEATABLE));
       this.feeder.acknowledged(target, applied, clock.monotonicMs());
+      this.#waits.acknowledged(target);
+      this.#waits.check(this.#isReading);
       runner.report(taskId);
       counters.runs++;
       counters.rows += run.changes.length;

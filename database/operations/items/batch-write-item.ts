@@ -121,9 +121,11 @@ export const batchWriteItem: Operation<BatchWriteItemRequest> = {
     const placed = writes.map((write) => place(write, tables.get(write.tableName)!, context));
     refuseDuplicates(placed);
 
+    const awaitedKeys: Uint8Array[] = [];
     const outcomes = await forEachBounded(placed, PARTITION_CONCURRENCY, (write, i) =>
-      run({ write, i, size: placed.length, generation }, context, services),
+      run({ write, i, size: placed.length, generation, awaitedKeys }, context, services),
     );
+    if (awaitedKeys.length > 0) await services.synchronousIndexes.wait(awaitedKeys, context);
     const failures = outcomes.filter((outcome) => "unprocessed" in outcome);
     if (failures.length === outcomes.length) throw failures[0]!.unprocessed;
     return buildResponse(request, placed, outcomes, services.meter);
@@ -183,15 +185,18 @@ interface BatchPart {
   readonly size: number;
   /** The catalog generation that the write was checked against. */
   readonly generation: number;
+  /** See `RequestContext`. */
+  readonly awaitedKeys: Uint8Array[];
 }
 
 async function run(
-  { write, i, size, generation }: BatchPart,
+  { write, i, size, generation, awaitedKeys }: BatchPart,
   context: RequestContext,
   services: Services,
 ): Promise<Outcome> {
   const { tables } = services;
-  const part = { ...context, operationId: context.operationId && batchPartId(context.operationId, i) };
+  const operationId = context.operationId && batchPartId(context.operationId, i);
+  const part = { ...context, operationId, awaitedKeys };
   try {
     return await send(write, part, services).catch(async (error: unknown) => {
       // If the catalog was stale, retry just this write. The whole batch cannot be rerun, because its other writes may

@@ -33,8 +33,13 @@ import {
   startKeyValues,
   type PageMembers,
 } from "./page-members.js";
-import { readOptions } from "./read-members.js";
-import { checkProjected, needsItems, readSource, refuseUnprojectedFilter } from "./read-source.js";
+import {
+  checkProjected,
+  needsItems,
+  pageReadOptions,
+  readSource,
+  refuseUnprojectedFilter,
+} from "./read-source.js";
 
 interface QueryRequest extends PageMembers {
   readonly ScanIndexForward?: boolean;
@@ -125,7 +130,7 @@ export const query: Operation<QueryRequest> = {
     };
     const { partitions, localReads, meter } = services;
     const partition = partitionOfToken(range.token, partitions.partitionCount);
-    const options = readOptions(request, context);
+    const options = pageReadOptions(request, source, context, services);
     // If at most one item can match, there is no next page, so omit the last evaluated key.
     const buildResponse = (page: Page): Uint8Array =>
       pageResponse(request, source, isOneItem ? { ...page, lastKey: undefined } : page, meter);

@@ -1,5 +1,7 @@
 /** Resolves the table or index that a Query or Scan reads. */
 import { CoveyError, validationError } from "../../../core/errors.js";
+import type { ReadOptions } from "../../../replication/partitions.js";
+import type { RequestContext } from "../../database.js";
 import type { BoundCondition, BoundProjection, Path } from "../../expressions/expressions.js";
 import { globalIndexNamed } from "../../tables/derived-data.js";
 import {
@@ -12,6 +14,7 @@ import {
 import { invalid } from "../../validation/problems.js";
 import type { Services } from "../operation.js";
 import type { PageMembers, ReadSource } from "./page-members.js";
+import { readOptions } from "./read-members.js";
 
 /**
  * Returns the table and index to read. Throws CoveyError if either does not exist or cannot be read as requested.
@@ -33,6 +36,19 @@ export async function readSource(request: PageMembers, { tables }: Services): Pr
     throw validationError("Consistent reads are not supported on global secondary indexes");
   }
   return { table, index };
+}
+
+/** Returns the options for reading pages of `source`. A synchronous global index is always read strongly (X19). */
+export function pageReadOptions(
+  request: Pick<PageMembers, "ConsistentRead">,
+  { table, index }: ReadSource,
+  context: RequestContext,
+  { synchronousIndexes }: Services,
+): ReadOptions {
+  return readOptions(
+    synchronousIndexes.needsStrongReads(table, index) ? { ConsistentRead: true } : request,
+    context,
+  );
 }
 
 function readableIndex(table: TableDefinition, name: string): TableIndex | CoveyError {

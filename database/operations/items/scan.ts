@@ -18,8 +18,7 @@ import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 import { PAGE_RESULT_BYTES } from "../traits.js";
 import { checkSelect, pageResponse, startKeyValues, type PageMembers } from "./page-members.js";
-import { readOptions } from "./read-members.js";
-import { checkProjected, needsItems, readSource } from "./read-source.js";
+import { checkProjected, needsItems, pageReadOptions, readSource } from "./read-source.js";
 import { scanTokens } from "./token-scan.js";
 
 interface ScanRequest extends PageMembers {
@@ -99,7 +98,7 @@ export const scan: Operation<ScanRequest> = {
         fetchItems: needsItems(request, source, projection),
         clauses,
       },
-      options: readOptions(request, context),
+      options: pageReadOptions(request, source, context, services),
     });
     return pageResponse(request, source, totals, services.meter);
   },

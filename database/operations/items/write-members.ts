@@ -87,7 +87,7 @@ export async function writeItem(
   command: ItemWriteCommand,
   { table, address }: Pick<PlacedWrite, "table" | "address">,
   context: RequestContext,
-  { partitions }: Services,
+  { partitions, synchronousIndexes }: Services,
 ): Promise<Written> {
   const partition = partitionOfToken(address.token, partitions.partitionCount);
   const result = await partitions.write(
@@ -95,5 +95,10 @@ export async function writeItem(
     encodeItemCommand(sharingBudget(command, context.sharedBy), table.keyring?.lookup),
     context,
   );
-  return expectWritten(openResult(table, command, result));
+  const written = expectWritten(openResult(table, command, result));
+  if (synchronousIndexes.mustWait(table, written)) {
+    if (context.awaitedKeys === undefined) await synchronousIndexes.wait([command.key], context);
+    else context.awaitedKeys.push(command.key);
+  }
+  return written;
 }

@@ -114,8 +114,9 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
     if (await wasCatalogStale(refusal, context, tables, generation)) planned = await planAll();
     refuseDuplicates(planned, services);
 
+    const awaitedKeys: Uint8Array[] = [];
     const outcomes = await forEachBounded(planned, PARTITION_CONCURRENCY, async (one, i) => {
-      const part = { ...partOf(context, i), sharedBy: planned.length };
+      const part = { ...partOf(context, i), sharedBy: planned.length, awaitedKeys };
       const outcome = await run(one, capacity, part, services);
       if (one.kind === "failed") return outcome;
       // If the catalog was stale, retry just this statement. The whole batch cannot be rerun, because its other
@@ -126,6 +127,7 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
         ? await run(await plan(statements[i]!, capacity, services), capacity, part, services)
         : outcome;
     });
+    if (awaitedKeys.length > 0) await services.synchronousIndexes.wait(awaitedKeys, context);
     // If every statement failed transiently and had no effect, fail the whole request so that the client retries it
     // automatically.
     if (outcomes.every(({ error }) => isUnprocessed(error))) throw outcomes[0]!.error!;

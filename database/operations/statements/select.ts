@@ -29,8 +29,13 @@ import { bindRequestClauses, type ExpressionMembers } from "../../validation/req
 import { tableNameOf } from "../../validation/table-name.js";
 import { runGetItem } from "../items/get-item.js";
 import { pageCapacity, type PageMembers, type ReadSource } from "../items/page-members.js";
-import { readOptions } from "../items/read-members.js";
-import { checkProjected, needsItems, readSource, refuseUnprojectedFilter } from "../items/read-source.js";
+import {
+  checkProjected,
+  needsItems,
+  pageReadOptions,
+  readSource,
+  refuseUnprojectedFilter,
+} from "../items/read-source.js";
 import type { Services } from "../operation.js";
 import { decodeNextToken, encodeNextToken, type TokenOwner } from "./next-token.js";
 import { allRows, readRows, rowsAfter, type RowPlan } from "./row-plan.js";
@@ -82,7 +87,7 @@ export async function select(
       fetchItems: needsItems(page, source, bound.projection),
       clauses: bound.clauses,
     },
-    options: readOptions(request, context),
+    options: pageReadOptions(request, source, context, services),
   };
   if (request.ConsistentRead === true && source.index === undefined)
     await finishDecidedTransactions(rest, reads.options, services);

@@ -145,7 +145,7 @@ export async function runTransaction(
   context: RequestContext,
   services: Services,
 ): Promise<TransactResponse> {
-  const { partitions, transactions } = services;
+  const { partitions, transactions, synchronousIndexes } = services;
   refuseRepeatedItems(writes.map(({ command }) => command.key));
   refuseTooLarge(writes);
   const names = { clientToken: request.ClientRequestToken, request: writes.map(identityOf) };
@@ -157,6 +157,11 @@ export async function runTransaction(
   if (!isCommitted)
     throw canceled(writes.map(({ table, command }, i) => reasonOf(openResult(table, command, results![i]!))));
   const written = results?.map(decodeWriteResult).filter((result) => result.kind === "written");
+  const awaitedKeys = writes
+    .filter(({ table, isCheck }, i) => !isCheck && synchronousIndexes.mustWait(table, written?.[i]))
+    .map(({ command }) => command.key);
+  // Every partition has applied its part by now (T7), so all index changes are in the outboxes.
+  if (awaitedKeys.length > 0) await synchronousIndexes.wait(awaitedKeys, context);
   return buildResponse(request, writes, written, services);
 }
 

@@ -92,6 +92,7 @@ export class DatabaseLayer implements NodeLayer {
       outboxes: {
         fullness: (itemToken, rowToken) =>
           options.outboxScale * this.#running!.feed.fullness(itemToken, rowToken),
+        delivery: (itemKeys) => this.#running!.feed.delivery(itemKeys),
       },
     });
   }
