@@ -74,4 +74,6 @@ export interface ArnScope {
 
 export const DEFAULT_ARN_SCOPE: ArnScope = { region: "us-east-1", accountId: "000000000000" };
 export const REGION_PATTERN = /^[a-z][a-z0-9-]{0,31}$/;
+/** The region of the identities in `covey dev`, whose policies may name tables in any region. */
+export const ANY_REGION = "*";
 export const ACCOUNT_ID_PATTERN = /^\d{12}$/;

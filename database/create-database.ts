@@ -43,6 +43,8 @@ export interface DatabaseDependencies {
   readonly lastRecovery?: () => Epoch;
   /** Whether this node is the first live node in the partition's replica list. Defaults to true. */
   readonly isFirstReplica?: (partition: PartitionId) => boolean;
+  /** See `ExpirerOptions`. */
+  readonly expiryLeadMs?: () => number;
   /** Dependencies for key rotation. By default there are no cluster secrets and no other members to wait for. */
   readonly keys?: Pick<JobsOptions, "secrets" | "newKey" | "membersBehind">;
   /** Maximum bytes of index rows per feed command; see `FeedDriverOptions`. */
@@ -170,24 +172,28 @@ class Coordinator implements DatabaseWithJobs {
     operation.checkFirst?.(input);
     const request = checkTypes(operation.shape, input);
     checkConstraints(operation.shape, request);
+    const { region } = context;
+    const inRegion =
+      region === undefined
+        ? this.#services
+        : { ...this.#services, config: { ...this.#services.config, region } };
     const { TableName: table } = request;
     if (typeof table === "string") {
-      checkArnScope(table, operation.name, this.#services);
+      checkArnScope(table, operation.name, inRegion);
       request["TableName"] = tableNameOf(table);
     } else {
-      for (const one of severalTablesOf(operation, request))
-        checkArnScope(one, operation.name, this.#services);
+      for (const one of severalTablesOf(operation, request)) checkArnScope(one, operation.name, inRegion);
     }
     const confirmation = context.authorize?.confirm?.();
     // Confirm the caller's authorization and refresh the catalog concurrently, because each can take ten seconds on a
     // node that is cut off from the cluster.
     if (operation.describesCatalog === true) await Promise.all([confirmation, this.#freshness.current()]);
     else if (confirmation !== undefined) await confirmation;
-    let services = this.#services;
+    let services = inRegion;
     if (context.authorize !== undefined) {
       const tables = new AuthorizedTables(
         services.tables,
-        () => operation.permissions(request, this.#services),
+        () => operation.permissions(request, inRegion),
         context.authorize,
       );
       const admission = tables.admit();

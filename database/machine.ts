@@ -69,6 +69,8 @@ export interface MachineDependencies {
   readonly outboxes?: Pick<FeedDriver, "fullness" | "delivery">;
   /** Maximum bytes of a committed transaction to apply per entry (T17). Default: FINISH_BYTES_MAX. */
   readonly finishBytesMax?: number;
+  /** See `ExpirerOptions`. */
+  readonly expiryLeadMs?: () => number;
   /** Used to build ARNs. */
   readonly config?: Partial<DatabaseConfig>;
 }
@@ -83,8 +85,10 @@ class DatabaseMachine implements PartitionMachine {
   readonly #outboxes: MachineDependencies["outboxes"];
   readonly #outboxBound: OutboxBound | undefined;
   readonly #finishBytesMax: number;
+  readonly #expiryLeadMs: () => number;
 
-  constructor({ tables, clock, outboxes, finishBytesMax, config }: MachineDependencies) {
+  constructor({ tables, clock, outboxes, finishBytesMax, expiryLeadMs, config }: MachineDependencies) {
+    this.#expiryLeadMs = expiryLeadMs ?? (() => 0);
     this.#finishBytesMax = finishBytesMax ?? FINISH_BYTES_MAX;
     this.#tables = tables;
     this.#slice = new TimeSlice(clock);
@@ -119,6 +123,8 @@ class DatabaseMachine implements PartitionMachine {
           outboxBound: this.#outboxBound,
           finishBytesMax: this.#finishBytesMax,
         });
+      case "expire":
+        return this.#itemWrite({ ...command, leadMs: this.#expiryLeadMs() });
       default:
         return this.#itemWrite(command);
     }

@@ -228,6 +228,10 @@ class CoveyNode implements RunningNode {
     this.#logger.info({ nodeId: this.#directory.nodeId, ...ports }, "listening");
   }
 
+  whenReady(): Promise<Ports> {
+    return this.#endpoints.whenReady();
+  }
+
   /** Hands over leadership and finishes requests in flight before stopping replication, the store and gossip. */
   async stop(): Promise<void> {
     this.#stopping = true;

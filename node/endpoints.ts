@@ -1,8 +1,9 @@
 /** A node's three servers: gRPC (which also carries peer streams), the DynamoDB endpoint and the admin port. */
 import { IamApi } from "../access/iam/iam-api.js";
-import type { Database } from "../database/database.js";
 import { createAdminHandlers } from "./admin/admin-handlers.js";
 import { createAdminServer } from "./admin/admin-server.js";
+import { DevMode } from "./composition/dev-mode.js";
+import type { GatedDatabase } from "./composition/gated-database.js";
 import type { Drain } from "./composition/drain.js";
 import type { ProcessContext } from "./composition/process-context.js";
 import { NodeLoad } from "./composition/node-load.js";
@@ -33,7 +34,7 @@ import { pause } from "../core/pause.js";
 export interface EndpointsOptions extends ProcessContext {
   readonly metrics: Metrics;
   readonly memory: MemoryAccount;
-  readonly database: Pick<Database, "operations" | "execute">;
+  readonly database: GatedDatabase;
   readonly status: NodeStatus;
   readonly transport: PeerTransport;
   /** The gRPC service that other nodes call to compare store records. */
@@ -51,6 +52,7 @@ export interface EndpointsOptions extends ProcessContext {
 const DRAIN_POLL_MS = 20;
 /** How often `drain` checks whether to stop waiting for requests in flight. */
 const ABANDON_POLL_MS = 50;
+const READY_POLL_MS = 100;
 
 export class Endpoints {
   readonly #options: EndpointsOptions;
@@ -61,10 +63,13 @@ export class Endpoints {
   /** Shared by the HTTP and gRPC servers. */
   readonly #database: BoundedReads;
   readonly #arrivals: Arrivals;
+  readonly #dev: DevMode | undefined;
+  #ports: Ports | undefined;
 
   constructor(options: EndpointsOptions) {
     this.#options = options;
-    this.#database = new BoundedReads(options.database, options.memory, options.clock);
+    this.#dev = options.config.isDev === true ? new DevMode(options) : undefined;
+    this.#database = new BoundedReads(this.#dev ?? options.database, options.memory, options.clock);
     this.#arrivals = new Arrivals(options.clock);
   }
 
@@ -82,7 +87,15 @@ export class Endpoints {
     const grpcPort = await this.#startGrpc(gate);
     const httpPort = await this.#startHttp(gate);
     const adminPort = await this.#startAdmin(gate);
-    return { grpcPort, httpPort, adminPort };
+    return (this.#ports = { grpcPort, httpPort, adminPort });
+  }
+
+  /** Resolves to the bound ports once the node is ready. */
+  async whenReady(): Promise<Ports> {
+    const { database, status, clock } = this.#options;
+    await database.opened;
+    while (status.waitingFor !== "") await pause(clock, READY_POLL_MS);
+    return this.#ports!;
   }
 
   /**
@@ -180,6 +193,7 @@ export class Endpoints {
       limits: config,
       memory,
       authentication: config.auth,
+      usesRequestRegion: config.isDev,
       gate,
       iam: identities && new IamApi({ identities, clock, agreedMs }),
       pageGuard: new PageGuard({ hosts: hostsOf(config), origins: config.allowedOrigins }),
@@ -207,6 +221,7 @@ export class Endpoints {
       secrets: this.#options.secretLoader,
       topology,
       keys: () => services()?.keys,
+      dev: this.#dev,
     });
     const server = createAdminServer({
       tls: this.#options.tls,

@@ -11,6 +11,7 @@
 import type { Readable, Writable } from "node:stream";
 import type { Clock } from "../core/clock.js";
 import type { NodeConfig } from "./config/settings.js";
+import type { Ports } from "./listener.js";
 import type { Logger } from "./logging.js";
 import { StorageError } from "../storage/errors.js";
 import { StartError } from "../core/start-error.js";
@@ -33,6 +34,8 @@ const ASSERTION_FAILED = "stopping to protect the data; please report this bug i
 export interface RunningNode {
   /** Resolves only if the node cannot continue because of a problem that the operator can fix. */
   readonly refused: Promise<StartError>;
+  /** Resolves to the node's ports once it is ready for requests. */
+  whenReady(): Promise<Ports>;
   /** Resolves when the node has stopped completely. */
   stop(): Promise<void>;
 }

@@ -33,6 +33,8 @@ export interface OperationRequest extends RequestAttempt {
   /** The client's own timeout in milliseconds; undefined or 0 if it has none. */
   readonly timeoutMs: number | undefined;
   readonly session: Session | undefined;
+  /** See `RequestContext`. */
+  readonly region?: string | undefined;
   readonly trace: TracePart | undefined;
 }
 
@@ -62,6 +64,7 @@ export class OperationRunner {
       clientScope: auth?.scope,
       deadlineMs: request.arrivedMs + Math.min(request.timeoutMs || requestTimeoutMs, requestTimeoutMs),
       session: request.session,
+      region: request.region,
       trace: request.trace,
     };
     this.#inFlight++;

@@ -2,7 +2,7 @@
  * Finds ARNs and account ids in a policy that can never match in this cluster. A Deny that used one would have no
  * effect (P7).
  */
-import type { ArnScope } from "../../core/ids.js";
+import { ANY_REGION, type ArnScope } from "../../core/ids.js";
 import type { Condition } from "./condition.js";
 import { arnMatcher, wildcardMatcher } from "./wildcard.js";
 
@@ -82,7 +82,7 @@ function* corrections(
 function arnCorrection(text: string, pattern: string, { region, accountId }: ArnScope): string | undefined {
   const fields = pattern.split(":");
   const prefixes = [
-    `arn:aws:dynamodb:${region}:${accountId}:table/`,
+    `arn:aws:dynamodb:${region === ANY_REGION ? (fields[3] ?? region) : region}:${accountId}:table/`,
     `arn:aws:iam::${accountId}:`,
     `arn:aws:sts::${accountId}:`,
   ].filter((prefix) => fields[0] === "arn" && matches(fields[2]?.toLowerCase() ?? "", prefix.split(":")[2]!));

@@ -5,6 +5,7 @@
  * The checks, their order and their messages match DynamoDB's, as recorded by the dynalite project.
  */
 import { CoveyError } from "../../core/errors.js";
+import { REGION_PATTERN } from "../../core/ids.js";
 
 const HEADER_PARAMETERS = ["Credential", "Signature", "SignedHeaders"];
 /** Fast path for the format that SDKs send, which avoids a separate search for each parameter. */
@@ -37,6 +38,12 @@ export function requireSignature(
   } else {
     throw new CoveyError("MissingAuthenticationTokenException", "Request is missing Authentication Token");
   }
+}
+
+/** Returns the region in the `Authorization` header, or undefined if there is none that is valid in an ARN. */
+export function signedRegion(headers: { readonly authorization: string | undefined }): string | undefined {
+  const [, region = ""] = /\/\d{8}\/([^/]+)\/[^/]+\/aws4_request/.exec(headers.authorization ?? "") ?? [];
+  return REGION_PATTERN.test(region) ? region : undefined;
 }
 
 function requireHeaderParameters(authorization: string, dated: boolean): void {

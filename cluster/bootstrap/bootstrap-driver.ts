@@ -94,6 +94,8 @@ export class BootstrapDriver {
   start(): void {
     this.#stopTimer = this.#options.clock.every(TICK_MS, () => this.#tick());
     void this.#resolveSeeds();
+    // A node that forms a cluster alone has nobody to wait for.
+    if (this.#options.settings.expect === 1 && this.#options.seeds.length === 0) this.#tick();
   }
 
   async stop(): Promise<void> {

@@ -40,6 +40,14 @@ interface Due {
   readonly range: KeyRange;
 }
 
+export interface ExpirerOptions extends JobContext {
+  /**
+   * Returns how much earlier than their expiry time items are deleted. Defaults to 0. Only `covey dev` sets it, and gives
+   * the state machine the same function.
+   */
+  readonly expiryLeadMs?: () => number;
+}
+
 export class Expirer implements Job {
   readonly name = "expiry";
   readonly owner = "firstReplica";
@@ -48,12 +56,12 @@ export class Expirer implements Job {
   /** Tasks are not limited, because `ITEM_CONCURRENCY` already limits the commands in flight across partitions. */
   readonly concurrency = Infinity;
   readonly retry = "nextPoll";
-  readonly #context: JobContext;
+  readonly #context: ExpirerOptions;
   #expiredItems = 0;
   #activePartitions = 0;
   #lastRead: Promise<unknown> = Promise.resolve();
 
-  constructor(context: JobContext) {
+  constructor(context: ExpirerOptions) {
     this.#context = context;
   }
 
@@ -83,14 +91,15 @@ export class Expirer implements Job {
   }
 
   #dueIn(partition: PartitionId): Due[] {
-    const { tables, local } = this.#context;
+    const { tables, local, expiryLeadMs } = this.#context;
     const replica = local.localPartition(partition);
     const agreedMs = replica?.agreedMs();
     if (replica === undefined || agreedMs === undefined) return [];
-    const second = Math.floor(agreedMs / 1_000);
+    const oldest = Math.max(0, Math.floor(agreedMs / 1_000) - AGE_MAX);
+    const newest = Math.floor((agreedMs + (expiryLeadMs?.() ?? 0)) / 1_000);
     return tables.expiring().map(({ id, derived }) => {
       const derivedId = derived!.expiry!.id;
-      const range = rangeOfExpiries(id, derivedId, Math.max(0, second - AGE_MAX), second);
+      const range = rangeOfExpiries(id, derivedId, oldest, newest);
       return { replica, derivedId, range };
     });
   }

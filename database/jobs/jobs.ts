@@ -1,7 +1,10 @@
 /** All background jobs of a node. README.md says how to add one. */
-import { Expirer } from "./expirer.js";
+import { pause } from "../../core/pause.js";
+import type { TableDefinition } from "../tables/table-definition.js";
+import { Expirer, type ExpirerOptions } from "./expirer.js";
 import { FeedDriver, type FeedDriverOptions } from "./feed/feed-driver.js";
 import { IndexRepair, type IndexRepairOptions } from "./indexes/index-repair.js";
+import { untilDelivered } from "./indexes/partition-steps.js";
 import { SchemaChanger } from "./indexes/schema-changer.js";
 import { KeyRotation, type KeyRotationOptions } from "./key-rotation.js";
 import type { Job, JobContext, Task } from "./runner/job.js";
@@ -13,7 +16,9 @@ import { TableSweeper } from "./table-sweeper.js";
 import { TransactionRecovery, type TransactionRecoveryOptions } from "./transaction-recovery.js";
 import { TransactionSweeper } from "./transaction-sweeper.js";
 
-export type JobsOptions = JobContext &
+const ENABLING_POLL_MS = 20;
+
+export type JobsOptions = ExpirerOptions &
   FeedDriverOptions &
   IndexRepairOptions &
   KeyRotationOptions &
@@ -52,6 +57,21 @@ export class Jobs {
   async stop(): Promise<void> {
     for (const runner of this.#onDemand) runner.stop();
     await Promise.all(Array.from(this.#runners.values(), (runner) => runner.stop()));
+  }
+
+  /**
+   * Deletes the items that are due in this node's partitions, and resolves when their global indexes show it. First waits
+   * for tables on which TTL is still being enabled. Rejects with CoveyError.
+   */
+  async expireNow(): Promise<void> {
+    const { tables, local, partitions, clock } = this.#context;
+    const wait = (delayMs: number): Promise<void> => pause(clock, delayMs);
+    const isEnabling = ({ derived, deletedAtMs }: TableDefinition): boolean =>
+      derived?.expiry?.state === "building" && deletedAtMs === undefined;
+    while (tables.all().some(isEnabling)) await wait(ENABLING_POLL_MS);
+    await this.runnerOf(this.expirer).runToEnd();
+    for (const { partition, position } of local.localPartitions())
+      await untilDelivered(partitions, partition, position, wait);
   }
 
   stats(): readonly JobStats[] {

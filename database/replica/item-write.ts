@@ -222,7 +222,7 @@ class ItemWrite {
   }
 
   /** Deletes the item if its expiry time is unchanged (X15) and has passed (X16). */
-  expire({ derivedId, second }: ExpireCommand, inputs: ItemWriteInputs): Evaluation {
+  expire({ derivedId, second, leadMs = 0 }: ExpireCommand, inputs: ItemWriteInputs): Evaluation {
     const agreedMs = inputs.context.agreedMs();
     if (agreedMs === undefined) return { kind: "tooEarly" };
     const expiry = inputs.derived?.fed.expiry;
@@ -231,7 +231,7 @@ class ItemWrite {
       expiry.state === "active" &&
       this.#stored !== undefined &&
       expirySecond(this.#oldItem()!, expiry.attribute) === second &&
-      second * 1_000 <= agreedMs;
+      second * 1_000 <= agreedMs + leadMs;
     if (!hasExpired) return this.#conditionFailed();
     this.#byService = true;
     return this.evaluate(inputs);

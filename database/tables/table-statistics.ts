@@ -37,6 +37,8 @@ export class TableStatistics {
 
   /** Returns the stats keyed by index id, with 0 for the table. Partitions that cannot be read count as empty. */
   async of(table: TableDefinition): Promise<ReadonlyMap<number, ItemStats>> {
+    // A single partition, as in `covey dev`, takes one read, and tests expect the count to be exact.
+    if (this.#partitions.partitionCount === 1) return await this.#sum(table);
     const nowMs = this.#clock.monotonicMs();
     const known = this.#sums.get(table.id);
     if (known !== undefined && nowMs - known.askedAtMs < FRESH_MS) return await known.stats;

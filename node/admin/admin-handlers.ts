@@ -4,6 +4,7 @@ import type { ChangeOutcome } from "../../cluster/changes/topology-change.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import { CoveyError } from "../../core/errors.js";
 import type { KeyRotation } from "../../database/jobs/key-rotation.js";
+import type { DevMode } from "../composition/dev-mode.js";
 import type { SecretLoader } from "../security/secret-loader.js";
 import { HttpError } from "./admin-errors.js";
 import { LIVE, type ParsedInput, type RouteName, type RouteOutput } from "./api/routes.js";
@@ -37,6 +38,8 @@ export interface AdminServices {
   readonly topology: () => TopologyAdmin | undefined;
   /** Returns undefined until the node belongs to a cluster. */
   readonly keys: () => Pick<KeyRotation, "rotate" | "reseal"> | undefined;
+  /** Present only in `covey dev`. */
+  readonly dev?: Pick<DevMode, "reset" | "advanceTime"> | undefined;
 }
 
 export function createAdminHandlers(services: AdminServices): AdminHandlers {
@@ -49,6 +52,10 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     // that no secret is in use.
     requireCluster(services.topology());
     return services.secrets;
+  };
+  const dev = () => {
+    if (services.dev !== undefined) return services.dev;
+    throw new CoveyError("ResourceNotFoundException", 'this route exists only in "covey dev"');
   };
   return {
     liveness: () => {
@@ -92,6 +99,8 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
       const after = next?.after && Buffer.from(next.after).toString("base64");
       return { ...step, next: next && { ...next, after } };
     },
+    reset: async () => ({ tablesDeleted: await dev().reset() }),
+    advanceTime: async ({ milliseconds }) => ({ aheadMs: await dev().advanceTime(milliseconds) }),
   };
 }
 

@@ -4,7 +4,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { randomTableKey } from "../../access/sealing/table-keyring.js";
-import type { NodeId, PartitionId } from "../../core/ids.js";
+import { ANY_REGION, type NodeId, type PartitionId } from "../../core/ids.js";
 import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
 import type { Database } from "../../database/database.js";
 import type { Jobs } from "../../database/jobs/jobs.js";
@@ -81,6 +81,8 @@ export class ClusterServices {
   readonly recovery: Recovery;
   readonly admin: TopologyAdmin;
   readonly startupCatchUp: StartupCatchUp;
+  /** How much earlier than their expiry time items are deleted. Only `covey dev` changes it. */
+  expiryLeadMs = 0;
   readonly #options: ClusterServicesOptions;
   readonly #startedMs: number;
   readonly #systemGroup: SystemGroupFollower;
@@ -133,7 +135,9 @@ export class ClusterServices {
   async start(): Promise<void> {
     await this.replication.start();
     await this.#systemGroup.start();
-    this.#options.identities?.attach(this.#systemGroup, this.#options.topology.arnScope);
+    const { identities, topology, config } = this.#options;
+    const scope = config.isDev === true ? { ...topology.arnScope, region: ANY_REGION } : topology.arnScope;
+    identities?.attach(this.#systemGroup, scope);
     await this.topology.start();
     this.#logWarnings();
     this.#openDatabase();
@@ -236,6 +240,7 @@ export class ClusterServices {
       tables: this.#tables,
       lastRecovery: () => lastRecoveryOf(this.topology.topology),
       isFirstReplica: (partition) => this.#isFirstReplica(partition),
+      expiryLeadMs: () => this.expiryLeadMs,
       keys: { secrets, newKey: randomTableKey, membersBehind },
       indexes: config.indexes,
       logger,
@@ -291,6 +296,7 @@ export class ClusterServices {
           fullness: (itemToken, rowToken) => this.jobs.feed.fullness(itemToken, rowToken),
           delivery: (itemKeys) => this.jobs.feed.delivery(itemKeys),
         },
+        expiryLeadMs: () => this.expiryLeadMs,
         config: topology.arnScope,
       }),
       systemMachine: new SystemMachine(),

@@ -7,16 +7,21 @@ import type { Database, RequestContext } from "../../database/database.js";
 
 export class GatedDatabase implements Pick<Database, "operations" | "execute"> {
   readonly operations: ReadonlySet<string>;
+  /** Resolves when `open` has been called. */
+  readonly opened: Promise<void>;
+  #onOpen: () => void = () => undefined;
   readonly #waitingFor: () => string;
   #database: Database | undefined;
 
   constructor(operations: ReadonlySet<string>, waitingFor: () => string) {
     this.operations = operations;
     this.#waitingFor = waitingFor;
+    this.opened = new Promise((resolve) => (this.#onOpen = resolve));
   }
 
   open(database: Database): void {
     this.#database = database;
+    this.#onOpen();
   }
 
   execute(operation: string, input: unknown, context: RequestContext): Promise<Uint8Array> {

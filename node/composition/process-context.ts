@@ -37,7 +37,8 @@ export async function createContext(
   const partitions = directory.cluster?.partitionCount ?? config.partitions;
   const { storeFilesMax, ...connections } = shareOpenFiles(limit, { ...config, partitions });
   logger.info({ limit, storeFilesMax, ...connections }, "open file limits set");
-  if (config.insecure)
+  // `covey dev` prints its own warning.
+  if (config.insecure && config.isDev !== true)
     logger.warn("insecure is set: anyone who reaches a port may be able to read and change everything");
   const clock = new SystemClock();
   const secretLoader = await SecretLoader.open({ config, directory, clock, logger });

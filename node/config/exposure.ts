@@ -25,6 +25,12 @@ export function isWildcard(host: string): boolean {
   return host === "0.0.0.0" || host === "::";
 }
 
+/** Returns the `host:port` at which a client on the same machine reaches a listener. */
+export function localAddressOf(host: string, port: number | string): string {
+  if (isWildcard(host)) return `127.0.0.1:${port}`;
+  return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
+}
+
 /** Returns the name of the setting from which a listener got its host, for error messages. */
 export function sourceOf(
   hosts: Readonly<Record<ListenerHost | "host", string>>,

@@ -32,6 +32,8 @@ export interface ConfigSources {
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** Path of a JSON configuration file. */
   readonly file?: string | undefined;
+  /** Values that replace the usual defaults, written like flags. */
+  readonly defaults?: Readonly<Partial<Record<SettingName, string>>>;
 }
 
 export interface ResolvedConfig {
@@ -74,7 +76,9 @@ function firstOf(
   if (variable !== undefined && variable !== "")
     return { value: fromText(name, variable), source: variableOf(name) };
   const value = fileValues[publicNameOf(name)];
-  return value === undefined ? undefined : { value, source: path! };
+  if (value !== undefined) return { value, source: path! };
+  const standard = sources.defaults?.[name];
+  return standard === undefined ? undefined : { value: fromText(name, standard), source: "the default" };
 }
 
 /** Parses a flag or variable. Text that cannot be parsed is returned unchanged, so that the schema rejects it. */

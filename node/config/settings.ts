@@ -392,6 +392,8 @@ type Derived =
 
 /** A complete, validated configuration. Hosts and ports are as configured rather than as bound, so a port may be 0. */
 export type NodeConfig = Readonly<Omit<Given, Derived> & { [K in Derived]-?: NonNullable<Given[K]> }> & {
+  /** Set by `covey dev`; see `node/composition/dev-mode.ts`. */
+  readonly isDev?: boolean;
   /** The values that the operator set, without defaults. */
   readonly explicit: Readonly<Pick<Given, "partitions" | "replicationFactor" | keyof ArnScope>>;
 };

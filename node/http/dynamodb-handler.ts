@@ -8,7 +8,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { IamApi } from "../../access/iam/iam-api.js";
 import { UNVERIFIED_SCOPE } from "../../access/signatures/client-scope.js";
-import { requireSignature } from "../../access/signatures/signature-presence.js";
+import { requireSignature, signedRegion } from "../../access/signatures/signature-presence.js";
 import type { Clock } from "../../core/clock.js";
 import type { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 import { CoveyError } from "../../core/errors.js";
@@ -58,6 +58,8 @@ export interface HandlerOptions {
   readonly memory: MemoryAccount;
   readonly unauthenticated: UnauthenticatedConnections;
   readonly authentication: Authentication;
+  /** Whether ARNs use the region that a request was signed for, instead of the cluster's. Default false. */
+  readonly usesRequestRegion?: boolean | undefined;
   /** Required if `authentication` is "verify". */
   readonly gate?: Gate | undefined;
   /** Absent if the node has no cluster secret, and therefore no identities. */
@@ -312,6 +314,7 @@ export class DynamoDbHandler {
       arrivedMs: this.#options.arrivedMs(),
       timeoutMs: undefined,
       session: undefined,
+      region: this.#options.usesRequestRegion === true ? signedRegion(exchange.post.headers) : undefined,
       trace: exchange.trace,
     });
     return this.#maybeCompressed(exchange.post.headers, contentType, target.hasResponseBody ? body : NO_BODY);

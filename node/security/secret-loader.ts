@@ -18,7 +18,7 @@ const FILE_RELOAD_MS = 2_000;
 const COMMAND_RELOAD_MS = 60_000;
 
 export interface SecretLoaderOptions {
-  readonly config: SecretSource & Pick<NodeConfig, "expect" | "seeds" | "insecure">;
+  readonly config: SecretSource & Pick<NodeConfig, "expect" | "seeds" | "insecure" | "isDev">;
   readonly directory: DataDirectory;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -134,7 +134,7 @@ async function sourceOf({ config, directory, logger }: SecretLoaderOptions): Pro
   if (config.clusterSecretFile !== undefined || config.clusterSecretCommand !== undefined) return config;
   const file = join(directory.path, SECRET_FILE_NAME);
   const isNewAndAlone = directory.cluster === undefined && config.expect === 1 && config.seeds.length === 0;
-  if (isNewAndAlone && !config.insecure) await ensureSecretFile(file);
+  if (isNewAndAlone && (!config.insecure || config.isDev === true)) await ensureSecretFile(file);
   if (!existsSync(file)) return {};
   logger.info(
     { file },

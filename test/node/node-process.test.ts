@@ -94,6 +94,7 @@ function nodeThatStops(): RunningNode & { stops: number } {
   return {
     stops: 0,
     refused: never,
+    whenReady: () => never,
     stop() {
       this.stops++;
       return Promise.resolve();
@@ -127,7 +128,9 @@ describe("a signal", () => {
   });
 
   it("that arrives a second time ends the process immediately", async () => {
-    const { host, clock, done } = launch(() => Promise.resolve({ refused: never, stop: () => never }));
+    const { host, clock, done } = launch(() =>
+      Promise.resolve({ refused: never, whenReady: () => never, stop: () => never }),
+    );
     await done;
     host.emit("SIGINT");
     clock.pass(100);
@@ -149,7 +152,9 @@ describe("a signal", () => {
   });
 
   it("does not wait for ever for a node that cannot stop", async () => {
-    const { host, clock, done } = launch(() => Promise.resolve({ refused: never, stop: () => never }));
+    const { host, clock, done } = launch(() =>
+      Promise.resolve({ refused: never, whenReady: () => never, stop: () => never }),
+    );
     await done;
     host.emit("SIGTERM");
     clock.pass(60_000);
@@ -216,7 +221,11 @@ describe("what goes wrong", () => {
 
   it("while stopping is a bug as well", async () => {
     const { host, done } = launch(() =>
-      Promise.resolve({ refused: never, stop: () => Promise.reject(new Error("stuck")) }),
+      Promise.resolve({
+        refused: never,
+        whenReady: () => never,
+        stop: () => Promise.reject(new Error("stuck")),
+      }),
     );
     await done;
     host.emit("SIGTERM");

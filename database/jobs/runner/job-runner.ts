@@ -66,6 +66,15 @@ export class JobRunner<T extends Task = Task> implements JobHandle<T> {
     }
   }
 
+  /**
+   * Runs each outstanding task once, whichever node owns it, and rejects with the first failure. A task may overlap with
+   * its scheduled run.
+   */
+  async runToEnd(): Promise<void> {
+    for (const task of await this.#job.find(this.#tasks.signal))
+      await this.#tasks.run(task.id, (attempt) => this.#job.run(task, attempt));
+  }
+
   runNow(task: T): void {
     this.#queue.delete(task.id);
     if (this.#running.has(task.id)) return;

@@ -105,3 +105,13 @@ export const resealStep = keyState.extend({
   unreadable: count.describe("Rows that this call could not decrypt."),
   next: resealCursor.optional().describe("Where to continue; absent when the table is done."),
 });
+
+export const resetResult = z.object({ tablesDeleted: count });
+
+export const advanceTimeInput = z.strictObject({
+  milliseconds: z.int().min(0).describe("With 0, only deletes the items that are due now."),
+});
+
+export const advanceTimeResult = z.object({
+  aheadMs: count.describe("How far the clock of TTL is now ahead of real time."),
+});

@@ -209,6 +209,27 @@ export const ADMIN_ROUTES = {
     audit: "body",
     timeoutMs: COMMIT_TIMEOUT_MS,
   },
+  reset: {
+    method: "POST",
+    path: "/dev/reset",
+    permission: "covey:Administer",
+    description: "Only in `covey dev`: deletes all tables and identities, and undoes `/dev/advance-time`.",
+    input: noInput,
+    output: node.resetResult,
+    audit: "call",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  advanceTime: {
+    method: "POST",
+    path: "/dev/advance-time",
+    permission: "covey:Administer",
+    description:
+      "Only in `covey dev`: moves the clock of TTL forward, and deletes the items that have expired.",
+    input: node.advanceTimeInput,
+    output: node.advanceTimeResult,
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
 } as const satisfies Record<string, AdminRoute>;
 
 /** The body of every failed request, except for an unhealthy probe. */

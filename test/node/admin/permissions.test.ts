@@ -45,6 +45,8 @@ const EXPECTED: Record<RouteName, Expected> = {
   rewrap: { action: "ManageKeys", input: {}, audit: "call" },
   rotateKey: { action: "ManageKeys", input: { table: "t" }, audit: "body" },
   reseal: { action: "ManageKeys", input: { table: "t" }, audit: "body" },
+  reset: { action: "Administer", input: {}, audit: "call" },
+  advanceTime: { action: "Administer", input: { milliseconds: 1 }, audit: "body" },
 };
 
 async function start() {
@@ -93,7 +95,10 @@ describe.each(Object.entries(EXPECTED))("%s", (name, { action, input, audit }) =
     const encoded = `/%${path.charCodeAt(1).toString(16)}${path.slice(2)}`;
     for (const url of [`${path}/`, `/${path}`, encoded, `/livez/..${path}`, path.toUpperCase()]) {
       expect(await send(method, url, undefined, input), url).toBe(403);
-      expect(await send(method, url, world.user("bob", `covey:${action ?? "Read"}`), input), url).toBe(403);
+      // `Administer` is also the permission for unknown paths.
+      expect(await send(method, url, world.user("bob", `covey:${action ?? "Read"}`), input), url).toBe(
+        action === "Administer" ? 404 : 403,
+      );
       expect(await send(method, url, world.alice, input), url).toBe(404);
     }
     for (const verb of method === "GET" ? ["POST", "PUT"] : ["GET", "HEAD", "PUT"])

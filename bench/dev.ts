@@ -1,0 +1,139 @@
+/**
+ * Compares `covey dev --memory` with dynalite in what matters to a test suite: the time from launch to the first table,
+ * memory at rest, creating, using and deleting a table, and removing all tables. The two take turns. Linux only.
+ *
+ *     node dist/bench/dev.js [--rounds 10] [--tables 100]
+ */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { Agent, request, type IncomingMessage } from "node:http";
+import { createRequire } from "node:module";
+import { text } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+import { table } from "../cli/format.js";
+import { freePlacement } from "../test/support/free-placement.js";
+import { median } from "./load/quantile.js";
+import { memoryOf } from "./profile/process-use.js";
+
+const { values } = parseArgs({
+  options: { rounds: { type: "string", default: "10" }, tables: { type: "string", default: "100" } },
+});
+
+const COVEY = fileURLToPath(new URL("../covey/covey.cjs", import.meta.url));
+const DYNALITE = createRequire(import.meta.url).resolve("dynalite/cli.js");
+const REST_MS = 2_000;
+const RESETS = 20;
+const TABLES_PER_RESET = 3;
+const HEADERS = {
+  "content-type": "application/x-amz-json-1.0",
+  "x-amz-date": "20260101T000000Z",
+  authorization:
+    "AWS4-HMAC-SHA256 Credential=a/20260101/us-east-1/dynamodb/aws4_request, SignedHeaders=host, Signature=0",
+};
+const MEASURES = ["launch to first table, ms", "memory at rest, MiB", "create, use, delete, ms", "reset, ms"];
+
+type Server = "covey" | "dynalite";
+
+const agent = new Agent({ keepAlive: true });
+const results: Record<Server, number[][]> = { covey: [], dynalite: [] };
+for (let round = 0; round < Number(values.rounds); round++)
+  for (const server of ["covey", "dynalite"] as const) results[server].push(await measure(server));
+agent.destroy();
+const rows = MEASURES.map((name, i) => {
+  const [covey, dynalite] = [results.covey, results.dynalite].map((all) => median(all.map((one) => one[i]!)));
+  return [name, covey!.toFixed(1), dynalite!.toFixed(1), (covey! / dynalite!).toFixed(2)];
+});
+console.log(table([[`median of ${values.rounds}`, "Covey", "dynalite", "ratio"], ...rows]));
+
+/** Launches the server once, and returns the figures in the order of `MEASURES`. */
+async function measure(server: Server): Promise<number[]> {
+  const { httpPort: port, adminPort } = await freePlacement("", 1);
+  const args =
+    server === "covey"
+      ? [COVEY, "dev", "--memory", "--admin-port", String(adminPort)]
+      : [DYNALITE, "--createTableMs", "0", "--deleteTableMs", "0"];
+  const launchedMs = performance.now();
+  const child = spawn(process.execPath, [...args, "--port", String(port)], {
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  const exited = once(child, "exit");
+  try {
+    // Both print their first line when they are ready.
+    await Promise.race([once(child.stdout, "data"), exited]);
+    await createTable(port, "first");
+    const launchMs = performance.now() - launchedMs;
+    await sleep(REST_MS);
+    const { residentMib } = memoryOf(child.pid!);
+    const cycles: number[] = [];
+    for (let i = 0; i < Number(values.tables); i++) cycles.push(await timed(() => useTable(port)));
+    const resets: number[] = [];
+    for (let i = 0; i < RESETS; i++) {
+      for (let n = 0; n < TABLES_PER_RESET; n++) await fillTable(port, `table-${n}`);
+      resets.push(await timed(() => (server === "covey" ? post(adminPort, "/dev/reset") : deleteAll(port))));
+    }
+    return [launchMs, residentMib, median(cycles), median(resets)];
+  } finally {
+    child.kill();
+    await exited;
+  }
+}
+
+async function useTable(port: number): Promise<void> {
+  await fillTable(port, "used");
+  await call(port, "GetItem", { TableName: "used", Key: { id: { S: "0" } } });
+  await call(port, "Scan", { TableName: "used" });
+  await deleteTable(port, "used");
+}
+
+async function fillTable(port: number, TableName: string): Promise<void> {
+  await createTable(port, TableName);
+  for (let id = 0; id < 5; id++)
+    await call(port, "PutItem", { TableName, Item: { id: { S: String(id) }, text: { S: "x".repeat(200) } } });
+}
+
+/** Creates a table and polls until it is active, as an SDK's waiter does but without its delay. */
+async function createTable(port: number, TableName: string): Promise<void> {
+  await call(port, "CreateTable", {
+    TableName,
+    AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+    KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+    BillingMode: "PAY_PER_REQUEST",
+  });
+  while (!(await call(port, "DescribeTable", { TableName })).includes('"TableStatus":"ACTIVE"'));
+}
+
+async function deleteTable(port: number, TableName: string): Promise<void> {
+  await call(port, "DeleteTable", { TableName });
+  while ((await call(port, "ListTables", {})).includes(`"${TableName}"`));
+}
+
+async function deleteAll(port: number): Promise<void> {
+  const { TableNames } = JSON.parse(await call(port, "ListTables", {})) as { TableNames: string[] };
+  await Promise.all(TableNames.map((name) => deleteTable(port, name)));
+}
+
+function call(port: number, operation: string, input: object): Promise<string> {
+  return post(port, "/", input, { ...HEADERS, "x-amz-target": `DynamoDB_20120810.${operation}` });
+}
+
+async function post(
+  port: number,
+  path: string,
+  input: object = {},
+  headers: Record<string, string> = { "content-type": "application/json" },
+): Promise<string> {
+  const sent = request({ host: "127.0.0.1", port, path, method: "POST", headers, agent });
+  sent.end(JSON.stringify(input));
+  const [response] = (await once(sent, "response")) as [IncomingMessage];
+  const body = await text(response);
+  if (response.statusCode !== 200) throw new Error(`${headers["x-amz-target"] ?? path} failed: ${body}`);
+  return body;
+}
+
+async function timed(work: () => Promise<unknown>): Promise<number> {
+  const startMs = performance.now();
+  await work();
+  return performance.now() - startMs;
+}

@@ -1,0 +1,99 @@
+/** `covey dev`: one node for development and tests. It is `covey start` with other defaults and a readable banner. */
+import { resolve } from "node:path";
+import { type Command, Option } from "commander";
+import { StartError } from "../../core/start-error.js";
+import { exposedHost, isWildcard, localAddressOf } from "../../node/config/exposure.js";
+import { resolveConfig, type ConfigSources, type ResolvedConfig } from "../../node/config/resolve.js";
+import { settingNames, type NodeConfig } from "../../node/config/settings.js";
+import type { Ports } from "../../node/listener.js";
+import type { StartNode } from "../../node/node-process.js";
+import { runNode, settingOption, stopWithParentOption, type ParsedOptions } from "../start.js";
+import { createTemporaryDirectory } from "./temporary-directory.js";
+
+const DEFAULTS = {
+  dataDirectory: ".covey-dev",
+  partitions: "1",
+  ballastBytes: "0",
+  // Only the DynamoDB port is fixed. The usual gRPC and admin ports, 7000 and 8080, are often taken on a laptop.
+  gossipPort: "0",
+  grpcPort: "0",
+  adminPort: "0",
+  gossipHost: "127.0.0.1",
+  insecure: "true",
+  // Container tools use names such as host.docker.internal. Nobody can register these domains for DNS rebinding.
+  allowedHosts: "*.internal,*.local,*.svc,*.test",
+  indexes: "synchronous",
+  acceptKmsKeys: "true",
+  logLevel: "warn",
+  shutdownGraceMs: "1s",
+} satisfies ConfigSources["defaults"];
+
+export function addDevCommand(program: Command, startNode: StartNode): void {
+  const command = program
+    .command("dev")
+    .description("run one node for development and tests, without any setup")
+    .option("--port, --http-port <port>", "port of the DynamoDB endpoint; 0 picks a free one (default: 8000)")
+    .option("--host <host>", "listen here; 0.0.0.0 lets anyone on the network in (default: 127.0.0.1)")
+    .option("--data <directory>", `keep the data here (default: ${DEFAULTS.dataDirectory})`)
+    .addOption(new Option("--memory", "keep no data after the node stops").conflicts("data"))
+    .option("--admin-port <port>", "port for health checks, metrics and resets (default: a free one)")
+    .option("--grpc-port <port>", "port for Covey's own client (default: a free one)")
+    .addOption(stopWithParentOption())
+    .addHelpText("after", "\nThe other flags of `covey start` work too, such as --log-level info.");
+  for (const name of settingNames) {
+    const option = settingOption(name).hideHelp();
+    if (!command.options.some(({ long }) => long === option.long)) command.addOption(option);
+  }
+  command.action((options: ParsedOptions) => {
+    const isMemory = options.memory === true;
+    const start: StartNode = async (config, logger) => {
+      const node = await startNode(config, logger);
+      void node.whenReady().then((ports) => process.stdout.write(banner(config, ports, isMemory)));
+      return node;
+    };
+    return runNode(start, options, (sources) => resolveDevConfig(sources, isMemory));
+  });
+}
+
+/** Throws StartError. */
+function resolveDevConfig(sources: ConfigSources, isMemory: boolean): ResolvedConfig {
+  // With --memory, nothing needs to survive a power failure, so writes do not wait for the disk.
+  const defaults = isMemory ? { ...DEFAULTS, durability: "os" } : DEFAULTS;
+  const { config, warnings } = resolveConfig({ ...sources, defaults });
+  if (config.seeds.length > 0 || config.expect !== 1)
+    throw new StartError(
+      "configuration",
+      'dev runs a single node: unset seeds and expect, or use "covey start"',
+    );
+  const { advertiseHost, httpHost } = config;
+  return {
+    warnings,
+    config: {
+      ...config,
+      isDev: true,
+      advertiseHost:
+        advertiseHost === DEFAULTS.gossipHost && !isWildcard(httpHost) ? httpHost : advertiseHost,
+      dataDirectory: isMemory ? createTemporaryDirectory() : config.dataDirectory,
+    },
+  };
+}
+
+/** `cli/testing` and the examples in docs/testing.md read these lines. */
+function banner(config: NodeConfig, ports: Ports, isMemory: boolean): string {
+  const scheme = config.tls ? "https" : "http";
+  const endpoint = `${scheme}://${localAddressOf(config.httpHost, ports.httpPort)}`;
+  const exposed = exposedHost(config);
+  const isOpen = config.auth !== "verify";
+  const lines = [
+    `DynamoDB  ${endpoint}`,
+    `gRPC      ${localAddressOf(config.grpcHost, ports.grpcPort)}`,
+    `admin     ${scheme}://${localAddressOf(config.adminHost, ports.adminPort)}`,
+    `data      ${isMemory ? "discarded when the node stops" : resolve(config.dataDirectory)}`,
+  ];
+  if (exposed !== undefined && isOpen)
+    lines.push(
+      `warning: listening on ${config[exposed]}; anyone who reaches it can read and change all data`,
+    );
+  const hint = isOpen ? " (any region, any credentials)" : "";
+  return `${lines.join("\n")}\ncovey ready: point an AWS SDK at ${endpoint}${hint}; Ctrl-C stops it\n`;
+}

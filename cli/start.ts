@@ -1,0 +1,84 @@
+/**
+ * `covey start`, and the parts of it that `covey dev` shares. The flags are generated from the settings in
+ * `node/config`, so help and configuration cannot drift apart.
+ */
+import { type Command, Option } from "commander";
+import { StartError } from "../core/start-error.js";
+import { SystemClock } from "../core/system.js";
+import { defaultOf, descriptionOf, flagOf, variableOf } from "../node/config/names.js";
+import {
+  FILE_VARIABLE,
+  resolveConfig,
+  type ConfigSources,
+  type ResolvedConfig,
+} from "../node/config/resolve.js";
+import { settingGroups, settingNames, type SettingName } from "../node/config/settings.js";
+import { createLogger } from "../node/logging.js";
+import { EXIT_CANNOT_START, runNodeProcess, type StartNode } from "../node/node-process.js";
+
+/** A command's options as commander parses them. */
+export type ParsedOptions = Readonly<Record<string, string | boolean | undefined>>;
+
+export function addStartCommand(program: Command, startNode: StartNode): void {
+  const command = program.command("start").description("run a node");
+  for (const [title, names] of Object.entries(settingGroups)) {
+    command.optionsGroup(`${title}:`);
+    for (const name of names) command.addOption(settingOption(name));
+  }
+  command.optionsGroup("Other options:").addHelpOption(new Option("-h, --help", "display help for command"));
+  command.addOption(new Option("--config <file>", `JSON file of settings (${FILE_VARIABLE})`));
+  command.addOption(stopWithParentOption());
+  command.addHelpText(
+    "after",
+    "\nSizes look like 128MiB, and durations like 10s. `covey settings` explains each setting.",
+  );
+  command.action((options: ParsedOptions) => runNode(startNode, options, resolveConfig));
+}
+
+export function settingOption(name: SettingName): Option {
+  const { placeholder, summary } = descriptionOf(name);
+  const standard = defaultOf(name);
+  const help = `${summary} (${variableOf(name)}; ${standard === undefined ? "required" : `default: ${standard}`})`;
+  return new Option(`--${flagOf(name)} <${placeholder}>`, help.replaceAll("`", ""));
+}
+
+export function stopWithParentOption(): Option {
+  return new Option(
+    "--stop-with-parent",
+    "stop when standard input closes, so that the node does not outlive its launcher",
+  );
+}
+
+/** Runs a node in this process. If `resolve` throws StartError, prints it and sets the exit code. */
+export async function runNode(
+  startNode: StartNode,
+  options: ParsedOptions,
+  resolve: (sources: ConfigSources) => ResolvedConfig,
+): Promise<void> {
+  const flags: Partial<Record<SettingName, string>> = {};
+  for (const name of settingNames) {
+    const value = options[new Option(`--${flagOf(name)}`).attributeName()];
+    if (typeof value === "string") flags[name] = value;
+  }
+  let resolved;
+  try {
+    resolved = resolve({ flags, environment: process.env, file: options.config as string | undefined });
+  } catch (error) {
+    if (!(error instanceof StartError)) throw error;
+    process.stderr.write(`covey: ${error.message}\n`);
+    process.exitCode = EXIT_CANNOT_START;
+    return;
+  }
+  const { config, warnings } = resolved;
+  const logger = createLogger({ level: config.logLevel, node: config.name });
+  for (const warning of warnings) logger.warn(warning);
+  const stopWithParent = options.stopWithParent === true;
+  await runNodeProcess({
+    host: process,
+    clock: new SystemClock(),
+    config,
+    logger,
+    startNode,
+    stopWithParent,
+  });
+}

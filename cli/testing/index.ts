@@ -1,0 +1,139 @@
+/**
+ * `covey/testing`: starts a private Covey node for a test suite (docs/testing.md).
+ *
+ * This file runs inside the user's test runner, so it imports only Node's own modules, and it uses no timers or global
+ * `fetch`, which tests often replace with fakes.
+ */
+import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
+import { once } from "node:events";
+import { request, type IncomingMessage } from "node:http";
+import type { Socket } from "node:net";
+import { createInterface } from "node:readline";
+import { text } from "node:stream/consumers";
+import { fileURLToPath } from "node:url";
+
+const PROGRAM = fileURLToPath(new URL("../../covey/covey.cjs", import.meta.url));
+
+export interface CoveyOptions {
+  /** The region in `config`, and therefore in ARNs. Default: `us-east-1`. */
+  readonly region?: string;
+  /** The port of the DynamoDB endpoint. Default: a free port, so that test files can run in parallel. */
+  readonly port?: number;
+  /** More flags for `covey dev`, such as `["--indexes", "asynchronous"]`. */
+  readonly flags?: readonly string[];
+}
+
+/** A running node. It stops with `stop()`, at the end of an `await using` block, or when this process ends. */
+export interface Covey extends AsyncDisposable {
+  /** The DynamoDB endpoint, such as `http://127.0.0.1:41234`. It also serves the Streams, IAM and STS APIs. */
+  readonly endpoint: string;
+  /** Options for an AWS SDK client: `new DynamoDBClient(db.config)`. Each read returns a new object. */
+  readonly config: {
+    endpoint: string;
+    region: string;
+    credentials: { accessKeyId: string; secretAccessKey: string };
+  };
+  /** The address for Covey's own client, such as `127.0.0.1:41235`. */
+  readonly grpcEndpoint: string;
+  /** The URL of the admin port. */
+  readonly adminEndpoint: string;
+  /**
+   * Deletes all tables, even protected ones, with their streams, and all IAM identities. Forgets transaction tokens and
+   * undoes `advanceTime`. The endpoint stays the same, so clients can be reused. Rejects if the node has stopped.
+   */
+  reset(): Promise<void>;
+  /**
+   * Moves the clock of TTL forward, and resolves once the items that have expired are deleted. Calls add up. No other
+   * clock moves. Rejects unless `milliseconds` is a whole number from 0 up to a total of 100 years.
+   *
+   * @example await db.advanceTime(24 * 60 * 60 * 1000);
+   */
+  advanceTime(milliseconds: number): Promise<void>;
+  /** Stops the node and deletes its data. Can be called more than once. */
+  stop(): Promise<void>;
+}
+
+/**
+ * Starts an empty node in a child process (`covey dev --memory`), and resolves when it serves requests. Rejects with the
+ * node's own explanation if it cannot start. `COVEY_*` environment variables are ignored. The node's warnings and errors
+ * go to standard error.
+ *
+ * @example
+ * await using db = await startCovey();
+ * const client = new DynamoDBClient(db.config);
+ */
+export async function startCovey(options: CoveyOptions = {}): Promise<Covey> {
+  const { region = "us-east-1", port = 0, flags = [] } = options;
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("COVEY_")));
+  const args = [PROGRAM, "dev", "--memory", "--stop-with-parent", "--port", String(port), ...flags];
+  const child = spawn(process.execPath, args, { env });
+  const closed = new Promise<void>((resolve) => child.once("close", () => resolve()));
+  const addresses = await readAddresses(child);
+  // Let this process exit even if nobody calls `stop`. The node then sees its standard input close.
+  const handles = [child, ...([child.stdin, child.stdout, child.stderr] as Socket[])];
+  for (const handle of handles) handle.unref();
+
+  const endpoint = addresses.get("DynamoDB")!;
+  const adminEndpoint = addresses.get("admin")!;
+  const post = async (path: string, input: object): Promise<void> => {
+    // Check first, because another program may have taken over the port.
+    if (child.killed || child.exitCode !== null || child.signalCode !== null)
+      throw new Error("Covey has stopped");
+    await postJson(adminEndpoint + path, input);
+  };
+  const stop = async (): Promise<void> => {
+    for (const handle of handles) handle.ref();
+    if (!child.killed) child.kill("SIGTERM");
+    await closed;
+  };
+  return {
+    endpoint,
+    grpcEndpoint: addresses.get("gRPC")!,
+    adminEndpoint,
+    get config() {
+      return { endpoint, region, credentials: { accessKeyId: "covey", secretAccessKey: "covey" } };
+    },
+    reset: () => post("/dev/reset", {}),
+    advanceTime: (milliseconds) => post("/dev/advance-time", { milliseconds }),
+    stop,
+    // Jest's sandbox on Node.js 20 lacks this symbol. Compilers then use the registered one for `await using`.
+    [(Symbol.asyncDispose ?? Symbol.for("Symbol.asyncDispose")) as typeof Symbol.asyncDispose]: stop,
+  };
+}
+
+/** Resolves to the addresses that the node prints, by their label, once it is ready. */
+function readAddresses(child: ChildProcessWithoutNullStreams): Promise<ReadonlyMap<string, string>> {
+  return new Promise((resolve, reject) => {
+    const addresses = new Map<string, string>();
+    let output: string[] | undefined = [];
+    const onLine = (line: string): void => {
+      const [, label, address] = /^(\w+) {2,}(.+)$/.exec(line) ?? [];
+      if (output === undefined) process.stderr.write(`${line}\n`);
+      else if (label !== undefined) addresses.set(label, address!);
+      else if (!line.startsWith("covey ready")) output.push(line);
+      else {
+        for (const earlier of output) process.stderr.write(`${earlier}\n`);
+        output = undefined;
+        resolve(addresses);
+      }
+    };
+    for (const input of [child.stdout, child.stderr]) createInterface({ input }).on("line", onLine);
+    child.once("error", reject);
+    child.once("close", (code, signal) => {
+      reject(new Error(`Covey did not start (${signal ?? `exit code ${code}`}): ${output?.join("\n")}`));
+    });
+  });
+}
+
+async function postJson(url: string, input: object): Promise<void> {
+  const call = request(url, {
+    method: "POST",
+    agent: false,
+    headers: { "content-type": "application/json" },
+  });
+  call.end(JSON.stringify(input));
+  const [response] = (await once(call, "response")) as [IncomingMessage];
+  const body = await text(response);
+  if (response.statusCode !== 200)
+    throw new Error((JSON.parse(body) as { error: { message: string } }).error.message);
+}

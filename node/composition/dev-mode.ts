@@ -1,0 +1,131 @@
+/**
+ * What a node adds for tests when it runs as `covey dev`: it can be reset, and its items can be made to expire early.
+ * Requests still go through the same database as in production.
+ */
+import { hash } from "node:crypto";
+import type { Clock } from "../../core/clock.js";
+import { CoveyError, validationError } from "../../core/errors.js";
+import { forEachBounded } from "../../core/for-each-bounded.js";
+import { pause } from "../../core/pause.js";
+import { newId } from "../../core/system.js";
+import type { Identities } from "../../access/identities/identities.js";
+import type { Database, RequestContext } from "../../database/database.js";
+import type { ClusterServices } from "./cluster-services.js";
+import type { GatedDatabase } from "./gated-database.js";
+
+/** How long a reset waits for a table that is in use, for example because an index is being built. */
+const RESET_TIMEOUT_MS = 50_000;
+const LEAD_MS_MAX = 100 * 365 * 24 * 60 * 60 * 1_000;
+const RETRY_MS = 10;
+const TABLE_CONCURRENCY = 16;
+/** Identities are deleted in this order, so that none refers to one that is already gone. */
+const IDENTITY_KINDS = ["User", "Role", "Group", "Policy"] as const;
+
+export interface DevModeOptions {
+  readonly database: GatedDatabase;
+  readonly services: () => ClusterServices | undefined;
+  readonly identities?: Identities | undefined;
+  readonly clock: Clock;
+}
+
+export class DevMode implements Pick<Database, "operations" | "execute"> {
+  readonly operations: ReadonlySet<string>;
+  readonly #options: DevModeOptions;
+  /** Changes with every reset, so that transaction tokens from before it no longer count as used. */
+  #resetId = "";
+
+  constructor(options: DevModeOptions) {
+    this.#options = options;
+    this.operations = options.database.operations;
+  }
+
+  /** Waits for the node to start instead of failing, because tools often send requests as soon as the port is open. */
+  async execute(operation: string, input: unknown, context: RequestContext): Promise<Uint8Array> {
+    const { database } = this.#options;
+    await database.opened;
+    const clientScope = hash("sha256", this.#resetId + (context.clientScope ?? ""), "hex").slice(0, 14);
+    return await database.execute(operation, input, { ...context, clientScope });
+  }
+
+  /**
+   * Deletes all tables (even protected ones) and identities, and undoes `advanceTime`. Resolves to the number of tables
+   * deleted. Rejects with CoveyError.
+   */
+  async reset(): Promise<number> {
+    const services = await this.#services();
+    const deadlineMs = this.#options.clock.monotonicMs() + RESET_TIMEOUT_MS;
+    services.expiryLeadMs = 0;
+    this.#resetId = newId();
+    const names = await this.#tableNames();
+    await forEachBounded(names, TABLE_CONCURRENCY, (name) => this.#deleteTable(name, deadlineMs));
+    await this.#deleteIdentities();
+    return names.length;
+  }
+
+  /**
+   * Makes items expire `milliseconds` earlier than before, and resolves once those that are now due have been deleted.
+   * The result is the total lead in milliseconds. No other clock moves, so shard iterators and signatures stay valid.
+   */
+  async advanceTime(milliseconds: number): Promise<number> {
+    const services = await this.#services();
+    const leadMs = services.expiryLeadMs + milliseconds;
+    if (leadMs > LEAD_MS_MAX)
+      throw validationError("time cannot be advanced by more than 100 years in total");
+    services.expiryLeadMs = leadMs;
+    await services.jobs.expireNow();
+    return leadMs;
+  }
+
+  async #services(): Promise<ClusterServices> {
+    await this.#options.database.opened;
+    const services = this.#options.services()!;
+    // Someone may have pointed `covey dev` at the data directory of a real cluster's node.
+    if (services.topology.topology.members.length > 1)
+      throw validationError("refused because this node is part of a larger cluster");
+    return services;
+  }
+
+  async #tableNames(): Promise<string[]> {
+    const names: string[] = [];
+    let start: string | undefined;
+    do {
+      const page = (await this.#call("ListTables", { ExclusiveStartTableName: start })) as {
+        TableNames: string[];
+        LastEvaluatedTableName?: string;
+      };
+      names.push(...page.TableNames);
+      start = page.LastEvaluatedTableName;
+    } while (start !== undefined);
+    return names;
+  }
+
+  /** Deletes the table, and resolves once it is not found any more. */
+  async #deleteTable(name: string, deadlineMs: number): Promise<void> {
+    const { clock } = this.#options;
+    for (let isProtected = false; ;) {
+      try {
+        if (isProtected)
+          await this.#call("UpdateTable", { TableName: name, DeletionProtectionEnabled: false });
+        await this.#call("DeleteTable", { TableName: name });
+      } catch (error) {
+        if (!(error instanceof CoveyError) || clock.monotonicMs() > deadlineMs) throw error;
+        if (error.code === "ResourceNotFoundException") return;
+        if (error.code === "ValidationException" && !isProtected) isProtected = true;
+        else if (error.code === "ResourceInUseException") await pause(clock, RETRY_MS);
+        else throw error;
+      }
+    }
+  }
+
+  async #deleteIdentities(): Promise<void> {
+    const catalog = this.#options.identities?.catalog;
+    if (catalog === undefined) return;
+    for (const kind of IDENTITY_KINDS)
+      for (const remove of catalog.account.all(kind)) await catalog.change(() => ({ remove }));
+  }
+
+  async #call(operation: string, input: object): Promise<unknown> {
+    const response = await this.#options.database.execute(operation, input, {});
+    return JSON.parse(Buffer.from(response).toString());
+  }
+}

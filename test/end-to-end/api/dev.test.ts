@@ -1,0 +1,221 @@
+/**
+ * Goal: `covey dev` and `covey/testing` do what docs/testing.md says. Method: the built program, and the AWS SDK.
+ */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { get, type IncomingMessage } from "node:http";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { DynamoDB, type CreateTableInput } from "@aws-sdk/client-dynamodb";
+import { DynamoDBStreams } from "@aws-sdk/client-dynamodb-streams";
+import { IAM } from "@aws-sdk/client-iam";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import type * as testing from "../../../cli/testing/index.js";
+import { REPOSITORY } from "../../support/local-nodes.js";
+import { Program } from "../support/program.js";
+
+const TESTING = pathToFileURL(join(REPOSITORY, "dist/cli/testing/index.js")).href;
+const COVEY = "covey/covey.cjs";
+const { startCovey } = (await import(TESTING)) as typeof testing;
+const HOUR_MS = 3_600_000;
+const credentials = { accessKeyId: "any", secretAccessKey: "any" };
+
+function table(TableName: string, more: Partial<CreateTableInput> = {}): CreateTableInput {
+  return {
+    TableName,
+    AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+    KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+    BillingMode: "PAY_PER_REQUEST",
+    ...more,
+  };
+}
+
+describe("startCovey", () => {
+  let db: testing.Covey;
+  let client: DynamoDB;
+  beforeAll(async () => {
+    db = await startCovey({ region: "eu-west-2" });
+    client = new DynamoDB({ ...db.config, maxAttempts: 1 });
+  });
+  beforeEach(() => db.reset());
+  afterAll(() => db.stop());
+
+  const ids = async (): Promise<string[]> =>
+    (await client.scan({ TableName: "items" })).Items!.map(({ id }) => id!.S!).sort();
+  const createExpiring = async (): Promise<void> => {
+    const StreamSpecification = { StreamEnabled: true, StreamViewType: "KEYS_ONLY" } as const;
+    await client.createTable(table("items", { StreamSpecification }));
+    const TimeToLiveSpecification = { AttributeName: "expires", Enabled: true };
+    await client.updateTimeToLive({ TableName: "items", TimeToLiveSpecification });
+  };
+  const putExpiring = (id: string, afterMs: number) => {
+    const expires = { N: String(Math.floor((Date.now() + afterMs) / 1_000)) };
+    return client.putItem({ TableName: "items", Item: { id: { S: id }, expires } });
+  };
+
+  it("uses each request's region in ARNs, and shows all regions the same tables", async () => {
+    const { TableDescription } = await client.createTable(table("items"));
+    const arnIn = async (region: string) =>
+      (await new DynamoDB({ ...db.config, region }).describeTable({ TableName: "items" })).Table!.TableArn;
+
+    expect(TableDescription!.TableArn).toBe("arn:aws:dynamodb:eu-west-2:000000000000:table/items");
+    expect(await arnIn("local")).toBe("arn:aws:dynamodb:local:000000000000:table/items");
+    expect(await arnIn("fakeRegion")).toBe("arn:aws:dynamodb:us-east-1:000000000000:table/items");
+    expect((await client.listTagsOfResource({ ResourceArn: TableDescription!.TableArn })).Tags).toEqual([]);
+  });
+
+  it("reports an exact item count", async () => {
+    await client.createTable(table("items"));
+    const count = async () => (await client.describeTable({ TableName: "items" })).Table!.ItemCount;
+    expect(await count()).toBe(0);
+
+    await client.putItem({ TableName: "items", Item: { id: { S: "a" } } });
+
+    expect(await count()).toBe(1);
+  });
+
+  it("deletes only the items that are due after advanceTime, and streams them through one shard", async () => {
+    await createExpiring();
+    await Promise.all([putExpiring("soon", HOUR_MS), putExpiring("later", 3 * HOUR_MS)]);
+    const streams = new DynamoDBStreams(db.config);
+    const StreamArn = (await client.describeTable({ TableName: "items" })).Table!.LatestStreamArn;
+    const { Shards } = (await streams.describeStream({ StreamArn })).StreamDescription!;
+    const start = { StreamArn, ShardId: Shards![0]!.ShardId, ShardIteratorType: "LATEST" } as const;
+    const { ShardIterator } = await streams.getShardIterator(start);
+
+    await db.advanceTime(2 * HOUR_MS);
+
+    expect(await ids()).toEqual(["later"]);
+    expect(Shards).toHaveLength(1);
+    expect((await streams.getRecords({ ShardIterator })).Records).toMatchObject([
+      { eventName: "REMOVE", awsRegion: "eu-west-2", userIdentity: { Type: "Service" } },
+    ]);
+    await db.advanceTime(2 * HOUR_MS);
+    expect(await ids()).toEqual([]);
+  });
+
+  it("expires items even when time jumps past DynamoDB's five-year limit", async () => {
+    await createExpiring();
+    await Promise.all(Array.from({ length: 200 }, (_, i) => putExpiring(String(i), HOUR_MS)));
+
+    await db.advanceTime(10 * 365 * 24 * HOUR_MS);
+
+    expect(await ids()).toEqual([]);
+  });
+
+  it.each([-1, 0.5, NaN, 2 ** 50])("refuses to advance time by %d", async (milliseconds) => {
+    await expect(db.advanceTime(milliseconds)).rejects.toThrow(/milliseconds|100 years/);
+  });
+
+  it("resets protected tables, identities, transaction tokens and time", async () => {
+    const iam = new IAM(db.config);
+    const write = () =>
+      client.transactWriteItems({
+        ClientRequestToken: "token",
+        TransactItems: [{ Put: { TableName: "items", Item: { id: { S: "written" } } } }],
+      });
+    await createExpiring();
+    await write();
+    await client.createTable(table("protected", { DeletionProtectionEnabled: true }));
+    await iam.createUser({ UserName: "user" });
+    const Resource = "arn:aws:dynamodb:eu-west-2:000000000000:table/items";
+    const PolicyDocument = JSON.stringify({
+      Version: "2012-10-17",
+      Statement: [{ Effect: "Allow", Action: "dynamodb:*", Resource }],
+    });
+    const { Policy } = await iam.createPolicy({ PolicyName: "policy", PolicyDocument });
+    await iam.attachUserPolicy({ UserName: "user", PolicyArn: Policy!.Arn });
+    await db.advanceTime(2 * HOUR_MS);
+
+    await db.reset();
+
+    expect((await client.listTables()).TableNames).toEqual([]);
+    expect((await iam.listUsers()).Users).toEqual([]);
+    expect((await iam.listPolicies({ Scope: "Local" })).Policies).toEqual([]);
+    await createExpiring();
+    await write();
+    await putExpiring("kept", HOUR_MS);
+    await db.advanceTime(0);
+    expect(await ids()).toEqual(["kept", "written"]);
+  });
+
+  it("rejects with the node's explanation if it cannot start", async () => {
+    const port = Number(new URL(db.endpoint).port);
+
+    await expect(startCovey({ port })).rejects.toThrow(/did not start.*port is in use/);
+  });
+
+  it.each(["exits", "is killed"])("stops the node when the test process %s", async (how) => {
+    const script = `const db = await (await import("${TESTING}")).startCovey(); console.log(db.endpoint);
+      for await (const _ of process.stdin);`;
+    const runner = spawn(process.execPath, ["--input-type=module", "-e", script]);
+    onTestFinished(() => void runner.kill("SIGKILL"));
+    const endpoint = String(await once(runner.stdout, "data")).trim();
+    const isUp = () => fetch(endpoint).then(Boolean, () => false);
+    expect(await isUp()).toBe(true);
+
+    if (how === "exits") runner.stdin.end();
+    else runner.kill("SIGKILL");
+
+    await once(runner, "exit");
+    await expect.poll(isUp).toBe(false);
+  });
+});
+
+describe("covey dev", () => {
+  async function startDev(...flags: string[]) {
+    const program = new Program(COVEY, ["dev", "--port", "0", ...flags]);
+    onTestFinished(() => program.signal("SIGKILL"));
+    await program.shown(/^covey ready/);
+    const endpoint = /^DynamoDB +(\S+)/m.exec(program.output)![1]!;
+    return { program, endpoint, client: new DynamoDB({ endpoint, region: "us-east-1", credentials }) };
+  }
+
+  it("keeps its data between runs", async () => {
+    const directory = mkdtempSync(join(tmpdir(), "covey-dev-test-"));
+    onTestFinished(() => rmSync(directory, { recursive: true, maxRetries: 5 }));
+    const first = await startDev("--data", directory);
+    await first.client.createTable(table("items"));
+    first.program.signal("SIGKILL");
+    await first.program.ended;
+
+    const second = await startDev("--data", directory);
+
+    expect((await second.client.listTables()).TableNames).toEqual(["items"]);
+    expect(second.program.output).not.toMatch(/warn/);
+    second.program.signal("SIGINT");
+    expect(await second.program.ended).toBe(0);
+  });
+
+  it.each(["SIGINT", "SIGKILL"] as const)("leaves nothing behind with --memory after %s", async (signal) => {
+    const { program } = await startDev("--memory", "--log-level", "info");
+    const directory = /"file":"([^"]+)cluster-secret"/.exec(program.output)![1]!;
+    expect(existsSync(directory)).toBe(true);
+
+    program.signal(signal);
+
+    await expect.poll(() => existsSync(directory)).toBe(false);
+  });
+
+  it("listens on all addresses without TLS, with a warning, and still refuses rebound host names", async () => {
+    const { program, endpoint, client } = await startDev("--memory", "--host", "0.0.0.0");
+    const statusFor = async (host: string) => {
+      const [response] = await once(get(`${endpoint}/localnodes`, { headers: { host } }), "response");
+      return (response as IncomingMessage).resume().statusCode;
+    };
+
+    expect(program.output).toMatch(/^warning: listening on 0\.0\.0\.0; anyone/m);
+    expect((await client.listTables()).TableNames).toEqual([]);
+    expect((await new IAM({ endpoint, region: "us-east-1", credentials }).listUsers()).Users).toEqual([]);
+    expect([await statusFor("host.docker.internal"), await statusFor("evil.example")]).toEqual([200, 400]);
+  });
+
+  it("refuses to join a cluster", async () => {
+    const program = new Program(COVEY, ["dev", "--memory", "--seeds", "127.0.0.1:1"]);
+
+    expect(await program.ended).toBe(1);
+    expect(program.errors).toMatch(/^covey: dev runs a single node/);
+  });
+});
