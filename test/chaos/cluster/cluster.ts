@@ -3,7 +3,7 @@
  * can join later. All faults are injected through this class, and everything is cleaned up when the process exits.
  */
 import { adminPage } from "../../support/admin-page.js";
-import { faketimeLibrary } from "../../support/faketime.js";
+import { faketimeLibrary, removeFaketimeFiles } from "../../support/faketime.js";
 import { TemporaryDirectory } from "../../support/guard.js";
 import { SyncShim } from "../../support/sync-shim.js";
 import { Gateway } from "../../support/network/gateway.js";
@@ -175,6 +175,7 @@ export class Cluster {
   async remove(): Promise<void> {
     this.#gateway.close();
     await Promise.all([...this.#hosts.values()].map((host) => host.remove()));
+    removeFaketimeFiles();
     await this.network.remove();
     await this.shim.remove();
     await this.#directory.remove();

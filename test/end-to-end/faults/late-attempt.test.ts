@@ -5,10 +5,10 @@
  * leader with a slow wall clock dies, and its successors must recognize retries of its operations.
  */
 import { randomUUID } from "node:crypto";
-import { beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
 import { needs } from "../../harness/requirements.js";
-import { faketimeLibrary } from "../../support/faketime.js";
+import { faketimeLibrary, removeFaketimeFiles } from "../../support/faketime.js";
 import { createMessageTable } from "../support/message-table.js";
 import { attempt, type RequestOutcome } from "../support/one-attempt.js";
 import { useNodes } from "../support/use-nodes.js";
@@ -80,6 +80,8 @@ async function writeMany(client: CoveyClient, count: number): Promise<void> {
 describe("operations of a leader whose wall clock is behind", needs("faketime"), () => {
   const COUNTERS = 24;
   const BEHIND_S = 7_000;
+  // Declared first, so that it runs after the nodes have been removed.
+  afterAll(removeFaketimeFiles);
   const nodes = useNodes({
     wrapper: (i) =>
       i === 0
