@@ -11,7 +11,6 @@ import { VERSION } from "../node/version.js";
 import { StartError } from "../core/start-error.js";
 import { addClusterCommands } from "./commands.js";
 import { confirm } from "./confirm.js";
-import { acceptLoss } from "./accept-loss.js";
 import { addDevCommand } from "./dev/command.js";
 import { addSinkCommand } from "./sink.js";
 import { addStartCommand } from "./start.js";
@@ -33,8 +32,8 @@ export function createProgram(startNode: StartNode): Command {
       "let the store of a stopped node vote again, although it may lack acknowledged writes that no other node has",
     )
     .requiredOption("--data <directory>", "data directory of the node (required)")
-    .action(({ data }: { data: string }) =>
-      acceptLoss(data).then(
+    .action(async ({ data }: { data: string }) =>
+      (await import("./accept-loss.js")).acceptLoss(data).then(
         (line) => void process.stdout.write(`${line}\n`),
         (error: unknown) => {
           if (!(error instanceof StartError)) throw error;

@@ -1,0 +1,119 @@
+/** Runs the worker of `covey sink`. It is loaded on demand, so that other commands do not load the sinks and the client. */
+import { Connection, type ConnectionOptions, type FollowedOptions } from "./connection.js";
+import { CommandError } from "./command-context.js";
+import type { Clock } from "../core/clock.js";
+import { StartError } from "../core/start-error.js";
+import { SystemClock } from "../core/system.js";
+import {
+  Bucket,
+  Folder,
+  runSink,
+  type ObjectStore,
+  type RunningSink,
+  type Sink,
+  type SinkStats,
+  type SinkSource,
+} from "../sinks/index.js";
+import { createLogger } from "../node/logging.js";
+import { EXIT_CANNOT_START, EXIT_STOPPED } from "../node/node-process.js";
+import { serveSinkMetrics, SinkReport } from "./sink-report.js";
+import { makeDirectories } from "../storage/directory/make-directories.js";
+
+export { JsonLines, SearchIndex, Webhook } from "../sinks/index.js";
+
+const BUCKET_SCHEME = "s3://";
+
+export interface SinkOptions extends ConnectionOptions {
+  readonly table: string;
+  readonly nodes: string;
+  readonly name?: string;
+  readonly fromLatest?: boolean;
+  readonly metricsHost: string;
+  readonly metricsPort?: number;
+}
+
+type CreateSink = (source: SinkSource, clock: Clock) => Sink | Promise<Sink>;
+
+export async function run(kind: string, options: SinkOptions, createSink: CreateSink): Promise<void> {
+  const { table: tableName, nodes, name = `sink-${kind}-${tableName}`, fromLatest = false } = options;
+  const { metricsHost: host, metricsPort: port } = options;
+  const logger = createLogger({ level: "info", node: name });
+  const clock = new SystemClock();
+  const report = new SinkReport(clock, logger);
+  let sink: RunningSink | undefined;
+  const stats = (): SinkStats => sink?.stats() ?? { delivered: 0, refused: 0, behindMs: 0 };
+  let connection: FollowedOptions | undefined;
+  let metrics: { close(): void } | undefined;
+  try {
+    if (port !== undefined) metrics = await serveSinkMetrics({ host, port }, stats);
+    connection = await Connection.of(options).follow((error) => report.onError(error));
+    sink = await runSink({
+      ...connection.options,
+      endpoints: nodes.split(","),
+      clock,
+      tableName,
+      name,
+      fromLatest,
+      createSink: (source) => createSink(source, clock),
+      onError: (error) => report.onError(error),
+      onRefused: (records, deadLetterTable, reason) =>
+        logger.error({ records, deadLetterTable, reason }, "moved changes to the dead-letter table"),
+    });
+  } catch (error) {
+    metrics?.close();
+    connection?.stop();
+    if (!(error instanceof StartError || error instanceof CommandError)) throw error;
+    process.stderr.write(`covey: ${error.message}\n`);
+    process.exitCode = EXIT_CANNOT_START;
+    return;
+  }
+  const { stop, ended } = sink;
+  logger.info({ table: tableName }, "delivering changes");
+  const endProgress = report.logProgress(stats);
+  const end = async (exitCode: number): Promise<void> => {
+    endProgress();
+    connection.stop();
+    metrics?.close();
+    await stop();
+    logger.info("stopped");
+    // Exit explicitly, because requests to an unresponsive cluster may still be waiting to time out.
+    process.exit(exitCode);
+  };
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
+    process.once(signal, () => {
+      logger.info({ reason: signal }, "stopping");
+      void end(EXIT_STOPPED);
+    });
+  }
+  await ended;
+  logger.error(
+    { table: tableName },
+    "the stream was disabled or deleted, and has nothing left to deliver: stopping",
+  );
+  await end(EXIT_CANNOT_START);
+}
+
+export async function storeOf(
+  folder: string,
+  endpoint: string | undefined,
+  environment: NodeJS.ProcessEnv,
+): Promise<ObjectStore> {
+  if (!folder.startsWith(BUCKET_SCHEME)) return await Folder.open(folder, makeDirectories);
+  const [bucket = "", ...prefix] = folder.slice(BUCKET_SCHEME.length).split("/");
+  const { AWS_ACCESS_KEY_ID: accessKeyId, AWS_SECRET_ACCESS_KEY: secretAccessKey } = environment;
+  if (bucket === "" || accessKeyId === undefined || secretAccessKey === undefined) {
+    throw new StartError(
+      "configuration",
+      "a bucket needs a name, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY",
+    );
+  }
+  return new Bucket({
+    bucket,
+    prefix: prefix.join("/"),
+    region: environment["AWS_REGION"] ?? "us-east-1",
+    endpoint,
+    accessKeyId,
+    secretAccessKey,
+    sessionToken: environment["AWS_SESSION_TOKEN"],
+  });
+}
