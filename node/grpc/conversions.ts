@@ -20,16 +20,20 @@ const SPECIAL = new Map<string, Field<object>>([
   ["Timestamp", timestamp],
 ]);
 
-const { methodsArray } = protobuf.Root.fromJSON(contract).lookupService("covey.v1.Database");
+let service: protobuf.Service | undefined;
+const conversions = new Map<UnaryOperation, Conversion>();
 
-export const conversions = Object.fromEntries(
-  methodsArray
-    .filter(({ responseStream }) => !responseStream)
-    .map(({ name, resolvedRequestType, resolvedResponseType }) => [
-      name,
-      { request: messageOf(resolvedRequestType!), response: messageOf(resolvedResponseType!) },
-    ]),
-) as Readonly<Record<UnaryOperation, Conversion>>;
+/** Returns an operation's converters. They are built on first use, because building all of them slows a node's start. */
+export function conversionOf(operation: UnaryOperation): Conversion {
+  let conversion = conversions.get(operation);
+  if (conversion === undefined) {
+    service ??= protobuf.Root.fromJSON(contract).lookupService("covey.v1.Database");
+    const { resolvedRequestType, resolvedResponseType } = service.methods[operation]!;
+    conversion = { request: messageOf(resolvedRequestType!), response: messageOf(resolvedResponseType!) };
+    conversions.set(operation, conversion);
+  }
+  return conversion;
+}
 
 function messageOf({ name, fieldsArray }: protobuf.Type): Field<object> {
   const special = SPECIAL.get(name);

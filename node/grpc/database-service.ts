@@ -7,11 +7,16 @@ import type { Clock } from "../../core/clock.js";
 import type { CoveyError } from "../../core/errors.js";
 import { holdResponse } from "../memory/held-response.js";
 import type { MemoryShare } from "../memory/memory-share.js";
-import { databaseService, OPERATION_ID_METADATA, type UnaryOperation } from "../../proto/services.js";
+import {
+  databaseMethods,
+  databaseService,
+  OPERATION_ID_METADATA,
+  type UnaryOperation,
+} from "../../proto/services.js";
 import { cpuBudgetExhausted } from "../security/cpu-budget.js";
 import { authOf } from "./grpc-gate.js";
 import { ownerOf } from "../security/auth-context.js";
-import { conversions } from "./conversions.js";
+import { conversionOf } from "./conversions.js";
 import { StreamFollowers, type FollowerOptions } from "./follow-stream.js";
 import type { GrpcService } from "./grpc-server.js";
 import type { CallRunner } from "./call-runner.js";
@@ -30,7 +35,7 @@ export interface DatabaseServiceOptions {
 export function createDatabaseService(options: DatabaseServiceOptions): GrpcService {
   const { pipeline } = options;
   const followers = new StreamFollowers(options);
-  const unary = Object.keys(conversions).map((operation) => [
+  const unary = Object.keys(databaseMethods).map((operation) => [
     operation,
     unaryHandler(operation as UnaryOperation, options),
   ]);
@@ -52,8 +57,8 @@ function unaryHandler(
   operation: UnaryOperation,
   { runner, clock, responses: allResponses }: DatabaseServiceOptions,
 ) {
-  const { request, response } = conversions[operation];
   return (call: ServerUnaryCall<object, object>, callback: sendUnaryData<object>) => {
+    const { request, response } = conversionOf(operation);
     const auth = authOf(call);
     const responses = allResponses.of(ownerOf(auth));
     auth?.cpuBudget?.start();

@@ -10,8 +10,8 @@ import protobuf from "protobufjs/light.js";
 import { describe, expect, it } from "vitest";
 import { OPERATIONS } from "../../../database/operations/index.js";
 import type { Shape } from "../../../database/validation/shape.js";
-import { conversions } from "../../../node/grpc/conversions.js";
-import type { UnaryOperation } from "../../../proto/services.js";
+import { conversionOf } from "../../../node/grpc/conversions.js";
+import { databaseMethods, type UnaryOperation } from "../../../proto/services.js";
 import { SingleNode } from "../../support/single-node.js";
 import { outcomeOf, samples, type Json, type Outcome, type Sample } from "./samples.js";
 import { otherEnumValues, SDK_REQUESTS, type Members } from "./sdk-model.js";
@@ -182,8 +182,8 @@ function missingFrom(known: unknown, json: unknown, path = ""): readonly string[
   );
 }
 
-describe.each(Object.keys(conversions) as UnaryOperation[])("%s over gRPC", (operation) => {
-  const { request, response } = conversions[operation];
+describe.each(Object.keys(databaseMethods) as UnaryOperation[])("%s over gRPC", (operation) => {
+  const { request, response } = conversionOf(operation);
 
   it("passes every field on as a member that the operation reads", () => {
     const type = (service.get(operation) as protobuf.Method).resolvedRequestType!;

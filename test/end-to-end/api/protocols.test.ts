@@ -7,7 +7,7 @@ import { Client, credentials, type ServiceError } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { errorFromMessage, errorFromStatus } from "../../../client/errors.js";
 import { CoveyError } from "../../../core/errors.js";
-import { conversions } from "../../../node/grpc/conversions.js";
+import { conversionOf } from "../../../node/grpc/conversions.js";
 import { databaseMethods, type Method, type UnaryOperation } from "../../../proto/services.js";
 import { callUnary, collectFrames, openPipeline, type PipelineClient } from "../../node/grpc/grpc-fixture.js";
 import { signedRequest } from "../../node/http/endpoint.js";
@@ -200,7 +200,7 @@ describe("HTTP, gRPC's unary calls and its pipeline", () => {
   };
 
   const unary: Send = async (operation, input) => {
-    const { request, response } = conversions[operation];
+    const { request, response } = conversionOf(operation);
     const method = databaseMethods[operation] as unknown as Method<object, object>;
     return await callUnary(client, method, request.fromJson(input)).then(
       (result) => response.toJson(result),

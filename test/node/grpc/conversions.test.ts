@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import fc from "fast-check";
 import protobuf from "protobufjs";
 import { describe, expect, it } from "vitest";
-import { conversions } from "../../../node/grpc/conversions.js";
+import { conversionOf } from "../../../node/grpc/conversions.js";
 import { databaseMethods, type Method, type UnaryOperation } from "../../../proto/services.js";
 
 const protoDirectory = fileURLToPath(new URL("../../../proto", import.meta.url));
@@ -77,7 +77,7 @@ function overTheWire(type: protobuf.Type, message: object): unknown {
 
 describe.each(Object.keys(databaseMethods) as UnaryOperation[])("%s", (operation) => {
   const declared = root.lookupService("covey.v1.Database").get(operation) as protobuf.Method;
-  const { request, response } = conversions[operation];
+  const { request, response } = conversionOf(operation);
 
   it.each([
     ["request", declared.resolvedRequestType!, request],
