@@ -2,7 +2,7 @@
 # Build from the root of the repository: docker build -f deploy/Dockerfile -t covey:0.1.0 .
 #
 # Both images must be of the same Debian release, because rocksdb-native and Node.js link its C++ library.
-ARG BUILD_IMAGE=node:22-bookworm-slim
+ARG BUILD_IMAGE=node:24-bookworm-slim
 ARG BASE_IMAGE=debian:bookworm-slim
 
 FROM ${BUILD_IMAGE} AS build
@@ -10,11 +10,11 @@ WORKDIR /covey
 COPY package.json package-lock.json .npmrc ./
 RUN npm ci --ignore-scripts --no-update-notifier
 COPY . .
-RUN npx tsc -p deploy \
-  && cp -r proto/generated dist/proto/ \
-  && npm prune --omit=dev --no-update-notifier \
-  # The addons ship binaries for a dozen platforms.
-  && find node_modules/*/prebuilds -type f ! -path "*/linux-$(node -p process.arch)/*.node" -delete
+# The image holds the same package that `npm pack` gives to everyone else.
+RUN npm pack --silent \
+  && npm install --global --prefix /opt/covey --no-update-notifier ./covey-*.tgz \
+  # The package has binaries for six platforms.
+  && find /opt/covey/lib/node_modules/covey/dist/covey/addons -type f ! -path "*/linux-$(node -p process.arch)/*" -delete
 
 FROM ${BASE_IMAGE}
 # rocksdb-native links libatomic, which Debian's slim image lacks.
@@ -22,15 +22,17 @@ RUN apt-get update \
   && apt-get install -y --no-install-recommends libatomic1 libstdc++6 \
   && rm -rf /var/lib/apt/lists/* /var/cache/apt /var/log/*
 COPY --from=build /usr/local/bin/node /usr/local/bin/
-COPY --from=build /covey/package.json /covey/LICENSE /opt/covey/
-COPY --from=build /covey/node_modules /opt/covey/node_modules
-COPY --from=build /covey/dist /opt/covey/dist
-RUN chmod +x /opt/covey/dist/node/main.js \
-  && ln -s /opt/covey/dist/node/main.js /usr/local/bin/covey \
+COPY --from=build /opt/covey /opt/covey
+RUN ln -s /opt/covey/bin/covey /usr/local/bin/covey \
+  # Start a node once to fill the code cache, which containers cannot write. The node stops when its input closes.
+  && sleep 5 | covey dev --memory --port 0 --stop-with-parent \
   # New Docker volumes take their owner from these directories. The image itself holds no secret.
   && install -d -o 10001 -g 10001 /data /etc/covey/secret /etc/covey/ca
 USER 10001:10001
-ENV NODE_ENV=production COVEY_DATA=/data
+# Nobody can reach a container's loopback address. On 0.0.0.0, `start` requires a cluster secret, and `dev` warns.
+ENV NODE_ENV=production COVEY_DATA=/data COVEY_HOST=0.0.0.0
+# See node/malloc-environment.ts.
+ENV MALLOC_MMAP_THRESHOLD_=2097152 MALLOC_TRIM_THRESHOLD_=16777216
 VOLUME /data
 # DynamoDB, gRPC, admin, gossip
 EXPOSE 8000 7000 8080 7946 7946/udp

@@ -1,6 +1,6 @@
 /**
  * Environment variables that every launcher must set for a node. glibc reads them before the program starts, and other
- * C libraries ignore them.
+ * C libraries ignore them. The `covey` command cannot set them itself (ADR 0015).
  *
  * By default, once a large block has been freed, glibc allocates blocks up to that size (at most 32 MiB) from its heap,
  * and it never returns heap memory below a block that is still in use. With a fixed threshold, each block of 2 MiB or

@@ -29,12 +29,16 @@ jobs:
             autoscale,
             disks,
             kubelet,
+            package,
             soak,
           ]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with: { node-version: 22, cache: npm }
+      - if: ${{ matrix.name == 'package' }}
+        uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
       - run: sudo env "PATH=$PATH" .ci/install
       - run: sudo env "PATH=$PATH" TEST_SKIPS=fail npm run test:long ${{ matrix.name }}
       - if: ${{ !cancelled() && matrix.name == 'chaos' }}

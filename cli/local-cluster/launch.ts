@@ -3,6 +3,7 @@
  * them on a signal.
  */
 import { EXIT_CANNOT_START, EXIT_FORCED, EXIT_STOPPED } from "../../node/node-process.js";
+import { VERSION } from "../../node/version.js";
 import type { NodeCommand } from "./child.js";
 import { claimDirectory, sizeOfDirectory } from "./directory.js";
 import { requireFreePorts } from "./free-ports.js";
@@ -65,6 +66,7 @@ export async function launch(
     throw error;
   }
   for (const line of [...addressTable(plans, origin), ...lines]) host.line(line);
+  host.line(`to get the \`covey\` command, run here: npm pack && npm install -g ./covey-${VERSION}.tgz`);
   const credentials = options.secure === true ? "the credentials above" : "any credentials";
   host.line(
     `covey ready: point an AWS SDK at ${origin}:${plans[0]!.httpPort} (any region, ${credentials}); Ctrl-C stops all nodes`,

@@ -13,11 +13,11 @@ interface Manifest {
   readonly license: string;
   readonly type: string;
   readonly engines: object;
-  readonly dependencies: Readonly<Record<string, string>>;
+  readonly devDependencies: Readonly<Record<string, string>>;
 }
 
 // Paths are relative to the repository root, which is where npm runs scripts.
-const { version, license, type, engines, dependencies } = JSON.parse(
+const { version, license, type, engines, devDependencies } = JSON.parse(
   readFileSync("package.json", "utf8"),
 ) as Manifest;
 const manifest = {
@@ -29,8 +29,8 @@ const manifest = {
   engines,
   exports: { types: "./client/index.d.ts", default: "./client/index.js" },
   dependencies: {
-    "@grpc/grpc-js": dependencies["@grpc/grpc-js"],
-    protobufjs: dependencies["protobufjs"],
+    "@grpc/grpc-js": devDependencies["@grpc/grpc-js"],
+    protobufjs: devDependencies["protobufjs"],
   },
 };
 

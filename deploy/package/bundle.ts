@@ -1,38 +1,62 @@
-/** Bundles the `covey` program. */
-import { chmod, rm } from "node:fs/promises";
+/** Bundles the `covey` program with all the packages that it uses. README.md in this folder describes the result. */
+import { chmod, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { build, type Plugin } from "rolldown";
+import { build, type BuildOptions, type OutputOptions, type Plugin } from "rolldown";
+import { isolatedDeclarationSync } from "rolldown/experimental";
+import { addons } from "./addons.js";
+import { thirdPartyNotices } from "./notices.js";
 
 export interface BundleOptions {
   /** The root of the repository. */
   readonly root: string;
   /** The output directory, which is emptied first. */
   readonly directory: string;
-  /** Plugins that run before the bundler reads a file. Tests use them to replace sources. */
+  /** Plugins that see the program's files first. */
   readonly plugins?: readonly Plugin[];
 }
 
-/** Writes `covey.cjs` and the files that it loads. Rejects on any warning of the bundler. */
+const TESTING = "cli/testing/index.ts";
+
+const OUTPUT: OutputOptions = {
+  // CommonJS starts faster than ES modules, and the code cache needs it.
+  format: "cjs",
+  strict: true,
+  entryFileNames: "[name].cjs",
+  chunkFileNames: "[name].cjs",
+  comments: false,
+  // Keep names and lines, so that stack traces are readable. Escape all but ASCII: V8 keeps each file's source in
+  // memory, and needs two bytes per character if a single one is outside Latin-1.
+  minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
+};
+
+/** Writes the files of the package. Rejects on any warning of the bundler. */
 export async function bundle({ root, directory, plugins = [] }: BundleOptions): Promise<void> {
   await rm(directory, { recursive: true, force: true });
-  await build({
+  const common: BuildOptions = {
     cwd: root,
-    input: { covey: "node/main.ts" },
     platform: "node",
-    // The node must share the OpenTelemetry API with the SDK that its user preloads.
-    external: ["rocksdb-native", "sodium-native", "@opentelemetry/api"],
-    plugins: [...plugins],
     onLog: (level, log, handle) => handle(level === "warn" ? "error" : level, log),
-    output: {
-      dir: directory,
-      format: "cjs",
-      strict: true,
-      entryFileNames: "[name].cjs",
-      chunkFileNames: "chunks/[name].cjs",
-      comments: false,
-      sourcemap: true,
-      sourcemapExcludeSources: true,
-    },
+  };
+  const { output } = await build({
+    ...common,
+    input: "node/main.ts",
+    // grpc-js loads this only for channelz and ORCA, which Covey does not serve. It would bring a second protobufjs.
+    external: ["@grpc/proto-loader"],
+    plugins: [...plugins, addons(root, directory)],
+    output: { ...OUTPUT, dir: join(directory, "chunks"), sourcemap: true, sourcemapExcludeSources: true },
   });
+  const modules = output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : []));
+  await writeFile(join(directory, "THIRD-PARTY-NOTICES.txt"), await thirdPartyNotices(root, modules));
+  // Both `import` and Jest's `require` can load a CommonJS file.
+  await build({ ...common, input: TESTING, output: { ...OUTPUT, dir: join(directory, "testing") } });
+  await writeFile(join(directory, "testing", "index.d.cts"), await typesOf(join(root, TESTING)));
+  await build({ ...common, input: "deploy/package/covey.ts", output: { ...OUTPUT, dir: directory } });
   await chmod(join(directory, "covey.cjs"), 0o755);
+}
+
+/** Returns the declarations of a file whose exported types refer to no other file. */
+async function typesOf(path: string): Promise<string> {
+  const { code, errors } = isolatedDeclarationSync(path, await readFile(path, "utf8"));
+  if (errors.length > 0) throw new Error(`${path}: ${errors.map(({ message }) => message).join("; ")}`);
+  return `/// <reference lib="esnext.disposable" />\n${code}`;
 }

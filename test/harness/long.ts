@@ -59,6 +59,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "runs the Kubernetes manifests on a test network, with 1 GB of data (root)",
     command: endToEnd("kubernetes"),
   },
+  package: {
+    summary: "installs the package with Vitest and Jest, on Node.js 20, 22 and 24 (micromamba)",
+    command: endToEnd("operations/package.test.ts"),
+  },
   image: {
     summary: "builds the container image and runs it (root, Debian)",
     command: endToEnd("operations/image.test.ts"),

@@ -31,6 +31,7 @@ const CHECKS = {
   linux,
   root,
   chromium: () => programs("chromium"),
+  micromamba: () => programs("micromamba"),
   openssl: () => programs("openssl"),
   prometheus: () => programs("prometheus", "promtool"),
   ps: () => programs("ps"),

@@ -25,17 +25,9 @@ describe("the package covey-client, installed in an empty folder", () => {
 
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), "covey-client-"));
-    // Skip the pre-script, which would rebuild files that other tests are running from. `--ignore-scripts` still runs
-    // the script itself.
-    const tarball = await run(
-      "npm",
-      "run",
-      "--silent",
-      "--ignore-scripts",
-      "--prefix",
-      REPOSITORY,
-      "client:pack",
-    );
+    // `npm run client:pack` would first rebuild files that other tests are running from.
+    const pack = `cd "${REPOSITORY}" && node dist/client/package/pack.js`;
+    const tarball = await run("npm", "exec", "--prefix", REPOSITORY, "--call", pack);
     await writeFile(join(folder, "package.json"), '{ "type": "module" }');
     const options = ["--prefer-offline", "--no-audit", "--no-fund"];
     await run("npm", "install", ...options, join(REPOSITORY, "dist", tarball.trim()));

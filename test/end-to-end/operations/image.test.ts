@@ -113,7 +113,7 @@ async function useImage(directory: string): Promise<void> {
   mkdirSync(data);
   chownSync(data, USER, USER);
   const settings = ["GRPC", "HTTP", "GOSSIP"].map((port) => `COVEY_${port}_PORT=0`);
-  const environment = ["env", "-i", ...Env, ...settings, "COVEY_ADMIN_PORT=18080"];
+  const environment = ["env", "-i", ...Env, ...settings, "COVEY_HOST=127.0.0.1", "COVEY_ADMIN_PORT=18080"];
   const enter = ["--mount", "sh", "-c", ENTER, "enter", root, data, ...environment];
   const node = spawn("unshare", [...enter, ...Entrypoint, ...Cmd], { stdio: ["ignore", "pipe", "inherit"] });
   const ended = new Promise((resolve) => node.once("exit", resolve));

@@ -1,0 +1,73 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { beforeEach, expect, it } from "vitest";
+import { CachingLoader } from "../../deploy/package/caching-loader.js";
+
+let folder: string;
+let cache: string;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "covey-loader-"));
+  cache = join(folder, "cache");
+  return () => rmSync(folder, { recursive: true });
+});
+
+/** Writes the program, and then loads it and saves the cache as a new process would. */
+function run(source: string): unknown {
+  writeFileSync(join(folder, "main.cjs"), source);
+  const loader = new CachingLoader(cache);
+  const exported = loader.load(join(folder, "main.cjs"));
+  loader.save();
+  return exported;
+}
+
+const cacheFile = (): string => join(cache, readdirSync(cache)[0]!);
+
+it("runs each file once, even in a cycle, and leaves other modules to Node.js", () => {
+  writeFileSync(join(folder, "other.cjs"), 'exports.main = require("./main.cjs");');
+  const source =
+    'exports.isSame = require("./other.cjs").main === exports; exports.join = require("path").join;';
+  expect(run(source)).toEqual({ isSame: true, join });
+});
+
+it("reports the file and line of an error", () => {
+  expect(run("\n\nmodule.exports = new Error().stack;")).toContain(`${join(folder, "main.cjs")}:3:`);
+});
+
+it("reuses the cache instead of writing it again", () => {
+  run("module.exports = 1;");
+  const { ino } = statSync(cacheFile());
+  expect(run("module.exports = 1;")).toBe(1);
+  expect(statSync(cacheFile()).ino).toBe(ino);
+});
+
+it("ignores the cache of another source of the same length", () => {
+  run("module.exports = 1;");
+  expect(run("module.exports = 2;")).toBe(2);
+});
+
+it.each([
+  ["altered", (saved: Buffer) => Buffer.from(saved.toString("latin1").replace("right", "wrong"), "latin1")],
+  ["truncated", (saved: Buffer) => saved.subarray(0, 3)],
+])("replaces a cache that is %s", (_how, damage) => {
+  run('module.exports = "right";');
+  const damaged = damage(readFileSync(cacheFile()));
+  writeFileSync(cacheFile(), damaged);
+  expect(run('module.exports = "right";')).toBe("right");
+  expect(readFileSync(cacheFile())).not.toEqual(damaged);
+});
+
+it("works where the cache cannot be created", () => {
+  writeFileSync(cache, "a file, not a directory");
+  expect(run("module.exports = 1;")).toBe(1);
+});
+
+it("leaves no temporary file if the cache cannot be replaced", () => {
+  run("module.exports = 1;");
+  const file = cacheFile();
+  rmSync(file);
+  mkdirSync(file);
+  expect(run("module.exports = 1;")).toBe(1);
+  expect(readdirSync(cache)).toHaveLength(1);
+});

@@ -1,0 +1,20 @@
+/** Files that cannot import the flags and variables of a node repeat them. */
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { MALLOC_ENVIRONMENT } from "../../node/malloc-environment.js";
+import { V8_FLAGS } from "../../node/v8-flags.js";
+
+const linesOf = (file: string): string[] =>
+  readFileSync(new URL(`../../deploy/${file}`, import.meta.url), "utf8").split("\n");
+
+it("the covey command passes the V8 flags to Node.js", () => {
+  const [shebang] = linesOf("package/covey.ts");
+  expect(shebang).toBe(`#!/usr/bin/env -S node ${V8_FLAGS.join(" ")}`);
+  // Linux truncates longer lines.
+  expect(shebang!.length).toBeLessThan(256);
+});
+
+it.each([["Dockerfile", "ENV "]])("%s sets the variables for malloc", (file, prefix) => {
+  const variables = Object.entries(MALLOC_ENVIRONMENT).map(([name, value]) => `${name}=${value}`);
+  expect(linesOf(file)).toContain(prefix + variables.join(" "));
+});
