@@ -17,7 +17,6 @@ import { TimeSlice } from "../replication/time-slice.js";
 import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import type { Database, RequestContext } from "./database.js";
 import { Jobs, type JobsOptions } from "./jobs/jobs.js";
-import { tableTask } from "./jobs/runner/job.js";
 import { operationNamed, OPERATIONS } from "./operations/index.js";
 import { AuthorizedTables } from "./operations/permissions/authorized-tables.js";
 import { type Operation, type Services } from "./operations/operation.js";
@@ -107,8 +106,8 @@ class Coordinator implements DatabaseWithJobs {
       newUuid,
       localReads: new LocalReads(partitions, local, tables, slice),
       slice,
-      statistics: new TableStatistics(partitions, clock),
-      sweepTable: (table) => sweeps.runNow(tableTask(table, partitions)),
+      statistics: new TableStatistics(partitions, local, clock),
+      sweepTable: (table) => sweeps.runNow(this.jobs.tableSweeper.taskFor(table)),
       transactions: this.#transactions,
       synchronousIndexes: new SynchronousIndexes(partitions, clock, indexes),
       meter,
@@ -136,7 +135,13 @@ class Coordinator implements DatabaseWithJobs {
     const startMs = this.#services.clock.monotonicMs();
     let failure: ErrorCode | undefined;
     try {
-      return await this.#run(operation, input, context);
+      const response = await this.#run(operation, input, context);
+      if (operation.effect === "definition") {
+        const { TableName: table } = input as { readonly TableName?: unknown };
+        const tableName = typeof table === "string" ? tableNameOf(table) : undefined;
+        await this.jobs.tableChanges.untilComplete(tableName, context.deadlineMs);
+      }
+      return response;
     } catch (error) {
       failure = error instanceof CoveyError ? error.code : "InternalServerError";
       // We check attribute values as we read them, but DynamoDB checks the JSON types of the whole request first. So if

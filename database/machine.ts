@@ -5,7 +5,13 @@
 import { ByteWriter } from "../core/byte-writer.js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError } from "../core/errors.js";
-import type { Evaluation, PartitionMachine, PartitionView, WriteCommand } from "../replication/machine.js";
+import type {
+  Effect,
+  Evaluation,
+  PartitionMachine,
+  PartitionView,
+  WriteCommand,
+} from "../replication/machine.js";
 import { TimeSlice } from "../replication/time-slice.js";
 import {
   decodeReadRequest,
@@ -26,6 +32,7 @@ import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import type { FeedDriver } from "./jobs/feed/feed-driver.js";
 import { backfillKey, indexStatisticsKey } from "./records/derived-key.js";
 import { statisticsKey, tableIdOfItemKey } from "./records/record-key.js";
+import { tableLock } from "./records/table-lock.js";
 import {
   CLOSED_TABLE_RECORD,
   isClosedTable,
@@ -187,23 +194,24 @@ function always(evaluation: Evaluation): WriteCommand {
 }
 
 /**
- * Returns a command that closes the tables. Its result lists the tables that may have rows to sweep: those with items,
- * indexes or streams, and those that were already closed.
+ * Returns a command that closes the tables, and locks those with items (F2). Its result lists the tables that may have
+ * rows to sweep: those with items, indexes or streams, and those that were already closed.
  */
 function closing(tableIds: readonly number[]): WriteCommand {
   const keys = tableIds.map(statisticsKey);
   return {
     keys,
     evaluate: ({ values }) => {
-      const effects = keys
-        .filter((_, i) => !isClosedTable(values[i]))
-        .map((key) => ({ key, value: CLOSED_TABLE_RECORD }));
-      const withRows = tableIds.filter(
-        (_, i) =>
-          isClosedTable(values[i]) ||
-          readDerivedList(values[i]) !== undefined ||
-          readTableStats(values[i], 0)[0]!.count > 0,
-      );
+      const effects: Effect[] = [];
+      const withRows: number[] = [];
+      for (const [i, tableId] of tableIds.entries()) {
+        const record = values[i];
+        const wasClosed = isClosedTable(record);
+        const hasItems = !wasClosed && readTableStats(record, 0)[0]!.count > 0;
+        if (!wasClosed) effects.push({ key: keys[i]!, value: CLOSED_TABLE_RECORD });
+        if (hasItems) effects.push(tableLock(tableId));
+        if (wasClosed || hasItems || readDerivedList(record) !== undefined) withRows.push(tableId);
+      }
       const result = writeTableIds(new ByteWriter(4 * withRows.length), withRows).finish();
       return effects.length === 0 ? { kind: "result", result } : { kind: "write", effects, result };
     },

@@ -31,6 +31,7 @@ export class Digests {
   readonly #appliedByPeer = new Map<NodeId, Map<PartitionId, LogIndex>>();
   /** The applied index last sent to each peer, by partition, so that only changes are sent. */
   readonly #lastSent = new Map<NodeId, Map<PartitionId, LogIndex>>();
+  readonly #listeners = new Set<() => void>();
   #nextMs = 0;
   #nextFullDigestMs = 0;
 
@@ -41,6 +42,12 @@ export class Digests {
   /** Returns a peer's applied index from its latest digest, or 0 if it has reported none. */
   appliedBy(peer: NodeId, partition: PartitionId): LogIndex {
     return this.#appliedByPeer.get(peer)?.get(partition) ?? 0;
+  }
+
+  /** Calls `listener` whenever a digest arrives or a link breaks. Returns a function that unsubscribes it. */
+  onPeerChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   /** Sends a digest to every peer now, without waiting for the next interval. */
@@ -57,6 +64,7 @@ export class Digests {
       applied.set(progress.partition, progress.appliedIndex);
       this.#options.replicas.get(progress.partition)?.catchUp.peerCommitted(from, progress, now);
     }
+    for (const listener of this.#listeners) listener();
   }
 
   linkCameUp(peer: NodeId): void {
@@ -66,6 +74,7 @@ export class Digests {
   /** Makes the next digest to this peer a full one, because the peer may have missed the last one. */
   linkBroke(peer: NodeId): void {
     this.#lastSent.delete(peer);
+    for (const listener of this.#listeners) listener();
   }
 
   tick(nowMs: number): void {

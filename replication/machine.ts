@@ -87,7 +87,7 @@ export interface PartitionView {
 }
 
 /** The part of a `PartitionView` that is in memory. Reads return undefined if anything is missing. */
-export interface CachedView {
+export interface CachedView extends Pick<PartitionView, "lockOf"> {
   getMany(keys: readonly Uint8Array[]): (Uint8Array | undefined)[] | undefined;
   scan(range: Range): Row[] | undefined;
   /** Runs `read` without copying rows. `read` must not modify, keep or return the rows' bytes. */

@@ -333,6 +333,11 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     this.#digests.announce();
   }
 
+  /** Calls `listener` whenever a digest arrives or a link breaks. Returns a function that unsubscribes it. */
+  onPeerChange(listener: () => void): () => void {
+    return this.#digests.onPeerChange(listener);
+  }
+
   /** Handles a message from a peer. Called by the transport's owner. */
   onMessage(from: NodeId, message: PeerMessage): void {
     if (this.#failed || this.#stopped) return;

@@ -12,6 +12,7 @@ import { JobRunner } from "./runner/job-runner.js";
 import { TaskRunner, type JobStats } from "./runner/task-runner.js";
 import { StreamRemover } from "./stream-remover.js";
 import { StreamTrimmer } from "./stream-trimmer.js";
+import { TableChanges } from "./table-changes.js";
 import { TableSweeper } from "./table-sweeper.js";
 import { TransactionRecovery, type TransactionRecoveryOptions } from "./transaction-recovery.js";
 import { TransactionSweeper } from "./transaction-sweeper.js";
@@ -28,6 +29,7 @@ export class Jobs {
   readonly feed: FeedDriver;
   readonly expirer: Expirer;
   readonly indexRepair: IndexRepair;
+  readonly tableChanges: TableChanges;
   readonly tableSweeper: TableSweeper;
   readonly keyRotation: KeyRotation;
   readonly #context: JobContext;
@@ -37,11 +39,12 @@ export class Jobs {
 
   constructor(options: JobsOptions) {
     this.#context = options;
+    this.tableChanges = new TableChanges(options);
     this.feed = this.#add(new FeedDriver(options));
     this.expirer = this.#add(new Expirer(options));
     this.indexRepair = this.#add(new IndexRepair(options));
-    this.#add(new SchemaChanger(options, this.indexRepair));
-    this.tableSweeper = this.#add(new TableSweeper(options));
+    this.#add(new SchemaChanger(options, this.indexRepair, this.tableChanges));
+    this.tableSweeper = this.#add(new TableSweeper(options, this.tableChanges));
     this.#add(new StreamTrimmer(options));
     this.#add(new StreamRemover(options));
     this.#add(new TransactionRecovery(options));

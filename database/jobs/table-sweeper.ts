@@ -1,22 +1,30 @@
 /**
- * Completes DeleteTable: closes the table in every partition, deletes its rows, and removes its definition. Every step
- * is idempotent and can run on any node, so a sweep interrupted by a crash is simply restarted. Each node polls for
- * deleted tables whose sweep is overdue.
+ * Completes DeleteTable: closes the table in every partition, releases its name, and deletes its rows. Every step is
+ * idempotent and can run on any node, so a sweep interrupted by a crash is simply restarted. Each node polls for deleted
+ * tables whose sweep is overdue.
  *
- * Partitions are closed first, so that a late write cannot add a row after the sweep. The name is freed last, so that
- * every partition rejects the old table before a new one exists (F1).
+ * Partitions are closed first, so that a late write cannot add a row after the sweep, and so that every partition
+ * rejects the old table before a new one serves requests under its name (F1).
  */
 import { forEachBounded } from "../../core/for-each-bounded.js";
+import type { PartitionId } from "../../core/ids.js";
 import { rangesOfTable } from "../records/derived-key.js";
-import { sweepRange } from "../tables/range-sweep.js";
+import { rangeOfTableLock } from "../records/table-lock.js";
+import { sweepRanges } from "../tables/range-sweep.js";
+import type { DeletedTable } from "../tables/table-definition.js";
 import { tableTask, type Job, type JobContext, type TableTask } from "./runner/job.js";
+import type { TableChanges } from "./table-changes.js";
 import { TableCloser } from "./table-closer.js";
 
 const PARTITION_CONCURRENCY = 8;
 /** How long after a table's deletion other nodes take over its sweep. */
 const TAKE_OVER_MS = 30_000;
 
-export class TableSweeper implements Job<TableTask> {
+interface SweepTask extends TableTask {
+  readonly table: DeletedTable;
+}
+
+export class TableSweeper implements Job<SweepTask> {
   readonly name = "table-sweep";
   readonly owner = "anyNode";
   readonly pollMs = 15_000;
@@ -24,31 +32,45 @@ export class TableSweeper implements Job<TableTask> {
   readonly concurrency = Infinity;
   readonly retry = "backoff";
   readonly #context: JobContext;
+  readonly #changes: TableChanges;
   readonly #closer: TableCloser;
 
-  constructor(context: JobContext) {
+  constructor(context: JobContext, changes: TableChanges) {
     this.#context = context;
+    this.#changes = changes;
     this.#closer = new TableCloser(context.partitions);
   }
 
-  find(): readonly TableTask[] {
-    const { partitions, tables, clock } = this.#context;
+  find(): readonly SweepTask[] {
+    const { tables, clock } = this.#context;
     return tables
       .deleted()
-      .filter(({ deletedAtMs }) => clock.wallMs() - deletedAtMs! > TAKE_OVER_MS)
-      .map((table) => tableTask(table, partitions));
+      .filter(({ deletedAtMs }) => clock.wallMs() - deletedAtMs > TAKE_OVER_MS)
+      .map((table) => this.taskFor(table));
   }
 
-  async run({ tableId }: TableTask): Promise<void> {
+  taskFor(table: DeletedTable): SweepTask {
+    return { ...tableTask(table, this.#context.partitions), table };
+  }
+
+  async run({ table }: SweepTask): Promise<void> {
     const { partitions, tables } = this.#context;
-    const table = tables.byId(tableId);
     // Nothing to do if another node has finished the sweep, or if an unsafe recovery has undone the deletion.
-    if (table?.deletedAtMs === undefined) return;
-    const withRows = await this.#closer.close(table.id);
-    const ranges = rangesOfTable(table.id, table.derived !== undefined);
-    await forEachBounded(withRows, PARTITION_CONCURRENCY, async (partition) => {
-      for (const range of ranges) await sweepRange(partitions, partition, range);
-    });
+    if (!tables.awaitsSweep(table)) return;
+    const withRows = await this.#changes.track(table.name, this.#close(table));
+    if (withRows.length === 0) return;
+    // The lock comes last, because it must outlast the items (F2).
+    const ranges = [...rangesOfTable(table.id, table.hasDerivedData), rangeOfTableLock(table.id)];
+    await forEachBounded(withRows, PARTITION_CONCURRENCY, (partition) =>
+      sweepRanges(partitions, partition, ranges),
+    );
     await tables.forget(table);
+  }
+
+  /** Closes the table and releases its name. Resolves to the partitions that may still have its rows. */
+  async #close(table: DeletedTable): Promise<PartitionId[]> {
+    const withRows = await this.#closer.close(table.id);
+    await this.#context.tables.release(table, { hasRows: withRows.length > 0 });
+    return withRows;
   }
 }

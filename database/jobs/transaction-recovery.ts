@@ -6,6 +6,7 @@
  * also have been the leader, and a partition only gets a new leader when it receives a request.
  */
 import type { NodeId } from "../../core/ids.js";
+import { isTableLock } from "../records/table-lock.js";
 import { decodeLock, type Lock } from "../records/transaction-record.js";
 import { ParticipantClient } from "../transactions/participant-client.js";
 import type { Job, JobContext, Task } from "./runner/job.js";
@@ -47,7 +48,10 @@ export class TransactionRecovery implements Job<PrepareTask> {
     const polls = new Map<string, number>();
     const abandoned: PrepareTask[] = [];
     for (const replica of local.localPartitions())
-      for (const lock of replica.locks().map(decodeLock)) {
+      for (const lock of replica
+        .locks()
+        .filter((value) => !isTableLock(value))
+        .map(decodeLock)) {
         const { partition } = replica;
         const id = `prepare ${lock.index} of partition ${partition}`;
         const count = (this.#polls.get(id) ?? 0) + 1;

@@ -11,7 +11,7 @@ import type { SynchronousIndexes } from "../synchronous-indexes.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
 import type { TableMeter } from "../tables/table-meter.js";
 import type { TableStatistics } from "../tables/table-statistics.js";
-import type { TableDefinition } from "../tables/table-definition.js";
+import type { DeletedTable } from "../tables/table-definition.js";
 import type { Transactions } from "../transactions/transactions.js";
 import type { StructureShape } from "../validation/shape.js";
 import type { OperationTraits, RawInput } from "./traits.js";
@@ -25,7 +25,6 @@ export type Tables = Pick<
   | "usable"
   | "described"
   | "names"
-  | "statusOf"
   | "refresh"
   | "create"
   | "change"
@@ -42,8 +41,8 @@ export interface Services {
   readonly localReads: LocalReads;
   readonly tables: Tables;
   readonly statistics: TableStatistics;
-  /** Starts deleting the rows of a deleted table in the background. */
-  readonly sweepTable: (table: TableDefinition) => void;
+  /** Starts closing a deleted table and deleting its rows in the background. */
+  readonly sweepTable: (table: DeletedTable) => void;
   readonly transactions: Pick<Transactions, "write" | "items">;
   readonly synchronousIndexes: SynchronousIndexes;
   readonly meter: TableMeter;

@@ -3,7 +3,8 @@
 /**
  * - `read` changes nothing, so it can still be rejected after it has run.
  * - `write` changes items. Its operation id makes a retry safe (R11).
- * - `definition` changes a table or its settings. It is audited (W4), and retries are not deduplicated.
+ * - `definition` changes a table or its settings. It is audited (W4), retries are not deduplicated, and the
+ *   response waits briefly for the change to complete (F7).
  */
 export type Effect = "read" | "write" | "definition";
 

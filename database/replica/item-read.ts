@@ -15,6 +15,7 @@ import {
 import { project, type BoundProjection } from "../expressions/expressions.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
 import { sizeOfStored } from "../records/stored-item.js";
+import { refuseLockedTable } from "../records/table-lock.js";
 import { readLastDeletion, refuseClosedTable } from "../records/table-statistics-record.js";
 import {
   claimKey,
@@ -35,13 +36,13 @@ export async function readStoredItems(
   tables: TableLookup,
   slice: TimeSlice,
 ): Promise<Uint8Array> {
-  // Check the locks before reading the items (T14).
+  // Check the locks before reading the items (F2, T14).
+  refuseLockedTable(request.keys[0]!, view);
   const isHeld = request.asksForLocks === true && request.keys.some((key) => view.lockOf(key) !== undefined);
   if (isHeld) return NO_BYTES;
   const stored =
     request.keys.length === 1 ? [await view.get(request.keys[0]!)] : await view.getMany(request.keys);
-  // Check for a deleted table only if an item is missing. If all were found, the table has not been swept, so no new
-  // table can have its name yet (F2).
+  // A closed table without a lock has no items left, so read its record only if an item is missing (F2).
   if (stored.includes(undefined)) refuseClosedTable(await view.get(tableRecordKey(request.keys)));
   const shown = new ItemProjector(stored, request, tables, slice);
   return encodeFoundItems(shown.now() ?? (await shown.later()));
@@ -54,6 +55,7 @@ export function readCachedItems(
   tables: TableLookup,
   slice: TimeSlice,
 ): readonly (FoundItem | undefined)[] | undefined {
+  refuseLockedTable(request.keys[0]!, view);
   const stored = view.getMany(request.keys);
   if (stored?.includes(undefined)) {
     const records = view.getMany([tableRecordKey(request.keys)]);
@@ -79,6 +81,7 @@ export async function readVersionedItems(
   slice: TimeSlice,
 ): Promise<Uint8Array> {
   const { keys, showsItems } = request;
+  for (const key of keys) refuseLockedTable(key, view);
   const locks = keys.map((key) => view.lockOf(key));
   const stored = await view.getVersions(keys);
   const values = stored.map((row) => row?.value);

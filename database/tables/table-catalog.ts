@@ -3,8 +3,9 @@
  * machine by id. Either is a single map access, because records are decoded when they change rather than when they are
  * read.
  *
- * A table becomes ACTIVE once every reachable member is known to have its definition, so that a write never reaches a
- * leader that does not know the table's local indexes.
+ * A deleted table keeps its record, as DELETING, until every partition has closed it. CreateTable can take the record
+ * over before that, but the new table stays CREATING until then (F1). A closed table whose rows are still being swept
+ * has only a small record under its id.
  */
 import { TableKeyring, type Notes } from "../../access/sealing/table-keyring.js";
 import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
@@ -18,10 +19,17 @@ import {
   type SystemGroup,
 } from "../../replication/system-group/system-group.js";
 import { derivedDataOf, skipDerivedIds } from "./derived-data.js";
-import type { TableDefinition, TableProperties } from "./table-definition.js";
-import { decodeTable, encodeTable } from "./table-record.js";
+import {
+  statusOf,
+  unclosedTable,
+  type DeletedTable,
+  type TableDefinition,
+  type TableProperties,
+} from "./table-definition.js";
+import { decodeDeletedTable, decodeTable, encodeDeletedTable, encodeTable } from "./table-record.js";
 
 const TABLE_PREFIX = "table/";
+const CLOSED_PREFIX = "closed-table/";
 /** Key of the counter that assigns table ids. */
 const TABLE_ID_KEY = "table-id";
 /** A change fails after conflicting this many times in a row with other changes to the same table. */
@@ -36,8 +44,6 @@ const TABLE_IDS_SKIPPED = 10_000;
  * have made to one table.
  */
 const REVISIONS_SKIPPED = 10_000;
-
-export type TableStatus = "CREATING" | "UPDATING" | "ACTIVE" | "DELETING";
 
 /** A definition with the version of the record that holds it. */
 export interface CatalogEntry {
@@ -136,15 +142,12 @@ export class TableCatalog implements TableLookup {
   }
 
   /**
-   * Returns the table for an item request. Throws ResourceNotFoundException if it is missing or deleted.
-   *
-   * This deliberately does not require every member to have the definition. A member that rejoins briefly lacks the
-   * latest definitions, and that must not make live tables disappear. If the partition's leader lacks the definition,
-   * the leader reports that itself.
+   * Returns the table for an item request. Throws ResourceNotFoundException unless it is ACTIVE. Other members may not
+   * have the definition yet; a partition's leader that lacks it makes the request wait.
    */
   usable(name: string): TableDefinition {
     const entry = this.#byName.get(name);
-    if (entry === undefined || entry.table.deletedAtMs !== undefined) {
+    if (entry === undefined || statusOf(entry.table) !== "ACTIVE") {
       throw new CoveyError("ResourceNotFoundException", "Requested resource not found");
     }
     return entry.table;
@@ -162,12 +165,6 @@ export class TableCatalog implements TableLookup {
     return entry;
   }
 
-  statusOf(entry: CatalogEntry): TableStatus {
-    if (entry.table.deletedAtMs !== undefined) return "DELETING";
-    if (this.#group.versionEverywhere() >= entry.version) return "ACTIVE";
-    return entry.table.revision === 1 ? "CREATING" : "UPDATING";
-  }
-
   /**
    * Returns the sorted table names, including tables that are being deleted. If this node has no catalog yet (it is
    * new, lost its store or restarted during a transfer), waits for one first. Otherwise it uses the local copy, which
@@ -183,10 +180,14 @@ export class TableCatalog implements TableLookup {
   }
 
   /** Returns the deleted tables whose rows have not been swept yet. */
-  deleted(): readonly TableDefinition[] {
-    return [...this.#byName.values()]
-      .map((entry) => entry.table)
-      .filter((table) => table.deletedAtMs !== undefined);
+  deleted(): readonly DeletedTable[] {
+    const unclosed = [...this.#byName.values()].flatMap(({ table }) => unclosedTable(table) ?? []);
+    return [...unclosed, ...this.#group.list(CLOSED_PREFIX).map(decodeDeletedTable)];
+  }
+
+  /** Whether `deleted` includes this table. */
+  awaitsSweep(table: DeletedTable): boolean {
+    return this.#entryHeldBy(table) !== undefined || this.#group.get(CLOSED_PREFIX + table.id) !== undefined;
   }
 
   /** Returns the tables with active TTL. */
@@ -208,20 +209,32 @@ export class TableCatalog implements TableLookup {
     await this.#group.refresh();
   }
 
-  /** Creates a table with a new id. The table may already have been deleted by the time this resolves. */
-  async create(table: TableProperties): Promise<void> {
+  /** Waits briefly until the other reachable members have every change that this node has. Never rejects. */
+  untilEverywhere(): Promise<void> {
+    return this.#group.untilEverywhere();
+  }
+
+  /**
+   * Creates a table with a new id. Resolves to the DELETING table that it replaces, if any. The new table may already
+   * have been deleted by then.
+   */
+  async create(table: TableProperties): Promise<DeletedTable | undefined> {
     const { name } = table;
     const { secrets, newKey } = this.#sealing ?? {};
     const keys = newKey && { keyring: TableKeyring.create({ table, secrets }, newKey) };
-    const value = encodeTable({ ...this.#markRepaired(table), ...keys });
+    let replaces: DeletedTable | undefined;
     await this.#attempt(name, async () => {
-      if (this.#byName.has(name)) {
+      const old = this.#byName.get(name);
+      if (old !== undefined && old.table.deletedAtMs === undefined) {
         throw new CoveyError("ResourceInUseException", `Table already exists: ${name}`);
       }
+      replaces = old && unclosedTable(old.table);
+      const value = encodeTable({ ...this.#markRepaired(table), ...keys, ...(replaces && { replaces }) });
       return await this.#group.compareAndSet([
-        { key: TABLE_PREFIX + name, expectedVersion: 0, value, numberedBy: TABLE_ID_KEY },
+        { key: TABLE_PREFIX + name, expectedVersion: old?.version ?? 0, value, numberedBy: TABLE_ID_KEY },
       ]);
     });
+    return replaces;
   }
 
   /**
@@ -268,15 +281,41 @@ export class TableCatalog implements TableLookup {
     });
   }
 
-  /** Removes a table whose rows have been swept. Does nothing if another node has already removed it. */
-  async forget(table: TableDefinition): Promise<void> {
-    await this.#attempt(table.name, async () => {
-      const entry = this.#byName.get(table.name);
-      if (entry?.table.id !== table.id) return this.#group.version;
+  /**
+   * Records that every partition has closed a deleted table. The table disappears, and its successor, if any, becomes
+   * ACTIVE. If it has rows, `deleted` lists it until `forget` is called. Does nothing if another node has done this.
+   */
+  async release(deleted: DeletedTable, { hasRows }: { readonly hasRows: boolean }): Promise<void> {
+    const { name, id } = deleted;
+    await this.#attempt(name, async () => {
+      const entry = this.#entryHeldBy(deleted);
+      if (entry === undefined) return this.#group.version;
+      const { replaces, ...successor } = entry.table;
+      const closed = { key: CLOSED_PREFIX + id, expectedVersion: 0, value: encodeDeletedTable(deleted) };
       return await this.#group.compareAndSet([
-        { key: TABLE_PREFIX + table.name, expectedVersion: entry.version },
+        {
+          key: TABLE_PREFIX + name,
+          expectedVersion: entry.version,
+          value: replaces && encodeTable(successor),
+        },
+        ...(hasRows ? [closed] : []),
       ]);
     });
+  }
+
+  /** Removes a released table whose rows have been swept. Does nothing if another node has already removed it. */
+  async forget({ name, id }: DeletedTable): Promise<void> {
+    await this.#attempt(name, async () => {
+      const record = this.#group.get(CLOSED_PREFIX + id);
+      if (record === undefined) return this.#group.version;
+      return await this.#group.compareAndSet([{ key: record.key, expectedVersion: record.version }]);
+    });
+  }
+
+  /** Returns the entry under a deleted table's name, if the table has not been released yet. */
+  #entryHeldBy({ name, id }: DeletedTable): CatalogEntry | undefined {
+    const entry = this.#byName.get(name);
+    return entry !== undefined && unclosedTable(entry.table)?.id === id ? entry : undefined;
   }
 
   /**
@@ -290,8 +329,8 @@ export class TableCatalog implements TableLookup {
   }
 
   #refuseWhileChanging(entry: CatalogEntry): void {
-    const status = this.statusOf(entry);
-    if (status !== "CREATING" && status !== "DELETING") return;
+    const status = statusOf(entry.table);
+    if (status === "ACTIVE") return;
     throw new CoveyError(
       "ResourceInUseException",
       "Attempt to change a resource which is still in use: Table is being " +

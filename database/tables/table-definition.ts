@@ -27,6 +27,16 @@ export interface ResourcePolicy {
   readonly revisionId: string;
 }
 
+/** What must be known to close a deleted table and sweep its rows. */
+export interface DeletedTable {
+  readonly name: string;
+  readonly id: number;
+  readonly deletedAtMs: number;
+  readonly hasDerivedData: boolean;
+}
+
+export type TableStatus = "CREATING" | "UPDATING" | "ACTIVE" | "DELETING";
+
 export const TABLE_POLICY = "table";
 
 export interface TableDefinition {
@@ -38,8 +48,10 @@ export interface TableDefinition {
   readonly createdAtMs: number;
   /** Starts at 1 and increases with every change. */
   readonly revision: number;
-  /** Set by DeleteTable. The record is removed once all rows have been deleted. */
+  /** Set by DeleteTable. The record is removed once every partition has closed the table. */
   readonly deletedAtMs?: number;
+  /** The previous table with this name, until every partition has closed it. This table serves no items before (F1). */
+  readonly replaces?: DeletedTable;
   readonly key: KeySchema;
   /** The attribute definitions in request order, which DescribeTable returns. */
   readonly attributes: readonly KeyAttribute[];
@@ -52,8 +64,7 @@ export interface TableDefinition {
   /** Zero with PAY_PER_REQUEST. */
   readonly throughput: Throughput;
   /**
-   * The throughput before the UpdateTable that created `atRevision`. DescribeTable shows it until every member has that
-   * revision.
+   * The throughput before the UpdateTable that created `atRevision`. The response to that request shows it.
    */
   readonly replacedThroughput?: Throughput & { readonly atRevision: number };
   readonly onDemandThroughput?: OnDemandThroughput;
@@ -72,6 +83,20 @@ export interface TableDefinition {
   readonly tags: readonly Tag[];
   /** The table's policy is keyed by TABLE_POLICY, and each stream's policy by its label. */
   readonly policies?: Readonly<Record<string, ResourcePolicy>>;
+}
+
+/** Returns the status that DescribeTable shows. UPDATING appears only in the response to UpdateTable. */
+export function statusOf({ deletedAtMs, replaces }: TableDefinition): TableStatus {
+  if (deletedAtMs !== undefined) return "DELETING";
+  return replaces === undefined ? "ACTIVE" : "CREATING";
+}
+
+/** Returns the deleted table with this table's name that partitions may not have closed yet: itself or its predecessor. */
+export function unclosedTable(table: TableDefinition): DeletedTable | undefined {
+  const { name, id, deletedAtMs, derived, replaces } = table;
+  return deletedAtMs === undefined
+    ? replaces
+    : { name, id, deletedAtMs, hasDerivedData: derived !== undefined };
 }
 
 /** The names of the table's key attributes. */

@@ -3,7 +3,6 @@ import type { ItemStats } from "../records/table-statistics-record.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
 import type { DatabaseConfig } from "../database-config.js";
 import { derivedDataOf, latestStream, type GlobalIndex, type TableStream } from "./derived-data.js";
-import type { TableStatus } from "./table-catalog.js";
 import {
   warmThroughputOf,
   type Capacity,
@@ -15,6 +14,7 @@ import {
   type LocalIndex,
   type TableProperties,
   type TableIndex,
+  type TableStatus,
 } from "./table-definition.js";
 
 export function tableArn(config: DatabaseConfig, name: string): string {
@@ -74,10 +74,7 @@ export function describeTable(
   };
 }
 
-/**
- * Returns the throughput to report for a table or index. The old value is shown until an update has reached all
- * members.
- */
+/** Returns the throughput to report for a table or index. The response to UpdateTable shows the old value. */
 function shownThroughput(
   table: TableProperties,
   { replacedThroughput: replaced, throughput }: Pick<TableProperties, "replacedThroughput" | "throughput">,

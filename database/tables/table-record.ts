@@ -6,7 +6,7 @@
 import { z } from "zod";
 import type { StoredKeys } from "../../access/sealing/table-keyring.js";
 import { NUMBER_BYTES, parseRecord, type SystemRecord } from "../../replication/system-group/system-group.js";
-import type { TableDefinition, TableProperties } from "./table-definition.js";
+import type { DeletedTable, TableDefinition, TableProperties } from "./table-definition.js";
 
 /** A table definition in its JSON form. */
 export type StoredTable = Omit<TableDefinition, "keyring"> & { readonly keyring?: StoredKeys };
@@ -58,12 +58,20 @@ const derived = z.looseObject({
   expiry: z.looseObject({ id: z.number(), state, attribute: z.string() }).exactOptional(),
 });
 
+const deletedSchema = z.looseObject({
+  name: z.string(),
+  id: z.number(),
+  deletedAtMs: z.number(),
+  hasDerivedData: z.boolean(),
+});
+
 const propertiesSchema = z.looseObject({
   name: z.string(),
   uuid: z.string(),
   createdAtMs: z.number(),
   revision: z.number(),
   deletedAtMs: optionalNumber,
+  replaces: deletedSchema.exactOptional(),
   key: z.looseObject({ partition: attribute, sort: attribute.exactOptional() }),
   attributes: z.array(attribute),
   localIndexes: z.array(index.extend({ sort: attribute })),
@@ -97,4 +105,13 @@ export function decodeTable({ key, value }: Pick<SystemRecord, "key" | "value">)
   if (value[0] === OPENING_BRACE) return parseRecord(tableSchema, { key, value });
   const properties = parseRecord(propertiesSchema, { key, value: value.subarray(NUMBER_BYTES) });
   return { ...properties, id: Buffer.from(value.subarray(0, NUMBER_BYTES)).readUIntBE(0, NUMBER_BYTES) };
+}
+
+export function encodeDeletedTable(table: DeletedTable): Uint8Array {
+  return Buffer.from(JSON.stringify(table), "utf8");
+}
+
+/** Decodes the record of a table that is waiting to be swept. Throws FormatError if it is invalid. */
+export function decodeDeletedTable(record: SystemRecord): DeletedTable {
+  return parseRecord(deletedSchema, record);
 }

@@ -1,12 +1,13 @@
 /**
  * Computes a table's item count and size. Each partition keeps exact numbers for its share
- * (`table-statistics-record.ts`). The sum is cached for a few seconds, so frequent DescribeTable calls stay cheap.
- * (DynamoDB updates these numbers only every six hours.)
+ * (`table-statistics-record.ts`). A node that must ask other nodes caches the sum for a few seconds, so frequent
+ * DescribeTable calls stay cheap. (DynamoDB updates these numbers only every six hours.)
  */
 import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import { forEachBounded } from "../../core/for-each-bounded.js";
+import type { LocalPartitions } from "../../replication/local-partitions.js";
 import type { Partitions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
 import { decodeStats } from "../commands/read-result.js";
@@ -27,24 +28,31 @@ interface Sums {
 
 export class TableStatistics {
   readonly #partitions: Partitions;
+  readonly #local: LocalPartitions;
   readonly #clock: Clock;
   readonly #sums = new BoundedMap<number, Sums>(TABLES_MAX);
 
-  constructor(partitions: Partitions, clock: Clock) {
+  constructor(partitions: Partitions, local: LocalPartitions, clock: Clock) {
+    this.#local = local;
     this.#partitions = partitions;
     this.#clock = clock;
   }
 
   /** Returns the stats keyed by index id, with 0 for the table. Partitions that cannot be read count as empty. */
   async of(table: TableDefinition): Promise<ReadonlyMap<number, ItemStats>> {
-    // A single partition, as in `covey dev`, takes one read, and tests expect the count to be exact.
-    if (this.#partitions.partitionCount === 1) return await this.#sum(table);
+    if (this.#hasAllPartitions()) return await this.#sum(table);
     const nowMs = this.#clock.monotonicMs();
     const known = this.#sums.get(table.id);
     if (known !== undefined && nowMs - known.askedAtMs < FRESH_MS) return await known.stats;
     const stats = this.#sum(table);
     this.#sums.set(table.id, { stats, askedAtMs: nowMs });
     return await stats;
+  }
+
+  #hasAllPartitions(): boolean {
+    for (let partition = 0; partition < this.#partitions.partitionCount; partition++)
+      if (this.#local.localPartition(partition) === undefined) return false;
+    return true;
   }
 
   async #sum(table: TableDefinition): Promise<ReadonlyMap<number, ItemStats>> {

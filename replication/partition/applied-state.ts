@@ -64,7 +64,7 @@ export class AppliedState {
   constructor(options: AppliedStateOptions) {
     this.#options = options;
     this.view = partitionView(options.context.store, options.family, options.locks);
-    this.cachedView = cachedView(options.context.store.cache, options.family);
+    this.cachedView = cachedView(options.context.store.cache, options.family, options.locks);
     this.#appliedIndex = options.index;
     this.#visibleIndex = options.index;
   }
@@ -226,7 +226,7 @@ export function partitionView(store: Reader, family: Family, locks = new Locks()
 }
 
 /** Like `partitionView`, for cached rows. */
-function cachedView(cache: RowCache, family: Family): CachedView {
+function cachedView(cache: RowCache, family: Family, locks: Locks): CachedView {
   return {
     getMany: (keys) => {
       const values = cache.getMany(family, keys);
@@ -236,6 +236,7 @@ function cachedView(cache: RowCache, family: Family): CachedView {
       const rows = cache.scan(family, range);
       return rows === MISS ? undefined : rows.map(bareRow);
     },
+    lockOf: (itemKey) => locks.of(itemKey),
     lend: (read) => cache.lend(read),
   };
 }

@@ -12,6 +12,8 @@ import { decodeOutcome, encodeChanges, readAll, readRecord } from "./system-mach
 
 /** How long a caller waits for this node's copy to catch up. */
 const FOLLOW_MS = 10_000;
+/** How long a caller waits for the other members' copies. */
+const PEERS_FOLLOW_MS = 500;
 
 /** Changed records by key. Undefined marks a deleted record. */
 type Changes = Map<string, SystemRecord | undefined>;
@@ -29,6 +31,8 @@ export class SystemGroupFollower implements SystemGroup {
   readonly #replication: ReplicationDriver;
   readonly #records = new Map<string, SystemRecord>();
   readonly #listeners = new Set<(keys: readonly string[]) => void>();
+  /** For each peer that `untilEverywhere` gave up on, the version that it had not applied in time. */
+  readonly #missed = new Map<NodeId, LogIndex>();
   #waiters: { readonly version: LogIndex; readonly resolve: () => void }[] = [];
   #version: LogIndex = 0;
   /** True if a transfer invalidated the last read. The version must not advance until everything has been reloaded. */
@@ -80,12 +84,23 @@ export class SystemGroupFollower implements SystemGroup {
     if (!(await this.#reach(version))) throw new CoveyError("ServiceUnavailable", notApplied(version));
   }
 
-  versionEverywhere(): number {
-    let lowest = this.#version;
-    const partition = this.#replication.systemPartition;
-    for (const peer of this.#options.peers())
-      lowest = Math.min(lowest, this.#replication.appliedBy(peer, partition));
-    return lowest;
+  untilEverywhere(): Promise<void> {
+    const version = this.#version;
+    if (this.#peersToAwait(version).length === 0) return Promise.resolve();
+    return new Promise((resolve) => {
+      const finish = (): void => {
+        cancel();
+        unsubscribe();
+        resolve();
+      };
+      const cancel = this.#options.clock.after(PEERS_FOLLOW_MS, () => {
+        for (const peer of this.#peersToAwait(version)) this.#missed.set(peer, version);
+        finish();
+      });
+      const unsubscribe = this.#replication.onPeerChange(() => {
+        if (this.#peersToAwait(version).length === 0) finish();
+      });
+    });
   }
 
   onChange(listener: (keys: readonly string[]) => void): () => void {
@@ -128,6 +143,14 @@ export class SystemGroupFollower implements SystemGroup {
       if (found !== undefined) changes.set(found.key, found.record);
     }
     return changes;
+  }
+
+  /** Returns the reachable peers that lack `version`, except those that still lack a version that they missed. */
+  #peersToAwait(version: LogIndex): NodeId[] {
+    return [...this.#options.peers()].filter((peer) => {
+      const applied = this.#replication.appliedBy(peer, this.#replication.systemPartition);
+      return applied < version && applied >= (this.#missed.get(peer) ?? 0);
+    });
   }
 
   /** Resolves to false if this copy does not reach `version` in time. */

@@ -67,8 +67,11 @@ export interface SystemGroup {
   compareAndSet(changes: readonly SystemChange[]): Promise<number | undefined>;
   /** Resolves when this node's copy reflects everything committed before the call. */
   refresh(): Promise<void>;
-  /** Returns the highest version that every reachable member is known to have applied. */
-  versionEverywhere(): number;
+  /**
+   * Resolves when every reachable member has applied the version that this node's copy has now. A member that takes
+   * more than half a second is skipped, also by later calls, until it has caught up. Never rejects.
+   */
+  untilEverywhere(): Promise<void>;
   /** Calls `listener` after each change to this node's copy. Returns a function that unsubscribes it. */
   onChange(listener: (keys: readonly string[]) => void): () => void;
 }

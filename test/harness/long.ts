@@ -45,6 +45,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "runs transactions while nodes are killed, including a two-minute bank workload",
     command: endToEnd("transactions"),
   },
+  tables: {
+    summary: "deletes a table and creates it again through another node, 500 times",
+    command: endToEnd("api/many-tables.test.ts"),
+  },
   handoff: {
     summary: "keeps a replica away for a minute under full load and times its recovery",
     command: endToEnd("faults/handoff.test.ts"),

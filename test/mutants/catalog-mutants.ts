@@ -1,6 +1,7 @@
 /** Mutants of stale catalog detection. Each breaks part of the rules F1 to F5. */
 import type { Mutant } from "./mutant.js";
 
+const CATALOG = "database/tables/table-catalog.ts";
 const ITEM_READ = "database/replica/item-read.ts";
 const PAGE_READ = "database/replica/page-read.ts";
 const STALE = "database/operations/stale-catalog.ts";
@@ -14,10 +15,30 @@ function mutant(rule: string, name: string, file: string, from: string, to = "")
 export const CATALOG_MUTANTS: readonly Mutant[] = [
   mutant(
     "F1",
-    "a table's name is free before its partitions have closed it",
+    "a table is released before its partitions have closed it",
     "database/jobs/table-sweeper.ts",
     "const withRows = await this.#closer.close(table.id);",
-    "await tables.forget(table);\nconst withRows = await this.#closer.close(table.id);",
+    "await this.#context.tables.release(table, { hasRows: true });\nconst withRows = await this.#closer.close(table.id);",
+  ),
+  mutant(
+    "F1",
+    "a new table serves requests before its predecessor is closed",
+    CATALOG,
+    'statusOf(entry.table) !== "ACTIVE"',
+    'statusOf(entry.table) === "DELETING"',
+  ),
+  mutant("F1", "a table that is DELETING keeps its name", CATALOG, " && old.table.deletedAtMs === undefined"),
+  mutant(
+    "F2",
+    "a closed table's items are not locked until they are swept",
+    "database/machine.ts",
+    "if (hasItems) effects.push(tableLock(tableId));",
+  ),
+  mutant(
+    "F2",
+    "TransactGetItems ignores that the table is locked",
+    ITEM_READ,
+    "for (const key of keys) refuseLockedTable(key, view);",
   ),
   mutant(
     "F2",

@@ -49,7 +49,7 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: SCHEMA_CHANGER,
-        from: "    await this.#everywhere((partition) => untilDelivered(partitions, partition, doneAt[partition]!, pause));\n",
+        from: "      await this.#everywhere((partition) => untilDelivered(partitions, partition, doneAt[partition]!, pause));\n",
         to: "    doneAt.length = 0;\n",
       },
     ],

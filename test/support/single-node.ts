@@ -103,8 +103,6 @@ export class ManualClock implements Clock {
 /** An in-memory system group with one member. Like the real one, it applies changes sequentially and asynchronously. */
 export class LocalSystemGroup implements SystemGroup {
   version = 0;
-  /** Overrides the result of `versionEverywhere`, which defaults to the latest version. */
-  knownEverywhere: number | undefined;
   readonly #machine = new SystemMachine();
   readonly #store = new MemoryStore({ partitionCount: 1 });
   readonly #records = new Map<string, SystemRecord>();
@@ -131,8 +129,8 @@ export class LocalSystemGroup implements SystemGroup {
     await this.#last;
   }
 
-  versionEverywhere(): number {
-    return this.knownEverywhere ?? this.version;
+  untilEverywhere(): Promise<void> {
+    return Promise.resolve();
   }
 
   onChange(listener: (keys: readonly string[]) => void): () => void {
@@ -293,6 +291,7 @@ export class LocalPartitions implements Partitions, Replicas {
     return {
       getMany: (keys) => unlessMissed(cache.getMany(partition, keys)),
       scan: (range) => unlessMissed(cache.scan(partition, range)),
+      lockOf: (itemKey) => this.#views[partition]!.lockOf(itemKey),
       lend: (read) => cache.lend(read),
     };
   }

@@ -29,7 +29,10 @@ export class Backfill {
     this.#options = options;
   }
 
-  /** Resumes the partition's backfill, and resolves to the position of its last backfill entry. */
+  /**
+   * Resumes the partition's backfill. Resolves to the position of its last backfill entry, or to POSITION_NONE if the
+   * partition has no items and so no rows to deliver.
+   */
   async run(partition: PartitionId): Promise<Position> {
     const { partitions, tableId, derivedId, isWanted, pause } = this.#options;
     const state = encodeReadRequest({ kind: "derived", tableId, derivedId });
@@ -53,6 +56,7 @@ export class Backfill {
       const result = decodeBackfillResult(await partitions.write(partition, command, REPEATABLE));
       switch (result.kind) {
         case "backfilled":
+          if (after === undefined && keys.length === 0) return POSITION_NONE;
           if (isLast && result.count === keys.length) return result.position;
           after = keys[result.count - 1];
           pace.accepted(result.count);

@@ -19,7 +19,7 @@ import {
 } from "../../records/derived-key.js";
 import { rangeOfPrefix, type KeyRange } from "../../records/record-key.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
-import { sweepRange } from "../../tables/range-sweep.js";
+import { sweepRanges } from "../../tables/range-sweep.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 
 /**
@@ -59,8 +59,8 @@ export async function sweepDerivedData(
     rangeOfPrefix(backfillKey(tableId, derivedId)),
   ];
   const last = rangesOf(lastId);
-  for (const [i, { gte }] of rangesOf(id).entries())
-    await sweepRange(partitions, partition, { gte, lt: last[i]!.lt });
+  const ranges = rangesOf(id).map(({ gte }, i) => ({ gte, lt: last[i]!.lt }));
+  await sweepRanges(partitions, partition, ranges);
 }
 
 /** Resolves once the partition has delivered everything in its outbox up to `position`. */

@@ -19,6 +19,7 @@ import {
   type JobHandle,
   type TableTask,
 } from "../runner/job.js";
+import type { TableChanges } from "../table-changes.js";
 import { Backfill } from "./backfill.js";
 import type { IndexRepair } from "./index-repair.js";
 import { adoptEverywhere, forEachPartition, sweepDerivedData, untilDelivered } from "./partition-steps.js";
@@ -38,11 +39,13 @@ export class SchemaChanger implements Job<TableTask> {
   readonly retry = "backoff";
   readonly #context: JobContext;
   readonly #repair: Pick<IndexRepair, "repairIfNeeded">;
+  readonly #changes: TableChanges;
   /** The progress of each table at the previous poll and at the current one, by table id. */
   #progressBefore = new Map<number, string>();
   #progressNow = new Map<number, string>();
 
-  constructor(context: JobContext, repair: Pick<IndexRepair, "repairIfNeeded">) {
+  constructor(context: JobContext, repair: Pick<IndexRepair, "repairIfNeeded">, changes: TableChanges) {
+    this.#changes = changes;
     this.#context = context;
     this.#repair = repair;
   }
@@ -78,6 +81,11 @@ export class SchemaChanger implements Job<TableTask> {
   }
 
   async run({ tableId }: TableTask, attempt: Attempt): Promise<void> {
+    const table = this.#context.tables.byId(tableId);
+    if (table !== undefined) await this.#changes.track(table.name, this.#finish(tableId, attempt));
+  }
+
+  async #finish(tableId: number, attempt: Attempt): Promise<void> {
     for (;;) {
       const table = this.#context.tables.byId(tableId);
       if (table === undefined || !hasWork(table)) return;
@@ -117,7 +125,9 @@ export class SchemaChanger implements Job<TableTask> {
     const backfill = new Backfill({ partitions, tableId: table.id, derivedId: id, isWanted, pause });
     const doneAt = await this.#everywhere((partition) => backfill.run(partition));
     if (!isWanted()) return false;
-    await this.#everywhere((partition) => untilDelivered(partitions, partition, doneAt[partition]!, pause));
+    // Expiry rows do not go through the outbox.
+    if (id !== derivedDataOf(table).expiry?.id)
+      await this.#everywhere((partition) => untilDelivered(partitions, partition, doneAt[partition]!, pause));
     while (isWanted() && this.#repair.repairIfNeeded(tables.byId(table.id)!)) await pause(REPAIR_POLL_MS);
     return isWanted();
   }

@@ -107,6 +107,9 @@ export function partitionTask(partition: PartitionId): Task {
 }
 
 /** Creates the task for a table. Table ids are mapped to partitions, which spreads the tasks over the nodes. */
-export function tableTask({ id, name }: TableDefinition, { partitionCount }: Partitions): TableTask {
+export function tableTask(
+  { id, name }: Pick<TableDefinition, "id" | "name">,
+  { partitionCount }: Partitions,
+): TableTask {
   return { id: `table ${name} (id ${id})`, partition: id % partitionCount, tableId: id };
 }

@@ -4,8 +4,8 @@
  * catalog through this class, which reauthorizes the request if the catalog has changed.
  */
 import type { Authorize } from "../../../access/permission.js";
-import type { CatalogEntry, TableStatus } from "../../tables/table-catalog.js";
-import type { TableProperties, TableDefinition } from "../../tables/table-definition.js";
+import type { CatalogEntry } from "../../tables/table-catalog.js";
+import type { DeletedTable, TableProperties, TableDefinition } from "../../tables/table-definition.js";
 import type { OperationPermission, Tables } from "../operation.js";
 
 export class AuthorizedTables implements Tables {
@@ -57,15 +57,11 @@ export class AuthorizedTables implements Tables {
     return this.#checked().names();
   }
 
-  statusOf(entry: CatalogEntry): TableStatus {
-    return this.#tables.statusOf(entry);
-  }
-
   refresh(): Promise<void> {
     return this.#tables.refresh();
   }
 
-  create(table: TableProperties): Promise<void> {
+  create(table: TableProperties): Promise<DeletedTable | undefined> {
     return this.#checked().create(table);
   }
 

@@ -6,7 +6,7 @@ import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { streamPermission } from "../permissions/table-permissions.js";
-import type { Operation, Services } from "../operation.js";
+import type { Operation } from "../operation.js";
 import { FIRST_SEQUENCE_NUMBER, LAST_SEQUENCE_NUMBER } from "./sequence-number.js";
 import { SHARD_ID, shardId, streamOfArn } from "./stream-lookup.js";
 
@@ -74,7 +74,7 @@ export const describeStream: Operation<DescribeStreamRequest> = {
     const description = {
       StreamArn: arn,
       StreamLabel: streamLabel(stream),
-      StreamStatus: statusOf(table, stream, services),
+      StreamStatus: statusOf(table, stream),
       StreamViewType: stream.view,
       CreationRequestDateTime: seconds(stream.createdAtMs),
       TableName: table.name,
@@ -86,13 +86,9 @@ export const describeStream: Operation<DescribeStreamRequest> = {
   },
 };
 
-/**
- * Returns the stream's status. It stays ENABLING or DISABLING until every node knows about the change and every
- * partition has applied it.
- */
-function statusOf(table: TableDefinition, stream: TableStream, { tables }: Services): string {
-  const isKnown = tables.statusOf(tables.described(table.name)) === "ACTIVE";
-  const isDone = isKnown && isStreamSettled(derivedDataOf(table), stream);
+/** Returns the stream's status. It stays ENABLING or DISABLING until every partition has adopted the change. */
+function statusOf(table: TableDefinition, stream: TableStream): string {
+  const isDone = isStreamSettled(derivedDataOf(table), stream);
   if (stream.disabledAtMs === undefined) return isDone ? "ENABLED" : "ENABLING";
   return isDone ? "DISABLED" : "DISABLING";
 }

@@ -92,7 +92,9 @@ export const createTable: Operation<CreateTableRequest> = {
     }
     const policy = json && (await boundPolicy(json, services));
     const table = definitionOf(request, { name, mode, keys, derived, tags, policy, services });
-    await services.tables.create(table);
+    const replaced = await services.tables.create(table);
+    // Close the old table from here as well, because the node that deleted it may be down.
+    if (replaced !== undefined) services.sweepTable(replaced);
     return jsonResponse({ TableDescription: describeTable(services.config, table, "CREATING") });
   },
 };

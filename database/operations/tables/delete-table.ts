@@ -1,6 +1,7 @@
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
+import { unclosedTable } from "../../tables/table-definition.js";
 import { describeTable } from "../../tables/table-description.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
@@ -45,7 +46,7 @@ export const deleteTable: Operation<{ readonly TableName: string }> = {
     });
     const described = Object.entries(describeTable(services.config, table, "DELETING"));
     const description = Object.fromEntries(described.filter(([member]) => !OMITTED.has(member)));
-    services.sweepTable(table);
+    services.sweepTable(unclosedTable(table)!);
     return jsonResponse({ TableDescription: description });
   },
 };

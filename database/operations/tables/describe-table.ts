@@ -1,4 +1,5 @@
 import { jsonResponse } from "../../responses/json-bytes.js";
+import { statusOf } from "../../tables/table-definition.js";
 import { describeTable as description } from "../../tables/table-description.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
@@ -18,9 +19,8 @@ export const describeTable: Operation<{ readonly TableName: string }> = {
   permissions: onTable("dynamodb:DescribeTable"),
 
   async run(request, _context, services) {
-    const entry = services.tables.described(request.TableName);
-    const stats = await services.statistics.of(entry.table);
-    const status = services.tables.statusOf(entry);
-    return jsonResponse({ Table: description(services.config, entry.table, status, stats) });
+    const { table } = services.tables.described(request.TableName);
+    const stats = await services.statistics.of(table);
+    return jsonResponse({ Table: description(services.config, table, statusOf(table), stats) });
   },
 };

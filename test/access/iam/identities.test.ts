@@ -34,7 +34,7 @@ function lagging(group: SystemGroup, afterRefresh?: () => Promise<unknown>): Sys
     },
     get: (key) => group.get(key),
     list: (prefix) => group.list(prefix),
-    versionEverywhere: () => version,
+    untilEverywhere: () => Promise.resolve(),
     compareAndSet: (changes) => group.compareAndSet(changes).finally(catchUp),
     async refresh() {
       catchUp();

@@ -52,7 +52,7 @@ function staleCoordinator(): (
     get: (key) => group.get(key),
     list: (prefix) => group.list(prefix),
     compareAndSet: (changes) => group.compareAndSet(changes),
-    versionEverywhere: () => group.version,
+    untilEverywhere: () => Promise.resolve(),
     onChange: (one) => ((listener = one), () => undefined),
     refresh: async () => {
       refreshes++;

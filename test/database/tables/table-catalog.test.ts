@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import { throttled } from "../../../core/errors.js";
 import { addStream, derivedDataOf, withDerivedData } from "../../../database/tables/derived-data.js";
 import { TableCatalog } from "../../../database/tables/table-catalog.js";
+import { unclosedTable } from "../../../database/tables/table-definition.js";
 import { TableCloser } from "../../../database/jobs/table-closer.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
@@ -86,16 +87,16 @@ describe("the table catalog", () => {
     expect(attempts.map(({ status }) => status).sort()).toEqual(["fulfilled", "rejected", "rejected"]);
   });
 
-  it("forgets a deleted table although its record changes at that moment", async () => {
+  it("releases a deleted table although its record changes at that moment", async () => {
     await createTable(node, "abc", "id:S");
-    const table = node.tables.usable("abc");
+    const { table } = await node.tables.change("abc", (old) => ({ ...old.table, deletedAtMs: 1 }));
     const { value, version } = node.group.get("table/abc")!;
     const compareAndSet = node.group.compareAndSet.bind(node.group);
     const writes = vi.spyOn(node.group, "compareAndSet").mockImplementationOnce(async (changes) => {
       await compareAndSet([{ key: "table/abc", expectedVersion: version, value }]);
       return await compareAndSet(changes);
     });
-    await node.tables.forget(table);
+    await node.tables.release(unclosedTable(table)!, { hasRows: false });
     expect(writes).toHaveBeenCalledTimes(2);
     expect(node.tables.all()).toEqual([]);
   });

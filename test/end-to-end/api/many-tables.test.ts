@@ -1,7 +1,6 @@
 /**
- * Goal: a hundred tables can be created and deleted concurrently through all nodes, as parallel test suites do. Method:
- * retries are disabled, so any throttled request fails the test. Each table gets an item under the same key, to check
- * that no two tables share an id.
+ * Goal: tables can be created and deleted as test suites do: a hundred at once, or one name again and again. Method:
+ * requests are spread over all nodes and retries are disabled, so any refused request fails the test.
  */
 import {
   CreateTableCommand,
@@ -13,6 +12,7 @@ import {
   type DynamoDBClient,
 } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { IS_LONG } from "../../harness/mode.js";
 import { sdkClient } from "../support/message-table.js";
 import { until } from "../support/patience.js";
 import { useNodes } from "../support/use-nodes.js";
@@ -24,6 +24,11 @@ const NAMES = Array.from({ length: 100 }, (_, i) => `table-${i}`);
  */
 const CHANGE_MS_MAX = 60_000;
 
+/** `npm run test:long tables` runs more. */
+const PAIRS = IS_LONG ? 500 : 15;
+/** How long a response waits for its change to complete. */
+const WAIT_MS = 1_000;
+
 const nodes = useNodes();
 let clients: readonly DynamoDBClient[] = [];
 beforeAll(() => {
@@ -33,17 +38,11 @@ afterAll(() => clients.forEach((client) => client.destroy()));
 
 it("creates and deletes 100 tables concurrently", async () => {
   const creating = await timed(async (client, TableName) => {
-    await client.send(
-      new CreateTableCommand({
-        TableName,
-        AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
-        KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
-        BillingMode: "PAY_PER_REQUEST",
-      }),
-    );
-    await until(`${TableName} is active`, async () => (await statusOf(client, TableName)) === "ACTIVE");
+    await create(client, TableName);
+    expect(await statusOf(client, TableName)).toBe("ACTIVE");
   });
 
+  // Each table gets an item under the same key, to check that no two tables share an id.
   const id = { S: "same" };
   await timed((client, TableName) =>
     client.send(new PutItemCommand({ TableName, Item: { id, name: { S: TableName } } })),
@@ -60,6 +59,53 @@ it("creates and deletes 100 tables concurrently", async () => {
   console.log(`100 tables: created in ${creating.toFixed()} ms, deleted in ${deleting.toFixed()} ms`);
   expect(Math.max(creating, deleting)).toBeLessThan(CHANGE_MS_MAX);
 });
+
+it(
+  `creates a table right after it was deleted through another node, ${PAIRS} times`,
+  async () => {
+    const TableName = "recreated";
+    const failures: unknown[] = [];
+    let slowPairs = 0;
+    await create(clients[0]!, TableName);
+    for (let pair = 0; pair < PAIRS; pair++) {
+      const through = (step: number): DynamoDBClient => clients[(pair + step) % clients.length]!;
+      await through(0).send(new PutItemCommand({ TableName, Item: { id: { S: `${pair}` } } }));
+      const beganMs = performance.now();
+      await through(0).send(new DeleteTableCommand({ TableName }));
+      await create(through(1), TableName).catch((error: unknown) => {
+        failures.push(error);
+        return until("the name is free", () =>
+          create(through(1), TableName).then(
+            () => true,
+            () => false,
+          ),
+        );
+      });
+      // On a slow machine, the responses can come before the old table is closed.
+      if (performance.now() - beganMs > WAIT_MS) {
+        slowPairs++;
+        await until("the table is active", async () => (await statusOf(through(2), TableName)) === "ACTIVE");
+      }
+      expect((await through(2).send(new ScanCommand({ TableName }))).Items).toEqual([]);
+    }
+    console.log(
+      `${failures.length} of ${PAIRS} delete-then-create pairs failed; ${slowPairs} took over a second`,
+    );
+    expect(failures).toEqual([]);
+  },
+  PAIRS * 5_000,
+);
+
+function create(client: DynamoDBClient, TableName: string): Promise<unknown> {
+  return client.send(
+    new CreateTableCommand({
+      TableName,
+      AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+      KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+      BillingMode: "PAY_PER_REQUEST",
+    }),
+  );
+}
 
 /** Runs `action` on all tables concurrently, spread over the nodes. Resolves to the elapsed milliseconds. */
 async function timed(action: (client: DynamoDBClient, name: string) => Promise<unknown>): Promise<number> {

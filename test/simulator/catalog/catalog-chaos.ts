@@ -1,11 +1,12 @@
 /**
  * A seeded run with the faults of `chaos.ts`, in which a table is repeatedly deleted and recreated, sometimes with a
  * different key. Each time, one node misses the change because it is frozen, down, cut off or slow to update its
- * catalog.
+ * catalog. The steps of a deletion are delayed, so the next table is often created before they have finished.
  */
 import { CoveyError } from "../../../core/errors.js";
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import { LogAgreement } from "../../checkers/log-agreement.js";
+import { InvariantViolation } from "../../checkers/violation.js";
 import { tableRequest } from "../../support/tables.js";
 import { faultsOf, type DerivedDataOptions } from "../derived-data/derived-data-chaos.js";
 import { DatabaseCluster } from "../derived-data/database-cluster.js";
@@ -16,6 +17,7 @@ import type { SeedReport } from "../seeds/tally.js";
 import { drawShape } from "../shape.js";
 import { Watch } from "../watch.js";
 import { World } from "../world/world.js";
+import { withSlowDeletion } from "./slow-deletion.js";
 import { TABLE_NAME, TableClients } from "./table-clients.js";
 import { Incarnation, TableHistory } from "./table-history.js";
 
@@ -45,7 +47,12 @@ export async function runCatalogChaos(options: DerivedDataOptions): Promise<Seed
     onStopped: (node) => nemesis.nodeStopped(node),
     corruptible: shape.corruptible.map((number) => `n${number + 1}`),
   });
-  const cluster = new DatabaseCluster(world, { ...shape, observer: watch });
+  const delays = world.stream("slow deletion");
+  const cluster = new DatabaseCluster(world, {
+    ...shape,
+    observer: watch,
+    disturb: (partitions, clock) => withSlowDeletion(partitions, clock, delays),
+  });
   const nemesis = new Nemesis(cluster, shape.corruptible, log);
   const workload = new RecreatingWorkload(cluster, nemesis, log);
 
@@ -76,6 +83,7 @@ class RecreatingWorkload {
   readonly #clients: TableClients;
   /** The node that misses the current change. */
   #absent: SimulatedNode | undefined;
+  #createdBeforeClosed = 0;
 
   constructor(cluster: DatabaseCluster, nemesis: Nemesis, log: (line: string) => void) {
     this.#cluster = cluster;
@@ -87,7 +95,11 @@ class RecreatingWorkload {
   }
 
   get counts(): SeedReport["counts"] {
-    return { ...this.#clients.counts, "tables created": this.#history.current?.number ?? 0 };
+    return {
+      ...this.#clients.counts,
+      "tables created": this.#history.current?.number ?? 0,
+      "created before the last was closed": this.#createdBeforeClosed,
+    };
   }
 
   start(): void {
@@ -140,7 +152,10 @@ class RecreatingWorkload {
     const absent = this.#absent!;
     for (let ms = 0; ms < 30; ms += 3)
       this.#world.after(ms, () => this.#inBackground(this.#pick(this.#clients.requests(absent, table))()));
-    await this.#repeat("DeleteTable", { TableName: TABLE_NAME }, "ResourceNotFoundException");
+    await this.#repeat("DeleteTable", { TableName: TABLE_NAME }, [
+      "ResourceNotFoundException",
+      "ResourceInUseException",
+    ]);
   }
 
   /**
@@ -154,15 +169,18 @@ class RecreatingWorkload {
     const ProvisionedThroughput = { ReadCapacityUnits: number, WriteCapacityUnits: 1 };
     const request = { BillingMode: "PROVISIONED", ProvisionedThroughput };
     table.createSentMs = this.#world.nowMs;
-    await this.#repeat(
-      "CreateTable",
-      tableRequest(TABLE_NAME, `${table.keyName}:S`, { request }),
-      "ResourceInUseException",
-    );
-    table.createdMs = this.#world.nowMs;
+    const input = tableRequest(TABLE_NAME, `${table.keyName}:S`, { request });
+    await this.#repeat("CreateTable", input, ["ResourceInUseException"]);
+    if (
+      this.#cluster.nodesUp.some(
+        (node) => this.#cluster.databaseOf(node).tables.byName(TABLE_NAME)?.table.replaces,
+      )
+    )
+      this.#createdBeforeClosed++;
     for (const key of this.#clients.fixedKeys) {
       const Item = { [table.keyName]: { S: key }, table: { N: String(number) } };
       await this.#repeat("PutItem", { TableName: TABLE_NAME, Item });
+      table.activeMs = Math.min(table.activeMs, this.#world.nowMs);
     }
     table.filledMs = this.#world.nowMs;
     this.#log(`${this.#world.nowMs.toFixed(0)} ms: table ${number} is filled`);
@@ -170,16 +188,19 @@ class RecreatingWorkload {
   }
 
   /**
-   * Retries a request until it succeeds or fails with `doneCode`, which shows that an earlier attempt took effect.
-   * DeleteTable is repeated even after it succeeds, until it fails with `doneCode`.
+   * Retries a request until it succeeds or fails with one of `doneCodes`, which show that an earlier attempt took
+   * effect. Throws InvariantViolation if the first attempt fails with one of them.
    */
-  async #repeat(operation: string, input: object, doneCode?: string): Promise<void> {
-    for (;;) {
+  async #repeat(operation: string, input: object, doneCodes: readonly string[] = []): Promise<void> {
+    for (let attempt = 1; ; attempt++) {
       const node = this.#pick(this.#cluster.nodes.filter((one) => one !== this.#absent));
       const response = await this.#clients.send(node, operation, input);
       if (response instanceof CoveyError) {
-        if (response.code === doneCode) return;
-      } else if (response !== undefined && operation !== "DeleteTable") return;
+        const isDone = doneCodes.includes(response.code);
+        if (isDone && attempt === 1)
+          throw new InvariantViolation("F1", `the first ${operation} got ${response.code}`);
+        if (isDone) return;
+      } else if (response !== undefined) return;
       await this.#world.sleep(RETRY_MS);
     }
   }

@@ -50,7 +50,8 @@ export class DatabaseCluster extends SimulatedCluster {
 
   constructor(
     world: World,
-    options: Omit<ClusterOptions, "layer" | "machine"> & Pick<DatabaseLayerOptions, "disturb">,
+    options: Omit<ClusterOptions, "layer" | "machine"> &
+      Partial<Pick<DatabaseLayerOptions, "disturb" | "catalogLagMs">>,
   ) {
     const layers = new Map<SimulatedNode, DatabaseLayer>();
     const secrets = world.seed % 2 === 0 ? new ClusterSecrets([new ClusterSecret()]) : undefined;
@@ -64,7 +65,8 @@ export class DatabaseCluster extends SimulatedCluster {
           random,
           nodeId: node.nodeId,
           startId: node.identity.startId,
-          catalogLagMs: random.next() < 0.15 ? nextBetween(random, 0, CATALOG_LAG_MS) : 0,
+          catalogLagMs:
+            options.catalogLagMs ?? (random.next() < 0.15 ? nextBetween(random, 0, CATALOG_LAG_MS) : 0),
           outboxScale: REAL_OUTBOX_BYTES / OUTBOX_BYTES,
           secrets,
           rotatesKeys: world.nowMs < ROTATING_LIVES_MS,

@@ -8,6 +8,7 @@ import { RecordKind } from "../../../../core/record-kind.js";
 import { partitionOfToken, tokenOf } from "../../../../core/token.js";
 import { SchemaChanger } from "../../../../database/jobs/indexes/schema-changer.js";
 import { JobRunner } from "../../../../database/jobs/runner/job-runner.js";
+import { TableChanges } from "../../../../database/jobs/table-changes.js";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
 import { jsonOfRow } from "../../../../database/sealing/sealed-item.js";
 import { derivedDataOf, withDerivedData } from "../../../../database/tables/derived-data.js";
@@ -29,14 +30,19 @@ describe("the schema changer", () => {
       Item: { pk: { S: `id${id}` }, color: { S: color }, ...more },
     });
   const update = (change: object) =>
-    node.run("UpdateTable", {
-      TableName: "Things",
-      AttributeDefinitions: [
-        { AttributeName: "pk", AttributeType: "S" },
-        { AttributeName: "color", AttributeType: "S" },
-      ],
-      GlobalSecondaryIndexUpdates: [change],
-    });
+    node.run(
+      "UpdateTable",
+      {
+        TableName: "Things",
+        AttributeDefinitions: [
+          { AttributeName: "pk", AttributeType: "S" },
+          { AttributeName: "color", AttributeType: "S" },
+        ],
+        GlobalSecondaryIndexUpdates: [change],
+      },
+      // A deadline that has passed keeps the response from waiting for the change, so that tests can write during it.
+      { deadlineMs: 0 },
+    );
   const createIndex = () =>
     update({
       Create: {
@@ -199,7 +205,10 @@ describe("the schema changer", () => {
     const { clock } = node;
     let isFirstReplica = false;
     const context = { ...node.jobContext, isFirstReplica: () => isFirstReplica };
-    const other = new JobRunner(new SchemaChanger(context, { repairIfNeeded: () => false }), context);
+    const other = new JobRunner(
+      new SchemaChanger(context, { repairIfNeeded: () => false }, new TableChanges(context)),
+      context,
+    );
     other.start();
     const { nowMs } = clock;
     await expect.poll(() => clock.nowMs).toBeGreaterThan(nowMs + 100_000);

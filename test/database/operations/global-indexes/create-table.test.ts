@@ -40,14 +40,6 @@ describe("CreateTable with global indexes", () => {
     expect((await described())[0].IndexStatus).toBe("ACTIVE");
   });
 
-  it("is CREATING until every member knows of it", async () => {
-    sdk.node.group.knownEverywhere = 0;
-    await sdk.run("CreateTable", withIndexes([colorIndex("byColor")]));
-    expect((await described())[0].IndexStatus).toBe("CREATING");
-    sdk.node.group.knownEverywhere = undefined;
-    expect((await described())[0].IndexStatus).toBe("ACTIVE");
-  });
-
   it("describes keys, projection, throughput and name", async () => {
     const globalIndexes = ["byColor color:S,size:N day:S,pk:S KEYS_ONLY", "bySize size:N - a,b"];
     await sdk.run("CreateTable", tableRequest(TableName, "pk:S", { globalIndexes }));

@@ -108,14 +108,11 @@ describe("UpdateTable of global indexes", () => {
     expect((await indexes())[2].IndexStatus).toBe("DELETING");
   });
 
-  it("changes throughput, shown when every member knows of it", async () => {
-    sdk.node.group.knownEverywhere = sdk.node.group.version;
+  it("changes throughput, and responds with the old one", async () => {
     const { TableDescription } = await update(change("byColor", units(2, 1)), "Provisioned");
     const updating = { IndexStatus: "UPDATING", ProvisionedThroughput: { ReadCapacityUnits: 1 } };
     expect(TableDescription.GlobalSecondaryIndexes[0]).toMatchObject(updating);
     expect(TableDescription.GlobalSecondaryIndexes[1].IndexStatus).toBe("ACTIVE");
-    expect((await indexes("Provisioned"))[0]).toMatchObject(updating);
-    sdk.node.group.knownEverywhere = undefined;
     expect((await indexes("Provisioned"))[0]).toMatchObject({
       IndexStatus: "ACTIVE",
       ProvisionedThroughput: {

@@ -84,25 +84,6 @@ describe("CreateTable", () => {
     ]);
   });
 
-  it("is CREATING until every member knows of it", async () => {
-    node.group.knownEverywhere = 0;
-    await node.run("CreateTable", tableRequest("Things", "pk:S"));
-    const status = async () => (await node.run("DescribeTable", { TableName: "Things" })).Table.TableStatus;
-    expect(await status()).toBe("CREATING");
-    expect(await node.error("DeleteTable", { TableName: "Things" })).toMatchObject({
-      code: "ResourceInUseException",
-      message: "Attempt to change a resource which is still in use: Table is being created: Things",
-    });
-    node.group.knownEverywhere = undefined;
-    expect(await status()).toBe("ACTIVE");
-  });
-
-  it("stays usable when a member returns that has not heard of it yet", async () => {
-    await node.run("CreateTable", tableRequest("Things", "pk:S"));
-    node.group.knownEverywhere = 0;
-    await node.run("PutItem", { TableName: "Things", Item: { pk: { S: "a" } } });
-  });
-
   it("that another node has just finished is found, because a node asks what it missed before it says no", async () => {
     node.group.refresh = async () => {
       node.group.refresh = () => Promise.resolve();

@@ -37,6 +37,23 @@ describe("DeleteTable", () => {
     return count;
   }
 
+  function refuseWrites(): void {
+    node.partitions.intercept = (kind) => {
+      if (kind === "write") throw throttled("everything");
+    };
+  }
+
+  /** Lets another node take over the unfinished work. */
+  async function takeOver(): Promise<void> {
+    node.partitions.intercept = undefined;
+    node.database.start();
+    node.clock.advance(60_000);
+    await node.database.stop();
+  }
+
+  const status = async () => (await node.run("DescribeTable", { TableName })).Table.TableStatus;
+  const locks = () => node.partitions.localPartitions().flatMap((replica) => replica.locks());
+
   it("shows DELETING, then deletes every row of this table and of no other, and forgets it", async () => {
     const { id } = node.tables.usable(TableName);
     const other = node.tables.usable("Others").id;
@@ -48,15 +65,76 @@ describe("DeleteTable", () => {
     await node.database.stop();
     expect(await rowsOf(id)).toBe(0);
     expect(await rowsOf(other)).toBe(50);
+    expect([locks(), node.tables.deleted()]).toEqual([[], []]);
     expect((await node.error("DescribeTable", { TableName })).code).toBe("ResourceNotFoundException");
     expect((await node.run("ListTables", {})).TableNames).toEqual(["Others"]);
   });
 
   it("gives a new table of the same name nothing of the old one", async () => {
     await node.run("DeleteTable", { TableName });
-    await node.database.stop();
     await createTable(node, TableName, "pk:S sk:S");
     expect((await node.run("Scan", { TableName })).Count).toBe(0);
+  });
+
+  it("frees the name before the rows are deleted, and serves none of them meanwhile", async () => {
+    const table = node.tables.usable(TableName);
+    const record = node.group.get(`table/${TableName}`)!;
+    // The sweep starts with a read, and closing a table needs none.
+    node.partitions.intercept = (kind) => {
+      if (kind === "read") throw throttled("everything");
+    };
+    await node.run("DeleteTable", { TableName });
+    await node.database.stop();
+    node.partitions.intercept = undefined;
+    expect((await node.run("ListTables", {})).TableNames).toEqual(["Others"]);
+
+    // Put the old definition back, as a node with a stale catalog has it.
+    const version = await node.group.compareAndSet([{ ...record, expectedVersion: 0 }]);
+    const Key = { pk: { S: "id-1" }, sk: { S: "x" } };
+    for (const [operation, input] of [
+      ["GetItem", { TableName, Key }],
+      ["GetItem", { TableName, Key, ConsistentRead: true }],
+      ["Scan", { TableName }],
+      ["TransactGetItems", { TransactItems: [{ Get: { TableName, Key } }] }],
+    ] as const)
+      expect((await node.error(operation, input)).code, operation).toBe("ResourceNotFoundException");
+    await node.group.compareAndSet([{ key: record.key, expectedVersion: version! }]);
+
+    await createTable(node, TableName, "pk:S sk:S");
+    await node.run("PutItem", { TableName, Item: Key });
+    expect(await rowsOf(table.id)).toBe(150 + locks().length);
+    await takeOver();
+    expect([await rowsOf(table.id), locks(), node.tables.deleted()]).toEqual([0, [], []]);
+    expect((await node.run("Scan", { TableName })).Items).toEqual([Key]);
+  });
+
+  it("frees the name while partitions are unavailable, but the new table stays CREATING until they are back", async () => {
+    const { id } = node.tables.usable(TableName);
+    refuseWrites();
+    await node.run("DeleteTable", { TableName });
+    await createTable(node, TableName, "pk:S", { globalIndexes: ["byColor color:S - ALL"] });
+    await node.database.stop();
+    expect((await node.run("DescribeTable", { TableName })).Table).toMatchObject({
+      TableStatus: "CREATING",
+      GlobalSecondaryIndexes: [{ IndexStatus: "CREATING" }],
+    });
+    expect((await node.error("Scan", { TableName })).code).toBe("ResourceNotFoundException");
+    expect(await node.error("DeleteTable", { TableName })).toMatchObject({
+      code: "ResourceInUseException",
+      message: `Attempt to change a resource which is still in use: Table is being created: ${TableName}`,
+    });
+    await takeOver();
+    expect([await status(), await rowsOf(id)]).toEqual(["ACTIVE", 0]);
+    expect((await node.run("Scan", { TableName })).Count).toBe(0);
+  });
+
+  it("is finished by a CreateTable for the same name", async () => {
+    refuseWrites();
+    await node.run("DeleteTable", { TableName });
+    await node.database.stop();
+    node.partitions.intercept = undefined;
+    await createTable(node, TableName, "pk:S");
+    expect(await status()).toBe("ACTIVE");
   });
 
   it("lets no write that comes late bring an item back, not even at a leader whose catalog is behind", async () => {
@@ -86,17 +164,12 @@ describe("DeleteTable", () => {
   });
 
   it("is finished by another node when the one that was asked went away", async () => {
-    node.partitions.intercept = (kind) => {
-      if (kind === "write") throw throttled("everything");
-    };
+    refuseWrites();
     await node.run("DeleteTable", { TableName });
     await node.database.stop();
     const { Table } = await node.run("DescribeTable", { TableName });
     expect(Table.TableStatus).toBe("DELETING");
-    node.partitions.intercept = undefined;
-    node.database.start();
-    node.clock.advance(60_000);
-    await node.database.stop();
+    await takeOver();
     expect((await node.error("DescribeTable", { TableName })).code).toBe("ResourceNotFoundException");
   });
 
@@ -107,6 +180,7 @@ describe("DeleteTable", () => {
       message: expect.stringContaining("protected against deletion"),
     });
     await node.run("UpdateTable", { TableName, DeletionProtectionEnabled: false });
+    refuseWrites();
     await node.run("DeleteTable", { TableName });
     expect(await node.error("DeleteTable", { TableName })).toMatchObject({
       code: "ResourceInUseException",

@@ -37,7 +37,14 @@ describe("DescribeTable", () => {
     expect(await stats()).toEqual([1, 7, 0, 0]);
   });
 
-  it("asks the partitions at most every few seconds", async () => {
+  it("counts a write at once if this node has every partition", async () => {
+    await stats();
+    await put("a", {});
+    expect((await node.run("DescribeTable", { TableName: "Things" })).Table.ItemCount).toBe(1);
+  });
+
+  it("asks other nodes' partitions at most every few seconds", async () => {
+    node.partitions.localPartition = () => undefined;
     await stats();
     await put("a", {});
     let reads = 0;

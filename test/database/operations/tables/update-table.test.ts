@@ -56,32 +56,16 @@ describe("UpdateTable", () => {
     });
   });
 
-  it("is UPDATING, and usable, until every member knows of it", async () => {
-    node.group.knownEverywhere = node.group.version;
-    await update("OnDemand", { DeletionProtectionEnabled: true });
-    expect((await described("OnDemand")).TableStatus).toBe("UPDATING");
-    await node.run("PutItem", { TableName: "OnDemand", Item: { pk: { S: "a" } } });
-    node.group.knownEverywhere = undefined;
-    expect((await described("OnDemand")).TableStatus).toBe("ACTIVE");
-  });
-
-  it("has its old throughput while it is UPDATING", async () => {
+  it("responds with the old throughput, and is then described with the new one", async () => {
     const units = ({ ProvisionedThroughput: shown }: Record<string, Record<string, unknown>>) => [
       shown!["ReadCapacityUnits"],
       shown!["WriteCapacityUnits"],
     ];
-    node.group.knownEverywhere = node.group.version;
     const { TableDescription } = await update("Provisioned", provisioned(10, 2));
     expect(units(TableDescription)).toEqual([5, 5]);
-    expect(units(await described("Provisioned"))).toEqual([5, 5]);
-    node.group.knownEverywhere = undefined;
     expect(units(await described("Provisioned"))).toEqual([10, 2]);
-    node.group.knownEverywhere = node.group.version;
-    await node.run("TagResource", {
-      ResourceArn: "arn:aws:dynamodb:us-east-1:000000000000:table/Provisioned",
-      Tags: [{ Key: "a", Value: "b" }],
-    });
-    expect(units(await described("Provisioned"))).toEqual([10, 2]);
+    const next = await update("Provisioned", { DeletionProtectionEnabled: true });
+    expect(units(next.TableDescription)).toEqual([10, 2]);
   });
 
   it("returns UPDATING even when the update completes immediately", async () => {
