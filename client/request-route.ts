@@ -58,6 +58,14 @@ const TRAITS: Readonly<Record<string, Traits>> = {
   DescribeStream: { effect: "read" },
   GetShardIterator: { effect: "read" },
   GetRecords: { effect: "read" },
+  DescribeContributorInsights: { effect: "read" },
+  DescribeGlobalTable: { effect: "read" },
+  DescribeGlobalTableSettings: { effect: "read" },
+  DescribeKinesisStreamingDestination: { effect: "read" },
+  DescribeTableReplicaAutoScaling: { effect: "read" },
+  ListBulkOperations: { effect: "read" },
+  ListContributorInsights: { effect: "read" },
+  ListGlobalTables: { effect: "read" },
 };
 
 /** Unknown operations get the most conservative retry behavior. */

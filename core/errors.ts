@@ -14,6 +14,7 @@ export const ERROR_CODES = [
   "UnknownOperationException",
   "ResourceNotFoundException",
   "TableNotFoundException",
+  "GlobalTableNotFoundException",
   "PolicyNotFoundException",
   "ResourceInUseException",
   "ConditionalCheckFailedException",

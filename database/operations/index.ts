@@ -1,4 +1,5 @@
 /** All operations that Covey supports. */
+import { ABSENT_FEATURE_OPERATIONS } from "./tables/absent-features.js";
 import { batchExecuteStatement } from "./statements/batch-execute-statement.js";
 import { batchGetItem } from "./items/batch-get-item.js";
 import { batchWriteItem } from "./items/batch-write-item.js";
@@ -69,6 +70,7 @@ export const OPERATIONS: readonly Operation[] = [
   updateItem,
   updateTable,
   updateTimeToLive,
+  ...ABSENT_FEATURE_OPERATIONS,
 ];
 
 const BY_NAME: ReadonlyMap<string, Operation> = new Map(

@@ -14,6 +14,7 @@ const STATUS: Readonly<Record<ErrorCode, status>> = {
   UnknownOperationException: status.UNIMPLEMENTED,
   ResourceNotFoundException: status.NOT_FOUND,
   TableNotFoundException: status.NOT_FOUND,
+  GlobalTableNotFoundException: status.NOT_FOUND,
   PolicyNotFoundException: status.NOT_FOUND,
   ResourceInUseException: status.FAILED_PRECONDITION,
   ConditionalCheckFailedException: status.FAILED_PRECONDITION,

@@ -24,6 +24,7 @@ const FORMS: Readonly<Record<ErrorCode, WireForm>> = {
   ExpiredTokenException: form("com.amazon.coral.service#ExpiredTokenException"),
   ResourceNotFoundException: dynamoDb("ResourceNotFoundException"),
   TableNotFoundException: dynamoDb("TableNotFoundException"),
+  GlobalTableNotFoundException: dynamoDb("GlobalTableNotFoundException"),
   PolicyNotFoundException: dynamoDb("PolicyNotFoundException"),
   ResourceInUseException: dynamoDb("ResourceInUseException"),
   ConditionalCheckFailedException: dynamoDb("ConditionalCheckFailedException"),

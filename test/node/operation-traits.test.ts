@@ -7,6 +7,7 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { traitsOf } from "../../client/request-route.js";
 import { CoveyError, throttled } from "../../core/errors.js";
 import { effectOf, OPERATIONS } from "../../database/operations/index.js";
+import { ABSENT_FEATURE_OPERATIONS } from "../../database/operations/tables/absent-features.js";
 import { errorOfAttempt } from "../../node/attempt.js";
 import { unknownTargetMessage } from "../../node/http/targets.js";
 import { databaseMethods } from "../../proto/services.js";
@@ -23,8 +24,13 @@ describe("lists of operation names", () => {
     expect(NAMES.map((name) => [name, traitsOf(name).effect])).toEqual(onServer);
   });
 
-  it("gRPC has a method for every operation, except three that only AWS tools call", () => {
-    const httpOnly = ["DescribeContinuousBackups", "DescribeEndpoints", "DescribeLimits"];
+  it("gRPC has a method for every operation, except those that only AWS tools call", () => {
+    const httpOnly = [
+      "DescribeContinuousBackups",
+      "DescribeEndpoints",
+      "DescribeLimits",
+      ...ABSENT_FEATURE_OPERATIONS.map(({ name }) => name),
+    ];
     expect([...Object.keys(databaseMethods), ...httpOnly].sort()).toEqual([...NAMES].sort());
   });
 

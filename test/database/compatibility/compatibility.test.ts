@@ -44,7 +44,7 @@ function documented(operation: string): { named: string[]; refused: string[]; wi
   return {
     named: [...words(works), ...words(differs), ...(like === undefined ? [] : documented(like).named)],
     refused: words(refused),
-    withoutEffect: words(/(\w+): no effect/.exec(differs!)?.[1]),
+    withoutEffect: words(/([\w, ]+): no effect/.exec(differs!)?.[1]),
   };
 }
 
@@ -138,7 +138,9 @@ describe.each(BUILT)("the parameters of %s", (operation) => {
   it("have samples that are valid and do the same every time", async () => {
     for (const sample of samplesWith(operation, [])) {
       const { error, observed } = await outcomeOf(sample);
-      expect(error?.message ?? "").toMatch(/^$|conditional request failed|\[ConditionalCheckFailed\]/);
+      expect(error?.message ?? "").toMatch(
+        /^$|conditional request failed|\[ConditionalCheckFailed\]|Global table with name/,
+      );
       expect(observed).toBe(outcomes.get(sample)!.observed);
     }
   });

@@ -47,6 +47,7 @@ describe("covey.v1.Database", () => {
     ];
     const projection = { projectionType: v1.ProjectionType.PROJECTION_TYPE_KEYS_ONLY };
     const onDemandThroughput = { maxReadRequestUnits: 5 };
+    const warmThroughput = { readUnitsPerSecond: 13_000 };
     const index = {
       IndexName: "byA",
       KeySchema: [
@@ -56,6 +57,7 @@ describe("covey.v1.Database", () => {
       ],
       Projection: { ProjectionType: "KEYS_ONLY" },
       OnDemandThroughput: { MaxReadRequestUnits: 5 },
+      WarmThroughput: { ReadUnitsPerSecond: 13_000 },
     };
     fixture.database.respond = () => ({
       TableDescription: {
@@ -65,7 +67,7 @@ describe("covey.v1.Database", () => {
     const response = await callUnary(fixture.client, databaseMethods.UpdateTable, {
       tableName: "t",
       globalSecondaryIndexUpdates: [
-        { create: { indexName: "byA", keySchema, projection, onDemandThroughput } },
+        { create: { indexName: "byA", keySchema, projection, onDemandThroughput, warmThroughput } },
         { update: { indexName: "byB", onDemandThroughput } },
         { delete: { indexName: "byC" } },
       ],
@@ -86,6 +88,7 @@ describe("covey.v1.Database", () => {
         backfilling: false,
         itemCount: 3,
         onDemandThroughput,
+        warmThroughput,
       },
     ]);
   });

@@ -8,6 +8,12 @@ import { SingleNode } from "../../../support/single-node.js";
 import { tableRequest } from "../../../support/tables.js";
 import { Game, itemCalls, keyed, query, scan, sql, TableName, where, type Call } from "./game.js";
 
+const ALWAYS_NOT_FOUND = [
+  "DescribeGlobalTable",
+  "DescribeGlobalTableSettings",
+  "DescribeTableReplicaAutoScaling",
+];
+
 function everyCall({ streamArn, shard, iterator }: Game): Call[] {
   const ResourceArn = TABLES + TableName;
   const Tags = [{ Key: "a", Value: "b" }];
@@ -21,6 +27,10 @@ function everyCall({ streamArn, shard, iterator }: Game): Call[] {
     sql(`SELECT * FROM Scores.ByGame ${where()}`),
     ...each("ListTables ListStreams DescribeLimits DescribeEndpoints", {}),
     ...each("DescribeTable DescribeTimeToLive DescribeContinuousBackups", { TableName }),
+    ...each("ListBulkOperations ListContributorInsights ListGlobalTables", {}),
+    ...each("DescribeContributorInsights DescribeKinesisStreamingDestination", { TableName }),
+    ["DescribeContributorInsights", { TableName, IndexName: "ByGame" }],
+    ...each(ALWAYS_NOT_FOUND.join(" "), { TableName, GlobalTableName: TableName }),
     ...each("TagResource UntagResource ListTagsOfResource", { ResourceArn, Tags, TagKeys: ["a"] }),
     ...[ResourceArn, streamArn].flatMap((arn) =>
       each("PutResourcePolicy GetResourcePolicy DeleteResourcePolicy", { ResourceArn: arn, Policy }),
@@ -65,8 +75,12 @@ describe("every operation", () => {
   it("needs what the documentation says", async () => {
     const game = await Game.start();
     const rows = new Set<string>();
-    for (const [name, input] of everyCall(game))
-      await game.run(name, input, { authorize: (permission) => rows.add(rowOf(name, permission)) });
+    for (const [name, input] of everyCall(game)) {
+      const response = game.run(name, input, {
+        authorize: (permission) => rows.add(rowOf(name, permission)),
+      });
+      await (ALWAYS_NOT_FOUND.includes(name) ? expect(response).rejects.toThrow("does not exist") : response);
+    }
     expect([...rows].sort()).toEqual(documented().sort());
     expect(new Set([...rows].map((row) => row.split(" ")[0]))).toEqual(game.database.operations);
   });

@@ -1,0 +1,111 @@
+/**
+ * Operations that only describe a feature that Covey lacks. They respond as DynamoDB does if the feature is not in use,
+ * so that tools which read every setting of a table keep working.
+ */
+import { CoveyError } from "../../../core/errors.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
+import { INDEX_NAME, NAME_PATTERN, TABLE_NAME, TEXT } from "../../validation/members.js";
+import { structure, type Shape } from "../../validation/shape.js";
+import type { Operation, Services } from "../operation.js";
+import { onAllTables, onTable, permissionOn, targetOf } from "../permissions/table-permissions.js";
+
+interface TableRequest {
+  readonly TableName: string;
+}
+
+const GLOBAL_TABLE_NAME: Shape = { kind: "string", pattern: NAME_PATTERN, lengthMin: 3, lengthMax: 255 };
+const PAGE = { MaxResults: { kind: "integer", javaType: "Integer", max: 100 }, NextToken: TEXT } as const;
+
+export const ABSENT_FEATURE_OPERATIONS: readonly Operation[] = [
+  describing<TableRequest & { readonly IndexName?: string }>(
+    "DescribeContributorInsights",
+    { TableName: TABLE_NAME, IndexName: INDEX_NAME },
+    (action) => (request, services) => [
+      permissionOn(action, targetOf(services, request.TableName, request.IndexName)),
+    ],
+    ({ TableName, IndexName }, services) => {
+      services.tables.described(TableName);
+      if (targetOf(services, TableName, IndexName).isMissing) {
+        throw new CoveyError(
+          "ResourceNotFoundException",
+          `Requested resource not found: Index: ${IndexName} not found for table: ${TableName}`,
+        );
+      }
+      return { TableName, IndexName, ContributorInsightsStatus: "DISABLED" };
+    },
+  ),
+  describing<Partial<TableRequest>>(
+    "ListContributorInsights",
+    { TableName: { kind: "tableName" }, ...PAGE },
+    onAllTables,
+    ({ TableName }, { tables }) => {
+      if (TableName !== undefined) tables.described(TableName);
+      return { ContributorInsightsSummaries: [] };
+    },
+  ),
+  describing<TableRequest>(
+    "DescribeKinesisStreamingDestination",
+    { TableName: TABLE_NAME },
+    onTable,
+    ({ TableName }, { tables }) => {
+      tables.described(TableName);
+      return { TableName, KinesisDataStreamDestinations: [] };
+    },
+  ),
+  describing<TableRequest>(
+    "DescribeTableReplicaAutoScaling",
+    { TableName: TABLE_NAME },
+    onTable,
+    ({ TableName }) => {
+      throw new CoveyError("ResourceNotFoundException", noGlobalTable(TableName));
+    },
+  ),
+  describingGlobalTable("DescribeGlobalTable", "Global table not found: "),
+  describingGlobalTable("DescribeGlobalTableSettings", ""),
+  describing(
+    "ListGlobalTables",
+    {
+      ExclusiveStartGlobalTableName: GLOBAL_TABLE_NAME,
+      Limit: { kind: "integer", javaType: "Integer", min: 1 },
+      RegionName: TEXT,
+    },
+    onAllTables,
+    () => ({ GlobalTables: [] }),
+  ),
+  describing("ListBulkOperations", PAGE, onAllTables, () => ({ BulkOperationsSummaryList: [] })),
+];
+
+/** Builds an operation that needs the permission of its own name. `respond` may throw CoveyError. */
+function describing<Request>(
+  name: string,
+  members: Readonly<Record<string, Shape>>,
+  permissionsFor: (action: `dynamodb:${string}`) => Operation<Request>["permissions"],
+  respond: (request: Request, services: Services) => object,
+): Operation<Request> {
+  return {
+    name,
+    describesCatalog: true,
+    api: "DynamoDB",
+    effect: "read",
+    resultBytesMax: () => 0,
+    hasResponseBody: true,
+    shape: structure(`${name}Input`, members),
+    permissions: permissionsFor(`dynamodb:${name}`),
+    run: async (request, _context, services) => jsonResponse(respond(request, services)),
+  };
+}
+
+function describingGlobalTable(name: string, messagePrefix: string): Operation {
+  return describing<{ readonly GlobalTableName: string }>(
+    name,
+    { GlobalTableName: { ...GLOBAL_TABLE_NAME, required: true } },
+    (action) => (request, services) => onTable(action)({ TableName: request.GlobalTableName }, services),
+    ({ GlobalTableName }) => {
+      throw new CoveyError("GlobalTableNotFoundException", messagePrefix + noGlobalTable(GlobalTableName));
+    },
+  );
+}
+
+function noGlobalTable(name: string): string {
+  return `Global table with name: '${name}' does not exist.`;
+}
