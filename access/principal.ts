@@ -15,6 +15,7 @@ export interface Principal {
   readonly roleArn?: string | undefined;
   /** `aws:TokenIssueTime` in Unix milliseconds. Sessions only. */
   readonly issuedAtMs?: number | undefined;
+  /** `aws:PrincipalTag`: a user's tags, or a role's tags overridden by the session's (U8). */
   readonly tags: ReadonlyMap<string, string>;
   /** Identity policies as JSON, including inline, attached and group policies. */
   readonly policies: readonly string[];
@@ -22,6 +23,10 @@ export interface Principal {
   readonly sessionPolicies?: readonly string[] | undefined;
   /** The managed session policies' ids, followed by the inline policy. Never changes during a session (A5). */
   readonly sessionPolicySources?: readonly string[] | undefined;
+  /** The tags that AssumeRole gave the session. They never change (A5). */
+  readonly sessionTags?: readonly (readonly [key: string, value: string])[] | undefined;
+  /** The keys in `sessionTags` that pass to the next session in a role chain. */
+  readonly transitiveTagKeys?: readonly string[] | undefined;
 }
 
 /**

@@ -119,6 +119,8 @@ export class IamApi {
         },
       });
       if (!isAuthorized) throw new Error(`${name} did not declare what it needs`);
+      if ((outcome.put ?? outcome.remove)?.isAwsManaged)
+        throw new IamError("AccessDenied", "AWS managed policies cannot be changed or deleted.");
       parameters.refuseUnread();
       return outcome;
     };

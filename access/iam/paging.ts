@@ -37,5 +37,10 @@ export function entityPage<T extends Entity>(
 ): [entries: T[], paging: XmlMembers] {
   const prefix = call.parameters.optional("PathPrefix") ?? "/";
   const matching = all.filter(({ path }) => path.startsWith(prefix));
-  return page(call, matching, ({ kind, name }) => `${kind}/${name.toLowerCase()}`);
+  // A policy of the account may have the same name as an AWS managed policy.
+  return page(
+    call,
+    matching,
+    ({ kind, name, isAwsManaged }) => `${kind}/${name.toLowerCase()}${isAwsManaged ? " aws" : ""}`,
+  );
 }

@@ -1,6 +1,7 @@
 /** An immutable snapshot of all entities, indexed for lookups. */
 import type { ArnScope } from "../../core/ids.js";
 import type { Principal } from "../principal.js";
+import { AWS_ACCOUNT, AWS_MANAGED_POLICIES, AWS_MANAGED_POLICIES_BY_ARN } from "./aws-managed-policies.js";
 import {
   type Entity,
   type EntityOf,
@@ -13,7 +14,7 @@ import {
 
 export class Account {
   readonly scope: ArnScope;
-  readonly #byId = new Map<string, Entity>();
+  readonly #byId = new Map<string, Entity>(AWS_MANAGED_POLICIES.map((policy) => [policy.id, policy]));
   readonly #byName = new Map<string, Entity>();
   readonly #byAccessKey = new Map<string, User>();
   readonly #holders = new Map<string, PolicyHolder[]>();
@@ -32,8 +33,9 @@ export class Account {
     }
   }
 
+  /** Returns the account's own entities, which do not include the AWS managed policies. */
   all<K extends Kind>(kind: K): EntityOf<K>[] {
-    return [...this.#byId.values()].filter((entity) => isOfKind(kind, entity));
+    return [...this.#byName.values()].filter((entity) => isOfKind(kind, entity));
   }
 
   byId<K extends Kind>(kind: K, id: string): EntityOf<K> | undefined {
@@ -41,7 +43,7 @@ export class Account {
     return isOfKind(kind, entity) ? entity : undefined;
   }
 
-  /** Looks up an entity by name, ignoring case. */
+  /** Looks up one of the account's own entities by name, ignoring case. */
   byName<K extends Kind>(kind: K, name: string): EntityOf<K> | undefined {
     const entity = this.#byName.get(nameKey(kind, name));
     return isOfKind(kind, entity) ? entity : undefined;
@@ -52,12 +54,14 @@ export class Account {
    * the entity.
    */
   byArn<K extends Kind>(kind: K, arn: string): EntityOf<K> | undefined {
-    const entity = this.byName(kind, arn.slice(arn.lastIndexOf("/") + 1));
-    return entity !== undefined && this.arnOf(entity) === arn ? entity : undefined;
+    const entity =
+      AWS_MANAGED_POLICIES_BY_ARN.get(arn) ?? this.byName(kind, arn.slice(arn.lastIndexOf("/") + 1));
+    return isOfKind(kind, entity) && this.arnOf(entity) === arn ? entity : undefined;
   }
 
-  arnOf({ kind, path, name }: Pick<Entity, "kind" | "path" | "name">): string {
-    return `arn:aws:iam::${this.scope.accountId}:${kind.toLowerCase()}${path}${name}`;
+  arnOf({ kind, path, name, isAwsManaged }: Pick<Entity, "kind" | "path" | "name" | "isAwsManaged">): string {
+    const accountId = isAwsManaged ? AWS_ACCOUNT : this.scope.accountId;
+    return `arn:aws:iam::${accountId}:${kind.toLowerCase()}${path}${name}`;
   }
 
   sessionNames(role: Role, sessionName: string): Pick<Principal, "arn" | "id"> {

@@ -14,6 +14,8 @@ export interface EntityBase {
   readonly path: string;
   readonly createdAtMs: number;
   readonly tags: readonly Tag[];
+  /** Set only on the built-in policies of aws-managed-policies.ts, which cannot be changed. */
+  readonly isAwsManaged?: true;
 }
 
 interface HolderBase extends EntityBase {

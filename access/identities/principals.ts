@@ -35,12 +35,15 @@ export function sessionPrincipal(account: Account, session: RoleSession): Princi
   const sessionPolicies = session.policyIds.map((id) => defaultDocument(account, id));
   if (session.policy !== undefined) sessionPolicies.push(session.policy);
   if (!isComplete(policies) || !isComplete(sessionPolicies)) return undefined;
+  const overridden = new Set(session.tags.map(([key]) => key.toLowerCase()));
   return {
     kind: "session",
     ...account.sessionNames(role, session.name),
     roleArn: account.arnOf(role),
     issuedAtMs: session.issuedAtMs,
-    tags: new Map(role.tags),
+    tags: new Map([...role.tags.filter(([key]) => !overridden.has(key.toLowerCase())), ...session.tags]),
+    sessionTags: session.tags,
+    transitiveTagKeys: session.transitiveTagKeys,
     policies,
     sessionPolicies: sessionPolicies.length === 0 ? undefined : sessionPolicies,
     sessionPolicySources: session.policyIds.concat(session.policy ?? []),

@@ -1,5 +1,6 @@
 /** Temporary credentials. The token holds the whole session, so any node can verify it and nothing is stored (U4). */
 import type { ClusterSecrets } from "../secret/cluster-secrets.js";
+import type { Tag } from "./entity.js";
 
 export interface RoleSession {
   readonly secretAccessKey: string;
@@ -12,6 +13,10 @@ export interface RoleSession {
   readonly policy?: string | undefined;
   /** Ids of the managed session policies. */
   readonly policyIds: readonly string[];
+  /** Session tags, including inherited ones. Keys are unique, ignoring case. */
+  readonly tags: readonly Tag[];
+  /** The keys in `tags` that pass to the next session in a role chain. */
+  readonly transitiveTagKeys: readonly string[];
 }
 
 export function sealSession(secrets: ClusterSecrets, accessKeyId: string, session: RoleSession): string {

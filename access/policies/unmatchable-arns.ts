@@ -3,6 +3,7 @@
  * effect (P7).
  */
 import { ANY_REGION, type ArnScope } from "../../core/ids.js";
+import { AWS_MANAGED_POLICIES_BY_ARN } from "../identities/aws-managed-policies.js";
 import type { Condition } from "./condition.js";
 import { arnMatcher, wildcardMatcher } from "./wildcard.js";
 
@@ -87,6 +88,8 @@ function arnCorrection(text: string, pattern: string, { region, accountId }: Arn
     `arn:aws:sts::${accountId}:`,
   ].filter((prefix) => fields[0] === "arn" && matches(fields[2]?.toLowerCase() ?? "", prefix.split(":")[2]!));
   if (prefixes.length === 0 || prefixes.some((prefix) => canStartWithFields(pattern, prefix)))
+    return undefined;
+  if ([...AWS_MANAGED_POLICIES_BY_ARN.keys()].some(arnMatcher([{ text: pattern, isLiteral: false }])))
     return undefined;
   const resource = resourceOf(text);
   if (resource.startsWith("global-table/")) return undefined;

@@ -4,7 +4,7 @@ import type { Statement } from "./policy.js";
 import { globalKeyReader } from "./request-keys.js";
 
 const PARTITION_KEYS = /^dynamodb:(leadingkeys|(first|second|third|fourth)partitionkeyvalues)$/;
-const OTHER_SETS = ["dynamodb:attributes", "aws:tagkeys"];
+const OTHER_SETS = ["dynamodb:attributes", "aws:tagkeys", "sts:transitivetagkeys"];
 const OTHER_KEYS =
   /^(dynamodb:(select|returnvalues|returnconsumedcapacity|enclosingoperation|fulltablescan)$|iam:|sts:)/;
 const READS = ["GetItem", "BatchGetItem", "Query", "Scan", "PartiQLSelect"];

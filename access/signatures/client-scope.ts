@@ -17,11 +17,12 @@ const scopes = new WeakMap<Principal, string>();
 export function scopeOf(principal: Principal): string {
   let scope = scopes.get(principal);
   if (scope === undefined) {
-    // Include the session policies, because different tenants' sessions may have the same role and name and differ only
-    // in their policies. Leave out role tags and the text of managed policies, which could change between a write and
-    // its retry.
+    // Include the session's policies and tags, because different tenants' sessions may have the same role and name and
+    // differ only in those. Leave out role tags and the text of managed policies, which could change between a write
+    // and its retry. Sort the tags, because a client may send them in another order when it renews the session.
+    const tags = (principal.sessionTags ?? []).map((tag) => JSON.stringify(tag)).sort();
     const session = principal.sessionPolicySources ?? [];
-    scope = hash("sha256", JSON.stringify([principal.id, session]), "base64url").slice(0, SCOPE_LENGTH);
+    scope = hash("sha256", JSON.stringify([principal.id, session, tags]), "base64url").slice(0, SCOPE_LENGTH);
     scopes.set(principal, scope);
   }
   return scope;

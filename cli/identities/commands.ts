@@ -88,6 +88,7 @@ function addRoleCommands(add: Add, context: CommandContext): void {
     .option("--session-name <name>", "session name for the audit log", "covey")
     .addOption(durationOption("--duration", "how long they are valid, at least 15m (default: 1h)"))
     .option("--policy <file>", "a session policy, which narrows the role's permissions")
+    .option("--tag <key=value...>", "session tags, which policies read as aws:PrincipalTag")
     .option("--external-id <id>", "the external id that the trust policy requires");
   add(
     "revoke-sessions <name>",

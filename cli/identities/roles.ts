@@ -20,6 +20,8 @@ export interface AssumeOptions {
   readonly duration?: number;
   readonly policy?: string;
   readonly externalId?: string;
+  /** Session tags, each as `key=value`. */
+  readonly tag?: readonly string[];
 }
 
 export async function createRole(iam: IamClient, RoleName: string, options: CreateOptions): Promise<string> {
@@ -45,6 +47,7 @@ export async function assumeRole(iam: IamClient, role: string, options: AssumeOp
     DurationSeconds: seconds(options.duration),
     Policy: options.policy === undefined ? undefined : await readDocument(options.policy),
     ExternalId: options.externalId,
+    ...Object.fromEntries((options.tag ?? []).flatMap(tagParameters)),
   };
   return credentialLines(await iam.call("AssumeRole", parameters, "sts"));
 }
@@ -91,6 +94,15 @@ async function trustPolicyOf(iam: IamClient, { trust, trustPolicy }: CreateOptio
     Principal: { AWS: users.map((xml) => textOf(xml, "Arn")) },
     Action: "sts:AssumeRole",
   });
+}
+
+function tagParameters(tag: string, index: number): [name: string, value: string][] {
+  const at = tag.indexOf("=");
+  if (at < 1) throw new CommandError(`--tag needs key=value, not "${tag}"`);
+  return [
+    [`Tags.member.${index + 1}.Key`, tag.slice(0, at)],
+    [`Tags.member.${index + 1}.Value`, tag.slice(at + 1)],
+  ];
 }
 
 function policyOf(statement: object): string {

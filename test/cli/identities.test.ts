@@ -103,3 +103,11 @@ test("covey role revokes older sessions, and they gain nothing while the role is
   await covey("role delete job --yes");
   expect([gained, node.find(older)]).toEqual([[], undefined]);
 });
+
+test("covey role assume passes session tags", async () => {
+  await covey("user create alice");
+  await covey("role create job --trust alice");
+  const session = await credentials("role assume job --tag tenant=acme --tag rule=a=b");
+  expect(Object.fromEntries(node.find(session)!.principal.tags)).toEqual({ tenant: "acme", rule: "a=b" });
+  await expect(covey("role assume job --tag acme")).rejects.toThrow("--tag needs key=value");
+});

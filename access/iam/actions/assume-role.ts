@@ -5,11 +5,18 @@ import { sealSession, type RoleSession } from "../../identities/session-token.js
 import type { Call, ActionResult } from "../action.js";
 import { checkDocument } from "../documents.js";
 import { IamError } from "../iam-error.js";
+import { sessionTags, type SessionTags } from "./session-tags.js";
+import { tagPermission } from "./tags.js";
 
 export const SESSION_SECONDS = { min: 900, default: 3_600, chainedMax: 3_600, max: 43_200 };
 /** How far a session's issue time may be ahead of `agreedMs`, which lags real time by one message delay. */
 const LEAD_MS_MAX = 1_000;
 const MANAGED_POLICIES_MAX = 10;
+/**
+ * Limit on a session's policies and tags together, as JSON. Every request carries the token in a header, and this keeps
+ * it under the 8 KiB that proxies commonly allow.
+ */
+const PACKED_BYTES_MAX = 5_120;
 /** Stands in for the trust policy of a nonexistent role, so the error message does not reveal which roles exist. */
 const TRUSTS_NOBODY = JSON.stringify({
   Version: "2012-10-17",
@@ -18,7 +25,10 @@ const TRUSTS_NOBODY = JSON.stringify({
 
 export function assumeRole(call: Call): ActionResult {
   const name = call.parameters.required("RoleSessionName");
-  const role = trustingRole(call, name);
+  const tags = sessionTags(call);
+  const role = trustingRole(call, name, tags);
+  const packed = { ...sessionPolicies(call), ...tags };
+  const PackedPolicySize = packedPercent(packed);
   const { accessKeyId, secretAccessKey } = newCredentials("ASIA");
   const issuedAtMs = timeOfIssue(call);
   const session: RoleSession = {
@@ -27,7 +37,7 @@ export function assumeRole(call: Call): ActionResult {
     name,
     issuedAtMs,
     expiresAtMs: issuedAtMs + durationSeconds(call, role) * 1_000,
-    ...sessionPolicies(call),
+    ...packed,
   };
   const { arn, id } = call.account.sessionNames(role, name);
   const Credentials = {
@@ -37,7 +47,7 @@ export function assumeRole(call: Call): ActionResult {
     Expiration: new Date(session.expiresAtMs),
   };
   return {
-    result: { Credentials, AssumedRoleUser: { Arn: arn, AssumedRoleId: id } },
+    result: { Credentials, AssumedRoleUser: { Arn: arn, AssumedRoleId: id }, PackedPolicySize },
     issuedKeyId: accessKeyId,
   };
 }
@@ -51,19 +61,41 @@ function timeOfIssue({ nowMs, agreedMs }: Call): number {
   throw new CoveyError("ServiceUnavailable", "this node has not compared its clock with the others yet");
 }
 
-function trustingRole({ parameters, account, principal, authorize }: Call, sessionName: string): Role {
+function trustingRole(
+  { parameters, account, principal, authorize }: Call,
+  sessionName: string,
+  { tags, transitiveTagKeys }: SessionTags,
+): Role {
   const arn = parameters.required("RoleArn");
   const externalId = parameters.optional("ExternalId");
   const role = account.byArn("Role", arn);
-  authorize(arn, {
+  const permission = {
+    ...tagPermission(tags),
     trustPolicy: role?.trustPolicy ?? TRUSTS_NOBODY,
     resourceTags: () => new Map(role?.tags),
-    values: { "sts:externalid": () => externalId, "sts:rolesessionname": () => sessionName },
-  });
+    values: {
+      "sts:externalid": () => externalId,
+      "sts:rolesessionname": () => sessionName,
+      "sts:transitivetagkeys": () => transitiveTagKeys,
+    },
+  };
+  authorize(arn, permission);
+  // Tags can grant access, so the role must accept them separately, even if they are only inherited.
+  if (tags.length > 0) authorize(arn, { ...permission, action: "sts:TagSession" });
   if (role !== undefined) return role;
   throw new IamError(
     "AccessDenied",
     `User: ${principal.arn} is not authorized to perform: sts:AssumeRole on resource: ${arn} because the role does not exist`,
+  );
+}
+
+/** Returns how much of the size limit a session's policies and tags use. Throws IamError PackedPolicyTooLarge. */
+function packedPercent(packed: object): number {
+  const percent = Math.ceil((100 * Buffer.byteLength(JSON.stringify(packed))) / PACKED_BYTES_MAX);
+  if (percent <= 100) return percent;
+  throw new IamError(
+    "PackedPolicyTooLarge",
+    `Session policies and tags consume ${percent}% of the allotted space.`,
   );
 }
 

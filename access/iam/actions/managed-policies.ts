@@ -1,3 +1,4 @@
+import { AWS_MANAGED_POLICIES } from "../../identities/aws-managed-policies.js";
 import type { Kind, ManagedPolicy, PolicyVersion } from "../../identities/entity.js";
 import { target, type Actions, type Call } from "../action.js";
 import { checkDocument, documentSize } from "../documents.js";
@@ -29,7 +30,11 @@ export const managedPolicyActions: Actions = {
     const { parameters, account } = call;
     const scope = parameters.choice("Scope", ["All", "AWS", "Local"], "All");
     const onlyAttached = parameters.flag("OnlyAttached");
-    const all = asksForBoundaries(call) || scope === "AWS" ? [] : account.all("Policy");
+    const inScope = [
+      ...(scope === "AWS" ? [] : account.all("Policy")),
+      ...(scope === "Local" ? [] : AWS_MANAGED_POLICIES),
+    ];
+    const all = asksForBoundaries(call) ? [] : inScope;
     const policies = all.filter((policy) => !onlyAttached || account.holdersOf(policy).length > 0);
     return listEntities(call, "Policy", policyView, policies);
   },

@@ -5,7 +5,7 @@ import { checkQuota, IamError } from "../iam-error.js";
 import { page } from "../paging.js";
 import type { XmlMembers } from "../xml.js";
 
-const TAGS_MAX = 50;
+export const TAGS_MAX = 50;
 
 export function tagActions(kind: "User" | "Role" | "Policy"): Actions {
   const without = (tags: readonly Tag[], keys: readonly string[]): Tag[] =>
@@ -35,7 +35,12 @@ export function tagActions(kind: "User" | "Role" | "Policy"): Actions {
   };
 }
 
-export function requestedTags({ parameters }: Call, kind: Kind): Tag[] {
+/** Reads the `Tags` parameter. IAM and STS use a different `errorCode` for duplicate and reserved keys. */
+export function requestedTags(
+  { parameters }: Call,
+  kind: Kind,
+  errorCode: IamError["code"] = "InvalidInput",
+): Tag[] {
   const tags = parameters
     .members("Tags", ".Key", TAGS_MAX)
     .map((name): Tag => [
@@ -43,9 +48,9 @@ export function requestedTags({ parameters }: Call, kind: Kind): Tag[] {
       parameters.required("Value", `${name}.Value`),
     ]);
   if (new Set(tags.map(([key]) => comparable(kind, key))).size < tags.length)
-    throw new IamError("InvalidInput", "Duplicate tag keys found.");
+    throw new IamError(errorCode, "Duplicate tag keys found.");
   if (tags.some(([key]) => /^aws:/i.test(key)))
-    throw new IamError("InvalidInput", "Tag keys beginning with aws: are reserved for system use.");
+    throw new IamError(errorCode, "Tag keys beginning with aws: are reserved for system use.");
   return tags;
 }
 

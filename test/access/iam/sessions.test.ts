@@ -90,7 +90,7 @@ test.each<[Partial<AssumeRoleRequest>, string]>([
   [{ DurationSeconds: 899 }, "ValidationError"],
   [{ DurationSeconds: 7_201 }, "ValidationError"],
   [{ SerialNumber: "GAHT12345678", TokenCode: "123456" }, "ValidationError"],
-  [{ Tags: [{ Key: "a", Value: "b" }] }, "ValidationError"],
+  [{ SourceIdentity: "alice" }, "ValidationError"],
   [{ Policy: "" }, "ValidationError"],
   [{ Policy: "{}" }, "MalformedPolicyDocument"],
   [{ PolicyArns: [{ arn: `${ARN}:policy/none` }] }, "MalformedPolicyDocument"],
