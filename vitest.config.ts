@@ -30,6 +30,7 @@ const LONG_ONLY = [
   "test/end-to-end/{kubernetes,autoscale}/**",
   "test/end-to-end/topology/{changes,growth,kills}.test.ts",
   "test/end-to-end/faults/{chaos,restart-all}.test.ts",
+  "test/end-to-end/operations/terraform.test.ts",
 ];
 
 export default defineConfig({

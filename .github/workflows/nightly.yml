@@ -30,16 +30,21 @@ jobs:
             disks,
             kubelet,
             package,
+            terraform,
             soak,
           ]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with: { node-version: 22, cache: npm }
-      - if: ${{ matrix.name == 'package' }}
+      - if: ${{ matrix.name == 'package' || matrix.name == 'terraform' }}
         uses: mamba-org/setup-micromamba@v2
         with: { init-shell: none }
       - run: sudo env "PATH=$PATH" .ci/install
+      - if: ${{ matrix.name == 'terraform' }}
+        run: |
+          micromamba create -y -p "$RUNNER_TEMP/tofu" -c conda-forge opentofu terraform-provider-aws
+          echo "$RUNNER_TEMP/tofu/bin" >> "$GITHUB_PATH"
       - run: sudo env "PATH=$PATH" TEST_SKIPS=fail npm run test:long ${{ matrix.name }}
       - if: ${{ !cancelled() && matrix.name == 'chaos' }}
         uses: actions/upload-artifact@v4

@@ -71,6 +71,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "builds the container image and runs it (root, Debian)",
     command: endToEnd("operations/image.test.ts"),
   },
+  terraform: {
+    summary: "creates, updates and destroys examples/terraform with OpenTofu (conda-forge)",
+    command: endToEnd("operations/terraform.test.ts"),
+  },
   soak: {
     summary: "watches memory and pauses for an hour, with 5 GB of data (Linux)",
     command: () => ["node", "dist/bench/soak.js"],

@@ -7,6 +7,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import type { TestOptions } from "vitest";
+import { awsProviderFolder } from "./aws-provider.js";
 import { faketimeLibrary } from "../support/faketime.js";
 import { LoopDisk } from "../support/loop-disk.js";
 import { Network } from "../support/network/network.js";
@@ -33,6 +34,8 @@ const CHECKS = {
   chromium: () => programs("chromium"),
   micromamba: () => programs("micromamba"),
   openssl: () => programs("openssl"),
+  opentofu: () =>
+    awsProviderFolder() === undefined ? "opentofu and terraform-provider-aws from conda-forge" : undefined,
   prometheus: () => programs("prometheus", "promtool"),
   ps: () => programs("ps"),
   strace: () => linux() ?? programs("strace"),
