@@ -82,7 +82,7 @@ function changed(table: TableDefinition, request: UpdateTableRequest, services: 
     replacedThroughput: { atRevision: table.revision + 1, ...table.throughput },
     ...definedSettings(request, services.config, table.keyring !== undefined, table),
   };
-  return withWarmThroughput(withIndexUpdates(table, changedTable, request, nowMs), request, table);
+  return withWarmThroughput(withIndexUpdates(table, changedTable, request, nowMs), request);
 }
 
 function changedBilling(

@@ -1,5 +1,5 @@
 /** Records the warm throughput that CreateTable and UpdateTable ask for. As in DynamoDB, it never decreases. */
-import { warmThroughputOf, type Capacity, type WarmThroughput } from "../../tables/index-settings.js";
+import { warmThroughputOf, type Capacity } from "../../tables/index-settings.js";
 import type { TableProperties } from "../../tables/table-definition.js";
 import { checkUnits, type IndexThroughput, type WarmSpec } from "../../validation/billing.js";
 import { invalid } from "../../validation/problems.js";
@@ -20,46 +20,41 @@ const CURRENT_MINIMUM = "current WarmThroughput, decreasing WarmThroughput is no
 
 /**
  * Returns `table` with the warm throughput of the table and its global indexes. `table` must already have the request's
- * other changes, and `before` is the stored definition in an update. Throws ValidationException if a value is too low.
+ * other changes. Throws ValidationException if a requested value is out of range.
  */
-export function withWarmThroughput<T extends TableProperties>(
-  table: T,
-  request: WarmRequest,
-  before?: TableProperties,
-): T {
+export function withWarmThroughput<T extends TableProperties>(table: T, request: WarmRequest): T {
   const isOnDemand = table.billingMode === "PAY_PER_REQUEST";
-  const raise = <C extends Capacity>(subject: string, target: C, old?: Capacity, asked: WarmSpec = {}): C => {
-    const current = before && old && warmThroughputOf(old, before.billingMode === "PAY_PER_REQUEST");
-    const minimum = current ?? warmThroughputOf(target, isOnDemand);
-    const checked = (kind: "Read" | "Write", unitsMin: number): number => {
-      const member = `${kind}UnitsPerSecond` as const;
-      const units = asked[member] ?? unitsMin;
-      checkUnits(member, units);
-      if (units >= unitsMin) return units;
-      const initial = isOnDemand ? ON_DEMAND_MINIMUM : `${kind}CapacityUnits of ProvisionedThroughput`;
-      throw invalid(
-        `Requested ${member} for WarmThroughput for ${subject} is lower than ${current ? CURRENT_MINIMUM : initial}`,
-      );
-    };
-    const warmThroughput: WarmThroughput = {
-      readUnits: checked("Read", minimum.readUnits),
-      writeUnits: checked("Write", minimum.writeUnits),
-    };
-    return { ...target, warmThroughput };
-  };
-
-  const raised = raise("table", table, before, request.WarmThroughput);
-  if (table.derived === undefined) return raised;
+  const changed = raised(table, "table", isOnDemand, request.WarmThroughput);
+  if (table.derived === undefined) return changed;
   const specs =
     request.GlobalSecondaryIndexes ??
     request.GlobalSecondaryIndexUpdates?.map(({ Create, Update }) => Create ?? Update);
-  const globalIndexes = table.derived.globalIndexes.map((index) =>
-    raise(
-      `index ${index.name}`,
-      index,
-      before?.derived?.globalIndexes.find(({ id }) => id === index.id),
-      specs?.find((spec) => spec?.IndexName === index.name)?.WarmThroughput,
-    ),
-  );
-  return { ...raised, derived: { ...table.derived, globalIndexes } };
+  const globalIndexes = table.derived.globalIndexes.map((index) => {
+    const asked = specs?.find((spec) => spec?.IndexName === index.name)?.WarmThroughput;
+    return raised(index, `index ${index.name}`, isOnDemand, asked);
+  });
+  return { ...changed, derived: { ...table.derived, globalIndexes } };
+}
+
+/** Records a value even if none was asked for, so that it outlasts a later decrease of the provisioned throughput. */
+function raised<C extends Capacity>(
+  target: C,
+  subject: string,
+  isOnDemand: boolean,
+  asked: WarmSpec = {},
+): C {
+  const checked = (kind: "Read" | "Write", unitsMin: number): number => {
+    const member = `${kind}UnitsPerSecond` as const;
+    const units = asked[member] ?? unitsMin;
+    checkUnits(member, units);
+    if (units >= unitsMin) return units;
+    const initial = isOnDemand ? ON_DEMAND_MINIMUM : `${kind}CapacityUnits of ProvisionedThroughput`;
+    const minimum = target.warmThroughput === undefined ? initial : CURRENT_MINIMUM;
+    throw invalid(`Requested ${member} for WarmThroughput for ${subject} is lower than ${minimum}`);
+  };
+  const { readUnits, writeUnits } = warmThroughputOf(target, isOnDemand);
+  return {
+    ...target,
+    warmThroughput: { readUnits: checked("Read", readUnits), writeUnits: checked("Write", writeUnits) },
+  };
 }
