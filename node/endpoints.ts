@@ -214,6 +214,7 @@ export class Endpoints {
     const handlers = createAdminHandlers({
       livenessError,
       notReadyReason: () => status.waitingFor,
+      cutOffReason: () => services()?.majority.cutOffReason ?? "",
       metrics: sharedScrape(metrics.registry, clock),
       status: () => status.report(),
       load: () => load.read(),

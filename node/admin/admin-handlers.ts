@@ -25,6 +25,8 @@ export interface AdminServices {
   readonly livenessError: () => string;
   /** Returns the not-ready reason, or "" if the node is ready. */
   readonly notReadyReason: () => string;
+  /** Returns the reason why the node seems to be cut off from its cluster, or "". */
+  readonly cutOffReason: () => string;
   readonly metrics: () => Promise<Buffer>;
   readonly status: () => RouteOutput<"status">;
   readonly load: () => Promise<Omit<RouteOutput<"load">, "waitingFor">>;
@@ -62,10 +64,8 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
       const error = services.livenessError();
       return error === "" ? LIVE : `${error}\n`;
     },
-    readiness: () => {
-      const reason = services.notReadyReason();
-      return { ready: reason === "", reasons: reason === "" ? [] : [reason] };
-    },
+    readiness: () => readinessOf(services.notReadyReason()),
+    majorityReadiness: () => readinessOf(services.notReadyReason(), services.cutOffReason()),
     metrics: () => services.metrics(),
     status: () => services.status(),
     load: async () => ({ waitingFor: services.notReadyReason(), ...(await services.load()) }),
@@ -102,6 +102,11 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     reset: async () => ({ tablesDeleted: await dev().reset() }),
     advanceTime: async ({ milliseconds }) => ({ aheadMs: await dev().advanceTime(milliseconds) }),
   };
+}
+
+function readinessOf(...problems: readonly string[]): RouteOutput<"readiness"> {
+  const reasons = problems.filter((problem) => problem !== "");
+  return { ready: reasons.length === 0, reasons };
 }
 
 function requireCluster<Service>(service: Service | undefined): Service {

@@ -25,6 +25,7 @@ import { RingOrder } from "../../ring/stand-ins.js";
 import { lastRecoveryOf, type Topology } from "../../ring/topology.js";
 import type { CachedStore } from "../../storage/cache/cached-store.js";
 import type { NodeConfig } from "../config/settings.js";
+import { MajorityWatch } from "./majority-watch.js";
 import type { ProcessContext } from "./process-context.js";
 import { StartupCatchUp } from "./startup-catch-up.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
@@ -83,6 +84,7 @@ export class ClusterServices {
   readonly startupCatchUp: StartupCatchUp;
   /** How much earlier than their expiry time items are deleted. Only `covey dev` changes it. */
   expiryLeadMs = 0;
+  readonly majority: MajorityWatch;
   readonly #options: ClusterServicesOptions;
   readonly #startedMs: number;
   readonly #systemGroup: SystemGroupFollower;
@@ -113,6 +115,14 @@ export class ClusterServices {
       topology: () => this.topology.topology,
       followedIndex: () => this.#systemGroup.version,
     });
+    this.majority = new MajorityWatch({
+      clock: options.clock,
+      logger: options.logger,
+      topology: () => this.topology.topology,
+      withoutMajority: () => this.topology.withoutMajority(),
+      isReachable: (nodeId) => this.topology.context().isReachable(nodeId),
+      isDraining: () => this.#isLeaving(options.directory.nodeId),
+    });
     this.recovery = new Recovery({
       self: options.directory.nodeId,
       clock: options.clock,
@@ -139,6 +149,7 @@ export class ClusterServices {
     const scope = config.isDev === true ? { ...topology.arnScope, region: ANY_REGION } : topology.arnScope;
     identities?.attach(this.#systemGroup, scope);
     await this.topology.start();
+    this.majority.start();
     this.#logWarnings();
     this.#openDatabase();
   }
@@ -195,6 +206,7 @@ export class ClusterServices {
   }
 
   async stop(): Promise<void> {
+    this.majority.stop();
     // Stop the database and replication concurrently. The database's background jobs may be waiting for an unreachable
     // majority (for example, when all nodes are stopping), and stopping replication unblocks them.
     await Promise.all([this.#database?.stop(), this.replication.stop()]);

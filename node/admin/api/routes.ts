@@ -76,6 +76,15 @@ export const ADMIN_ROUTES = {
     output: node.readiness,
     isHealthy: ({ ready }: { ready: boolean }) => ready,
   },
+  majorityReadiness: {
+    method: "GET",
+    path: "/readyz/majority",
+    permission: "public",
+    description:
+      "Like `/readyz`, but also 503 while this node cannot reach a majority for most partitions, as when it is cut off.",
+    output: node.readiness,
+    isHealthy: ({ ready }: { ready: boolean }) => ready,
+  },
   metrics: {
     method: "GET",
     path: "/metrics",

@@ -10,6 +10,7 @@ import { PageGuard } from "../../../node/page-guard.js";
 const SERVICES: AdminServices = {
   livenessError: () => "",
   notReadyReason: () => "",
+  cutOffReason: () => "",
   metrics: () => Promise.resolve(Buffer.from("")),
   status: () => ({}) as never,
   load: () => Promise.resolve({} as never),

@@ -24,6 +24,18 @@ it("is ready, or says why not", async () => {
   expect([response.status, await response.json()]).toEqual([503, { ready: false, reasons: [reason] }]);
 });
 
+it("fails only /readyz/majority while the node is cut off", async () => {
+  let [notReady, cutOff] = ["", ""];
+  const { base } = await startAdminServer({ notReadyReason: () => notReady, cutOffReason: () => cutOff });
+  const statuses = () =>
+    Promise.all(["/readyz", "/readyz/majority"].map(async (path) => (await fetch(base + path)).status));
+  expect(await statuses()).toEqual([200, 200]);
+  cutOff = "8 of 8 partitions have no reachable majority";
+  expect(await statuses()).toEqual([200, 503]);
+  [notReady, cutOff] = ["draining", ""];
+  expect(await statuses()).toEqual([503, 503]);
+});
+
 it("serves metrics in the format of Prometheus", async () => {
   const { registry } = createMetrics({ processMetrics: true });
   const { base } = await startAdminServer({ metrics: sharedScrape(registry, new SystemClock()) });

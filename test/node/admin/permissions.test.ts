@@ -26,6 +26,7 @@ interface Expected {
 const EXPECTED: Record<RouteName, Expected> = {
   liveness: {},
   readiness: {},
+  majorityReadiness: {},
   metrics: {},
   status: { action: "Read" },
   load: { action: "Read" },

@@ -70,7 +70,7 @@ it("a link on another site leads its reader to a page", async () => {
   expect(response.statusCode).toBe(200);
 });
 
-it.each(["/livez", "/readyz"])("%s serves probes under any host name", async (path) => {
+it.each(["/livez", "/readyz", "/readyz/majority"])("%s serves probes under any host name", async (path) => {
   const response = await ask("GET", path, { host: "balancer.example" });
   response.resume();
   expect(response.statusCode).toBe(200);

@@ -1,0 +1,83 @@
+import { beforeEach, expect, it } from "vitest";
+import { MajorityWatch } from "../../../node/composition/majority-watch.js";
+import { createLogger } from "../../../node/logging.js";
+import { initialTopology } from "../../../ring/topology.js";
+import { SimulatedClock, Skew } from "../../simulator/world/clock.js";
+import { World } from "../../simulator/world/world.js";
+
+const SYSTEM_GROUP = 4;
+const ALL = [0, 1, 2, 3, SYSTEM_GROUP];
+const MINUTE_MS = 60_000;
+
+let world: World;
+let watch: MajorityWatch;
+let lost: number[];
+let isDraining: boolean;
+let logged: string[];
+
+beforeEach(() => {
+  world = new World(1);
+  [lost, isDraining, logged] = [[], false, []];
+  const members = ["a", "b", "c"].map((id) => ({
+    nodeId: id,
+    storeId: id,
+    name: `db-${id}`,
+    zone: "",
+    weight: 1,
+  }));
+  const topology = initialTopology({ clusterId: "x", members, partitionCount: 4, replicationFactor: 3 });
+  const write = (line: string) => void logged.push((JSON.parse(line) as { msg: string }).msg);
+  watch = new MajorityWatch({
+    clock: new SimulatedClock(world, new Skew(world, { wallOffsetMs: 0, rate: 1 })),
+    logger: createLogger({ level: "info", node: "db-a" }, { write }),
+    topology: () => topology,
+    withoutMajority: () => lost,
+    isReachable: (nodeId) => nodeId === "a",
+    isDraining: () => isDraining,
+  });
+  watch.start();
+});
+
+async function lose(groups: number[], forMs: number): Promise<void> {
+  lost = groups;
+  await world.run(world.nowMs + forMs);
+}
+
+it("logs each loss once, with its effects and the missing nodes, and again when it ends", async () => {
+  for (const groups of [ALL, [], [2], [], [SYSTEM_GROUP]]) await lose(groups, MINUTE_MS);
+  const line = (effects: string) =>
+    `majority lost: this node cannot reach db-b, db-c; ${effects}; see docs/runbooks/CoveyMajorityLost.md`;
+  const frozen = "tables, identities and the topology cannot be changed";
+  expect(logged).toEqual([
+    line(`writes and strong reads fail in 4 of 4 partitions; ${frozen}`),
+    "majority restored",
+    line("writes and strong reads fail in 1 of 4 partitions"),
+    "majority restored",
+    line(frozen),
+  ]);
+});
+
+it("logs nothing while the other nodes start, or reconnect", async () => {
+  await lose(ALL, 12_000);
+  for (let i = 0; i < 10; i++) {
+    await lose([], 2_000);
+    await lose(ALL, 3_000);
+  }
+  expect(logged).toEqual([]);
+});
+
+it("logs nothing while the node drains, or after it has stopped", async () => {
+  isDraining = true;
+  await lose(ALL, MINUTE_MS);
+  watch.stop();
+  isDraining = false;
+  await lose(ALL, MINUTE_MS);
+  expect(logged).toEqual([]);
+});
+
+it("reports the node as cut off only if most partitions are unavailable", () => {
+  lost = [0, 1, SYSTEM_GROUP];
+  expect(watch.cutOffReason).toBe("");
+  lost = [0, 1, 2];
+  expect(watch.cutOffReason).toBe("3 of 4 partitions have no reachable majority");
+});
