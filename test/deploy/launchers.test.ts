@@ -14,7 +14,10 @@ it("the covey command passes the V8 flags to Node.js", () => {
   expect(shebang!.length).toBeLessThan(256);
 });
 
-it.each([["Dockerfile", "ENV "]])("%s sets the variables for malloc", (file, prefix) => {
+it.each([
+  ["Dockerfile", "ENV "],
+  ["covey.service", "Environment="],
+])("%s sets the variables for malloc", (file, prefix) => {
   const variables = Object.entries(MALLOC_ENVIRONMENT).map(([name, value]) => `${name}=${value}`);
   expect(linesOf(file)).toContain(prefix + variables.join(" "));
 });

@@ -67,6 +67,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "installs the package with Vitest and Jest, on Node.js 20, 22 and 24 (micromamba)",
     command: endToEnd("operations/package.test.ts"),
   },
+  machines: {
+    summary: "follows the guide for plain machines, then restarts, cuts off and stops its nodes (root)",
+    command: endToEnd("machines"),
+  },
   image: {
     summary: "builds the container image and runs it (root, Debian)",
     command: endToEnd("operations/image.test.ts"),

@@ -10,6 +10,7 @@ import type { TestOptions } from "vitest";
 import { awsProviderFolder } from "./aws-provider.js";
 import { faketimeLibrary } from "../support/faketime.js";
 import { LoopDisk } from "../support/loop-disk.js";
+import { ownCgroup } from "../support/network/machine.js";
 import { Network } from "../support/network/network.js";
 
 declare module "vitest" {
@@ -25,6 +26,9 @@ type Check = () => string | undefined;
 /** Minimum major version of Kustomize. Older versions cannot render the components in deploy/. */
 const KUSTOMIZE_MAJOR_MIN = 5;
 
+/** Where `.ci/install` keeps the system's haproxy package, for tests to install on their own machines. */
+export const HAPROXY_PACKAGE = "/usr/local/share/covey-tests/haproxy.deb";
+
 const linux: Check = () => (process.platform === "linux" ? undefined : "Linux");
 const root: Check = () => linux() ?? (process.getuid?.() === 0 ? undefined : "root");
 
@@ -32,6 +36,7 @@ const CHECKS = {
   linux,
   root,
   chromium: () => programs("chromium"),
+  haproxy: () => (existsSync(HAPROXY_PACKAGE) ? undefined : "Debian's haproxy package"),
   micromamba: () => programs("micromamba"),
   openssl: () => programs("openssl"),
   opentofu: () =>
@@ -39,6 +44,10 @@ const CHECKS = {
   prometheus: () => programs("prometheus", "promtool"),
   ps: () => programs("ps"),
   strace: () => linux() ?? programs("strace"),
+  "systemd machines": () =>
+    root() ??
+    programs("systemctl") ??
+    (ownCgroup() === undefined ? "a writable cgroup2 hierarchy" : undefined),
   tcpdump: () => root() ?? programs("tcpdump"),
   buildah: () => root() ?? programs("buildah", "mmdebstrap"),
   kubectl: () => (kustomizeMajor() >= KUSTOMIZE_MAJOR_MIN ? undefined : "kubectl 1.27 or newer"),

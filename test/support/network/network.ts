@@ -15,7 +15,6 @@ import { DelayLine, type Delay } from "./delay-line.js";
 import { packetRules, packetsDropped } from "./packet-rules.js";
 
 const HOSTS_MAX = 250;
-const SUBNET = "10.77.0";
 /** Prefix of the namespace names, as listed by `ip netns`. */
 const PREFIX = "covey-test";
 
@@ -45,12 +44,15 @@ export class Network {
   readonly #id = `${PREFIX}-${randomBytes(4).toString("hex")}`;
   readonly #hosts = new Map<string, Host>();
   readonly #services = new Map<string, readonly string[]>();
+  readonly #subnet: string;
   readonly #guard: Guard;
   #numbers = 0;
   /** Packets dropped by rules that have since been replaced. */
   #droppedBefore = 0;
 
-  constructor(hosts: readonly string[]) {
+  /** The hosts get the addresses `${subnet}.1`, `${subnet}.2` and so on. */
+  constructor(hosts: readonly string[], subnet = "10.77.0") {
+    this.#subnet = subnet;
     this.#guard = new Guard(CLEAN_UP, this.#id);
     try {
       run("ip", "netns", "add", this.#switch);
@@ -84,7 +86,7 @@ export class Network {
   }
 
   address(host: string): string {
-    return `${SUBNET}.${this.#host(host).number}`;
+    return `${this.#subnet}.${this.#host(host).number}`;
   }
 
   /** Makes `name` resolve to the addresses of `hosts` on every host. With an empty list, the name does not resolve. */
