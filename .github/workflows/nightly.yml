@@ -24,6 +24,7 @@ jobs:
             network,
             kills,
             transactions,
+            indexes,
             handoff,
             growth,
             autoscale,

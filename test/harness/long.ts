@@ -49,6 +49,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "deletes a table and creates it again through another node, 500 times",
     command: endToEnd("api/many-tables.test.ts"),
   },
+  indexes: {
+    summary: "checks that none of 10,000 queries on a synchronous index misses the write before it",
+    command: endToEnd("api/synchronous-indexes.test.ts"),
+  },
   handoff: {
     summary: "keeps a replica away for a minute under full load and times its recovery",
     command: endToEnd("faults/handoff.test.ts"),

@@ -5,6 +5,7 @@ import { LOG_MUTANTS } from "./log-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { REQUEST_MUTANTS } from "./request-mutants.js";
 import { STORE_MUTANTS } from "./store-mutants.js";
+import { SYNCHRONOUS_INDEX_MUTANTS } from "./synchronous-index-mutants.js";
 import { TOPOLOGY_MUTANTS } from "./topology-mutants.js";
 import { TRANSACTION_MUTANTS } from "./transaction-mutants.js";
 import { TRANSFER_MUTANTS } from "./transfer-mutants.js";
@@ -17,6 +18,7 @@ export const ALL_MUTANTS: readonly Mutant[] = [
   ...CACHE_MUTANTS,
   ...TOPOLOGY_MUTANTS,
   ...DERIVED_DATA_MUTANTS,
+  ...SYNCHRONOUS_INDEX_MUTANTS,
   ...TRANSACTION_MUTANTS,
   ...CATALOG_MUTANTS,
 ];

@@ -21,6 +21,10 @@ const SIMULATIONS: Record<Simulation, { readonly summary: string; readonly fault
   log: { summary: "replication under crashes, network faults and disk faults", faultsOf: logFaults },
   transfers: { summary: "faults aimed at snapshot transfers", faultsOf: transferFaults },
   derived: { summary: "global indexes, a stream and expiry", faultsOf: derivedDataFaults },
+  synchronous: {
+    summary: "index reads right after writes with synchronous indexes",
+    faultsOf: derivedDataFaults,
+  },
   transactions: { summary: "transactions with late and repeated steps", faultsOf: derivedDataFaults },
   catalog: { summary: "a table is deleted and recreated while a node is away", faultsOf: derivedDataFaults },
   topology: { summary: "membership changes under crashes and network faults" },

@@ -162,6 +162,20 @@ describe("a write to a table with synchronous indexes", () => {
     expect(node.database.indexWaits.timeouts).toBe(2);
   });
 
+  it("waits for rows that the feed has not loaded, because their partition is far behind", async () => {
+    await start("synchronous");
+    const release = hold();
+    const Item = (i: number): object => ({ ...item(`k${i}`, "red"), text: { S: "x".repeat(300_000) } });
+    await createTable(node, "Large", "pk:S", { globalIndexes: [INDEX] });
+    for (let i = 0; i < 30; i++) await node.run("PutItem", { TableName: "Large", Item: Item(i) });
+    const request = put("k0", "red");
+    expect(await completes(request)).toBe(false);
+    release();
+    await request;
+    expect(await count("red")).toBe(1);
+    expect(node.database.indexWaits.timeouts).toBe(0);
+  });
+
   it("responds before a short deadline", async () => {
     await start("synchronous");
     hold();

@@ -8,16 +8,23 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { CreateTableCommand, type CreateTableInput } from "@aws-sdk/client-dynamodb";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { MAIN } from "../../support/local-nodes.js";
 import type { Placement } from "../../../cli/local-cluster/plan.js";
 import { needs } from "../../harness/requirements.js";
 import { freePlacement } from "../../support/free-placement.js";
+import { tableRequest } from "../../support/tables.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
+import { metricOf } from "../support/metrics.js";
 import { PATIENCE_MS } from "../support/patience.js";
 import { Program } from "../support/program.js";
 
 const HOST = "127.0.0.1";
+/** A table without the tag `covey:indexes`. With `npm start`, its index is synchronous anyway. */
+const INDEXED_TABLE = tableRequest("indexed", "id:S", {
+  globalIndexes: ["byText text:S - ALL"],
+}) as CreateTableInput;
 
 let directory: string;
 let programs: Program[];
@@ -79,6 +86,9 @@ describe("npm start", needs("ps"), () => {
     await createMessageTable(endpoints[0]!, "messages");
     const client = sdkClient(endpoints[1]!);
     for (let i = 0; i < 20; i++) await putBySdk(client, "messages")(`${i}`);
+    await client.send(new CreateTableCommand(INDEXED_TABLE));
+    await putBySdk(client, "indexed")("0");
+    expect(await metricOf(`http://${HOST}:${placement.adminPort + 1}`, "covey_index_waits_total")).toBe(1);
     first.signal("SIGINT");
     expect(await first.ended).toBe(0);
     expect(nodePids()).toEqual([]);

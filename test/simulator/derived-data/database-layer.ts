@@ -6,9 +6,8 @@ import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
 import { nextInteger, SeededRandom, type Random } from "../../../core/random.js";
-import { createDatabase } from "../../../database/create-database.js";
+import { createDatabase, type DatabaseWithJobs } from "../../../database/create-database.js";
 import type { FeedCommand } from "../../../database/commands/feed-command.js";
-import type { Database } from "../../../database/database.js";
 import type { FeedDriver } from "../../../database/jobs/feed/feed-driver.js";
 import type { KeyRotation } from "../../../database/jobs/key-rotation.js";
 import { createMachine } from "../../../database/machine.js";
@@ -65,7 +64,7 @@ export interface DatabaseLayerOptions {
 }
 
 export interface RunningDatabase {
-  readonly database: Database;
+  readonly database: DatabaseWithJobs;
   readonly tables: TableCatalog;
   readonly feed: FeedDriver;
 }

@@ -12,11 +12,14 @@ const DELETED_EARLY = 0.2;
 export class TableOperator {
   readonly #cluster: DatabaseCluster;
   readonly #faults: ChangeFaults;
+  readonly #keepsIndexes: boolean;
   /** Number of accepted index changes. */
   changes = 0;
   #isRunning = true;
 
-  constructor(cluster: DatabaseCluster, faults: ChangeFaults) {
+  /** With `keepsIndexes`, the operator only creates indexes. */
+  constructor(cluster: DatabaseCluster, faults: ChangeFaults, { keepsIndexes = false } = {}) {
+    this.#keepsIndexes = keepsIndexes;
     this.#cluster = cluster;
     this.#faults = faults;
   }
@@ -54,6 +57,7 @@ export class TableOperator {
       const found = derivedDataOf(table).globalIndexes.find(({ name }) => name === kind.name);
       if (found?.state === "building" && random.next() > DELETED_EARLY) continue;
       const isThere = found !== undefined;
+      if (isThere && this.#keepsIndexes) continue;
       await this.#faults.before(node);
       if (!node.isUp) continue;
       const update = isThere ? { Delete: { IndexName: kind.name } } : { Create: specOf(kind) };

@@ -4,6 +4,7 @@ import { runDerivedDataChaos } from "../derived-data/derived-data-chaos.js";
 import { runCacheChaos } from "../cache/cache-chaos.js";
 import { runCatalogChaos } from "../catalog/catalog-chaos.js";
 import { runChaos } from "../chaos.js";
+import { runSynchronousChaos } from "../synchronous-indexes/synchronous-chaos.js";
 import { runBootstrapChaos } from "../topology/bootstrap-chaos.js";
 import { runMoveFault } from "../topology/move-faults.js";
 import { runTopologyChaos } from "../topology/topology-chaos.js";
@@ -13,13 +14,22 @@ import type { SeedReport } from "./tally.js";
 
 /** Each simulation is implemented in `<name>-chaos.ts`, except `log` (`chaos.ts`) and `move` (`move-faults.ts`). */
 export type Simulation =
-  "log" | "transfers" | "derived" | "transactions" | "topology" | "move" | "bootstrap" | "cache" | "catalog";
+  | "log"
+  | "transfers"
+  | "derived"
+  | "synchronous"
+  | "transactions"
+  | "topology"
+  | "move"
+  | "bootstrap"
+  | "cache"
+  | "catalog";
 
 export interface SeedTask {
   readonly simulation: Simulation;
   readonly seed: number;
   /**
-   * Numbers of the faults to skip. Only `log`, `transfers`, `derived`, `transactions` and `catalog` support this.
+   * Numbers of the faults to skip. Only `log`, `transfers`, `derived`, `synchronous`, `transactions` and `catalog` support this.
    */
   readonly without: readonly number[];
 }
@@ -61,6 +71,8 @@ function reportOf({ simulation, seed, without }: SeedTask, log?: Log): Promise<S
       return runTransfersChaos(options);
     case "derived":
       return runDerivedDataChaos(options);
+    case "synchronous":
+      return runSynchronousChaos(options);
     case "transactions":
       return runTransactionsChaos(options);
     case "catalog":
