@@ -1,10 +1,13 @@
 /**
- * Measures the cost and speed of global indexes, streams and expiry on a three-node cluster.
+ * Measures the cost and speed of global indexes, streams and expiry on a cluster, by default of three nodes.
  *
- *     node dist/bench/derived-data.js [--only costs,lag,backfill,stream] [--items 1000000] [--writes 500] [--rounds 20]
+ *     node dist/bench/derived-data.js [--only costs,synchronous,lag,backfill,stream] [--nodes 3] [--items 1000000]
+ *       [--writes 500] [--rounds 20]
  *
  * - `costs` compares CPU per PutItem between a plain table and tables with one index, stream or TTL, in alternating
  *   windows.
+ * - `synchronous` compares a table with the tag `covey:indexes = synchronous` to one without it, in alternating windows:
+ *   CPU per PutItem under load, and the latency of a single client's PutItem and index Query.
  * - `lag` measures the time from a write's acknowledgment until an index query returns it, at half of peak load.
  * - `backfill` backfills an index over `--items` small items while running `--writes` PutItem/s.
  * - `stream` reads 100,000 records with one consumer.
@@ -22,6 +25,8 @@ const WARM_UP_MS = 6_000;
 /** Warm-up before measuring index lag. It is long enough for V8 to compile the write path on three fresh nodes. */
 const LAG_WARM_UP_MS = 30_000;
 const LAG_MS = 10_000;
+/** Requests that a single client sends in one window. */
+const SINGLE_REQUESTS = 50;
 const LAG_PROBES = 400;
 const BATCH_ITEMS = 25;
 const LOADERS = 16;
@@ -35,7 +40,8 @@ let writes = 0;
 
 const { values } = parseArgs({
   options: {
-    only: { type: "string", default: "costs,lag,backfill,stream" },
+    only: { type: "string", default: "costs,synchronous,lag,backfill,stream" },
+    nodes: { type: "string", default: "3" },
     items: { type: "string", default: "1000000" },
     writes: { type: "string", default: "500" },
     rounds: { type: "string", default: "20" },
@@ -44,12 +50,13 @@ const { values } = parseArgs({
 
 const PARTS: Readonly<Record<string, (client: CoveyClient, cluster: BenchCluster) => Promise<void>>> = {
   costs: measureCosts,
+  synchronous: measureSynchronous,
   lag: measureLag,
   backfill: measureBackfill,
   stream: measureStream,
 };
 
-const cluster = await BenchCluster.start({ nodes: 3, nodeFlags: [] });
+const cluster = await BenchCluster.start({ nodes: Number(values.nodes), nodeFlags: [] });
 const client = new CoveyClient({ endpoints: cluster.grpcAddresses });
 try {
   for (const part of values.only.split(",")) {
@@ -68,6 +75,7 @@ try {
 
 interface TableOptions {
   readonly index?: boolean;
+  readonly synchronous?: boolean;
   readonly stream?: boolean;
   readonly expiry?: boolean;
 }
@@ -80,6 +88,7 @@ async function createTable(client: CoveyClient, name: string, options: TableOpti
     KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
     BillingMode: "PAY_PER_REQUEST",
     ...(options.index && { GlobalSecondaryIndexes: [ownerIndex()] }),
+    ...(options.synchronous && { Tags: [{ Key: "covey:indexes", Value: "synchronous" }] }),
     ...(options.stream && {
       StreamSpecification: { StreamEnabled: true, StreamViewType: "NEW_AND_OLD_IMAGES" },
     }),
@@ -149,6 +158,15 @@ function afterMs(ms: number): () => boolean {
   return () => performance.now() >= endMs;
 }
 
+/** Writes for one window, and resolves to the microseconds of CPU that all nodes spent per PutItem. */
+async function cpuPerWrite(client: CoveyClient, cluster: BenchCluster, tableName: string): Promise<number> {
+  const before = await cluster.cpuMicroseconds();
+  const count = await write(client, tableName, afterMs(SLICE_MS));
+  // Wait for the index updates to finish, since they are part of the cost of the writes.
+  await sleep(100);
+  return ((await cluster.cpuMicroseconds()) - before) / count;
+}
+
 /** Measures total CPU per PutItem, alternating between a plain table and tables with an index, a stream or a TTL. */
 async function measureCosts(client: CoveyClient, cluster: BenchCluster): Promise<void> {
   const tables: Readonly<Record<string, TableOptions>> = {
@@ -164,23 +182,75 @@ async function measureCosts(client: CoveyClient, cluster: BenchCluster): Promise
     costs.set(name, []);
   }
   for (let round = 0; round < Number(values.rounds); round++) {
-    for (const [name, found] of costs) {
-      const before = await cluster.cpuMicroseconds();
-      const count = await write(client, name, afterMs(SLICE_MS));
-      // Wait for the index updates to finish, since they are part of the cost of the writes.
-      await sleep(100);
-      found.push(((await cluster.cpuMicroseconds()) - before) / count);
-    }
+    for (const [name, found] of costs) found.push(await cpuPerWrite(client, cluster, name));
   }
   const plain = costs.get("plain")!;
   console.log(
-    `PutItem on three nodes, ${median(plain).toFixed(0)} µs of CPU without indexes, streams or TTL`,
+    `PutItem on ${values.nodes} nodes, ${median(plain).toFixed(0)} µs of CPU without indexes, streams or TTL`,
   );
   for (const [name, found] of costs) {
     if (name === "plain") continue;
     const ratio = median(found.map((cost, round) => cost / plain[round]!));
     console.log(`  with one ${name}: ${ratio.toFixed(2)} times as much`);
   }
+}
+
+/** Measures what the tag `covey:indexes = synchronous` costs, on two tables with one index each. */
+async function measureSynchronous(client: CoveyClient, cluster: BenchCluster): Promise<void> {
+  const tableNames = ["untagged", "tagged"];
+  for (const name of tableNames) {
+    await createTable(client, name, { index: true, synchronous: name === "tagged" });
+    await write(client, name, afterMs(WARM_UP_MS));
+  }
+  const measures: Readonly<Record<string, (tableName: string) => Promise<number>>> = {
+    [`CPU per PutItem, ${WORKERS} clients`]: (tableName) => cpuPerWrite(client, cluster, tableName),
+    "latency of PutItem, one client": (tableName) =>
+      latencyOf((i) =>
+        client.putItem({
+          tableName,
+          item: { id: `single-${i}`, owner: `single-${i}`, n: ++writes, text: TEXT },
+        }),
+      ),
+    "latency of an index Query, one client": (tableName) =>
+      latencyOf((i) => countOwned(client, tableName, `single-${i}`)),
+  };
+  console.log(`one global index on ${values.nodes} nodes, without and with covey:indexes = synchronous`);
+  for (const [what, measure] of Object.entries(measures)) {
+    const rounds: Record<string, number>[] = [];
+    for (let round = 0; round < Number(values.rounds); round++) {
+      const found: Record<string, number> = {};
+      for (const name of round % 2 === 0 ? tableNames : tableNames.toReversed())
+        found[name] = await measure(name);
+      rounds.push(found);
+    }
+    const both = tableNames.map((name) => `${median(rounds.map((found) => found[name]!)).toFixed(0)} µs`);
+    const ratio = median(rounds.map((found) => found["tagged"]! / found["untagged"]!));
+    console.log(`  ${what}: ${both.join(" and ")}, ${ratio.toFixed(2)} times as much`);
+  }
+  console.log(`  ${await cluster.total("covey_index_wait_timeouts_total")} waits timed out`);
+}
+
+/** Sends requests one after another, and resolves to their median latency in microseconds. */
+async function latencyOf(send: (i: number) => Promise<unknown>): Promise<number> {
+  const latencies: number[] = [];
+  for (let i = 0; i < SINGLE_REQUESTS; i++) {
+    const sentMs = performance.now();
+    await send(i);
+    latencies.push(1_000 * (performance.now() - sentMs));
+  }
+  return median(latencies);
+}
+
+/** Queries the index, and resolves to the number of the owner's items. */
+async function countOwned(client: CoveyClient, tableName: string, owner: string): Promise<number> {
+  const { count } = await client.query({
+    tableName,
+    indexName: "byOwner",
+    keyConditionExpression: "#o = :o",
+    expressionAttributeNames: { "#o": "owner" },
+    expressionAttributeValues: { ":o": owner },
+  });
+  return count;
 }
 
 async function measureLag(client: CoveyClient): Promise<void> {
@@ -209,16 +279,7 @@ async function probeLag(client: CoveyClient, isOver: () => boolean): Promise<num
     await client.putItem({ tableName: "lag", item: { id: owner, owner } });
     const acknowledgedMs = performance.now();
     // Poll without a pause. The query's own latency paces the loop.
-    await until(async () => {
-      const { count } = await client.query({
-        tableName: "lag",
-        indexName: "byOwner",
-        keyConditionExpression: "#o = :o",
-        expressionAttributeNames: { "#o": "owner" },
-        expressionAttributeValues: { ":o": owner },
-      });
-      return count > 0;
-    }, 0);
+    await until(async () => (await countOwned(client, "lag", owner)) > 0, 0);
     lags.push(performance.now() - acknowledgedMs);
     await sleep(10);
   }
