@@ -101,6 +101,10 @@ describe("the tarball, installed in an empty folder", () => {
       expect(notices).toContain(`\n${name} `);
   });
 
+  it("has the files for plain machines", () => {
+    expect(readdirSync(join(installed, "covey/deploy")).sort()).toEqual(["covey.service", "haproxy.cfg"]);
+  });
+
   it("has the covey command", async () => {
     const covey = join(installed, ".bin", "covey");
     expect(await project.run(covey, "--version")).toBe(`${manifest.version}\n`);
