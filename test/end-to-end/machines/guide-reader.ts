@@ -6,6 +6,8 @@
 import { execFile, execFileSync } from "node:child_process";
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import manifest from "../../../package.json" with { type: "json" };
+import { IS_LONG } from "../../harness/mode.js";
 import { HAPROXY_PACKAGE } from "../../harness/requirements.js";
 import { TemporaryDirectory } from "../../support/guard.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
@@ -40,12 +42,25 @@ apt-get() { if [ "$*" = "install -y haproxy" ]; then dpkg --install --no-trigger
 npm() { node /opt/npm/bin/npm-cli.js --offline "$@"; }
 `;
 
+/**
+ * Neither command builds, which would replace files that other tests are running from. `tar` packs the same files, and
+ * saves the time for compressing them.
+ */
+const PACK = IS_LONG
+  ? `command npm pack --offline --ignore-scripts "${REPOSITORY}"`
+  : `tar -cf covey-${manifest.version}.tgz -C "${REPOSITORY}" --transform s,^,package/, package.json ${packedFiles()}`;
+
+function packedFiles(): string {
+  const excluded = manifest.files
+    .filter((file) => file.startsWith("!"))
+    .map((file) => `--exclude=${file.slice(1)}`);
+  return [...excluded, ...manifest.files.filter((file) => !file.startsWith("!"))].join(" ");
+}
+
 /** These need a function for each machine, named like `root@10.0.0.1`. */
 const COMPUTER_STAND_INS = `
 npm() {
-  # Skip the build, which would replace files that other tests are running from.
-  if [ "$1" = pack ]; then command npm pack --offline --ignore-scripts "${REPOSITORY}"
-  else ln -s "${REPOSITORY}/node_modules"; fi
+  if [ "$1" = pack ]; then ${PACK}; else ln -s "${REPOSITORY}/node_modules"; fi
 }
 ssh() { "$1" sh -c "\${*:2}"; }
 scp() {
