@@ -1,6 +1,6 @@
 /**
  * Compares `covey dev --memory` with dynalite in what matters to a test suite: the time from launch to the first table,
- * memory at rest, creating, using and deleting a table, and removing all tables. The two take turns. Linux only.
+ * memory at rest, creating, using and deleting a table, and removing all tables. They take turns. Linux only.
  *
  *     node dist/bench/dev.js [--rounds 10] [--tables 100]
  */
@@ -34,30 +34,38 @@ const HEADERS = {
 };
 const MEASURES = ["launch to first table, ms", "memory at rest, MiB", "create, use, delete, ms", "reset, ms"];
 
-type Server = "covey" | "dynalite";
+/** The `covey` command has V8 flags in its first line, and `startCovey` runs the same program without them. */
+const SERVERS = {
+  "covey dev": [COVEY, "dev", "--memory"],
+  startCovey: [process.execPath, COVEY, "dev", "--memory"],
+  dynalite: [process.execPath, DYNALITE, "--createTableMs", "0", "--deleteTableMs", "0"],
+} as const;
+type Server = keyof typeof SERVERS;
 
 const agent = new Agent({ keepAlive: true });
-const results: Record<Server, number[][]> = { covey: [], dynalite: [] };
-for (let round = 0; round < Number(values.rounds); round++)
-  for (const server of ["covey", "dynalite"] as const) results[server].push(await measure(server));
+const results = new Map(Object.keys(SERVERS).map((server) => [server as Server, [] as number[][]]));
+// The first round fills the code cache, and is not counted.
+for (let round = 0; round <= Number(values.rounds); round++) {
+  for (const [server, rounds] of results) {
+    const figures = await measure(server);
+    if (round > 0) rounds.push(figures);
+  }
+}
 agent.destroy();
 const rows = MEASURES.map((name, i) => {
-  const [covey, dynalite] = [results.covey, results.dynalite].map((all) => median(all.map((one) => one[i]!)));
-  return [name, covey!.toFixed(1), dynalite!.toFixed(1), (covey! / dynalite!).toFixed(2)];
+  const medians = Array.from(results.values(), (rounds) => median(rounds.map((figures) => figures[i]!)));
+  return [name, ...medians.map((value) => `${value.toFixed(1)} (${(value / medians.at(-1)!).toFixed(2)}x)`)];
 });
-console.log(table([[`median of ${values.rounds}`, "Covey", "dynalite", "ratio"], ...rows]));
+console.log(table([[`median of ${values.rounds}`, ...results.keys()], ...rows]));
 
 /** Launches the server once, and returns the figures in the order of `MEASURES`. */
 async function measure(server: Server): Promise<number[]> {
   const { httpPort: port, adminPort } = await freePlacement("", 1);
-  const args =
-    server === "covey"
-      ? [COVEY, "dev", "--memory", "--admin-port", String(adminPort)]
-      : [DYNALITE, "--createTableMs", "0", "--deleteTableMs", "0"];
+  const isCovey = server !== "dynalite";
+  const [program, ...args] = SERVERS[server];
+  const ports = ["--port", String(port), ...(isCovey ? ["--admin-port", String(adminPort)] : [])];
   const launchedMs = performance.now();
-  const child = spawn(process.execPath, [...args, "--port", String(port)], {
-    stdio: ["ignore", "pipe", "inherit"],
-  });
+  const child = spawn(program, [...args, ...ports], { stdio: ["ignore", "pipe", "inherit"] });
   const exited = once(child, "exit");
   try {
     // Both print their first line when they are ready.
@@ -71,7 +79,7 @@ async function measure(server: Server): Promise<number[]> {
     const resets: number[] = [];
     for (let i = 0; i < RESETS; i++) {
       for (let n = 0; n < TABLES_PER_RESET; n++) await fillTable(port, `table-${n}`);
-      resets.push(await timed(() => (server === "covey" ? post(adminPort, "/dev/reset") : deleteAll(port))));
+      resets.push(await timed(() => (isCovey ? post(adminPort, "/dev/reset") : deleteAll(port))));
     }
     return [launchMs, residentMib, median(cycles), median(resets)];
   } finally {
