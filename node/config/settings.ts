@@ -244,7 +244,7 @@ const requests = {
   }),
   indexes: choice(INDEX_MODES, "asynchronous", {
     summary: "Whether writes wait for global indexes, in tables without the tag `covey:indexes`",
-    cost: "`synchronous`: index reads show every acknowledged write, but a write takes about twice as long, and index reads need a majority, like consistent reads. Give all nodes the same value.",
+    cost: "`synchronous`: index reads show every acknowledged write, but a write waits for two commits in a row, and index reads need a majority, like consistent reads. Give all nodes the same value.",
   }),
   requestBytesMax: size("16MiB", {
     range: ["1KiB", "64MiB"],
