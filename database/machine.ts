@@ -32,6 +32,7 @@ import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import type { FeedDriver } from "./jobs/feed/feed-driver.js";
 import { backfillKey, indexStatisticsKey } from "./records/derived-key.js";
 import { statisticsKey, tableIdOfItemKey } from "./records/record-key.js";
+import { SCAN_GUARDS } from "./records/scan-guards.js";
 import { tableLock } from "./records/table-lock.js";
 import {
   CLOSED_TABLE_RECORD,
@@ -212,6 +213,7 @@ function closing(tableIds: readonly number[]): WriteCommand {
         if (hasItems) effects.push(tableLock(tableId));
         if (wasClosed || hasItems || readDerivedList(record) !== undefined) withRows.push(tableId);
       }
+      if (effects.length > 0 && withRows.length > 0) effects.push(...SCAN_GUARDS);
       const result = writeTableIds(new ByteWriter(4 * withRows.length), withRows).finish();
       return effects.length === 0 ? { kind: "result", result } : { kind: "write", effects, result };
     },

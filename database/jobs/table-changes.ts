@@ -3,7 +3,6 @@
  * complete through any node (F7). Jobs do the work, and continue if the request stops waiting. No guarantee depends on
  * the wait.
  */
-import { pause } from "../../core/pause.js";
 import type { JobContext } from "./runner/job.js";
 
 const WAIT_MS_MAX = 1_000;
@@ -33,10 +32,11 @@ export class TableChanges {
    */
   async untilComplete(tableName: string | undefined, deadlineMs = Infinity): Promise<void> {
     const { clock } = this.#context;
-    const ended = new AbortController();
     const waitMs = Math.min(WAIT_MS_MAX, Math.max(0, deadlineMs - clock.monotonicMs()) / 2);
-    await Promise.race([this.#complete(tableName), pause(clock, waitMs, ended.signal)]);
-    ended.abort();
+    let cancel!: () => void;
+    const timeout = new Promise<void>((resolve) => (cancel = clock.after(waitMs, resolve)));
+    await Promise.race([this.#complete(tableName), timeout]);
+    cancel();
   }
 
   async #complete(tableName: string | undefined): Promise<void> {

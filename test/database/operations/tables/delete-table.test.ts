@@ -3,7 +3,8 @@ import { throttled } from "../../../../core/errors.js";
 import { encodeCommand } from "../../../../database/commands/write-command.js";
 import { decodeWriteResult } from "../../../../database/commands/write-result.js";
 import { NO_CLAUSES } from "../../../../database/commands/clauses.js";
-import { itemKey } from "../../../../database/records/record-key.js";
+import { RecordKind } from "../../../../core/record-kind.js";
+import { itemKey, tableIdOfItemKey } from "../../../../database/records/record-key.js";
 import { storedItem } from "../../../../database/records/stored-item.js";
 import { addressOfKey } from "../../../../database/tables/table-key.js";
 import { partitionOfToken } from "../../../../core/token.js";
@@ -135,6 +136,13 @@ describe("DeleteTable", () => {
     node.partitions.intercept = undefined;
     await createTable(node, TableName, "pk:S");
     expect(await status()).toBe("ACTIVE");
+  });
+
+  it("leaves a row after the items, so that scans do not step over other kinds' deleted rows", async () => {
+    await node.run("DeleteTable", { TableName });
+    await node.database.stop();
+    const items = (await node.partitions.rows(0)).filter(({ key }) => key[0] === RecordKind.item);
+    expect(tableIdOfItemKey(items.at(-1)!.key)).toBe(0xffff_ffff);
   });
 
   it("lets no write that comes late bring an item back, not even at a leader whose catalog is behind", async () => {
