@@ -49,8 +49,8 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: SCHEMA_CHANGER,
-        from: "      await this.#everywhere((partition) => untilDelivered(partitions, partition, doneAt[partition]!, pause));\n",
-        to: "    doneAt.length = 0;\n",
+        from: "      await this.#everywhere((partition) => backfill.untilDelivered(partition, done[partition]!));\n",
+        to: "    done.length = 0;\n",
       },
     ],
   },

@@ -7,11 +7,23 @@ import { RecordKind } from "../../../core/record-kind.js";
 import { REPEATABLE, type Partitions } from "../../../replication/partitions.js";
 import { decodeBackfillResult } from "../../commands/derived-commands.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
+import { decodeIsDelivered } from "../../commands/read-result.js";
 import { encodeCommand } from "../../commands/write-command.js";
 import { decodeBackfillProgress } from "../../records/backfill-record.js";
 import { rangeOfKind } from "../../records/record-key.js";
 import { BackfillPace } from "./backfill-pace.js";
+import { untilDelivered } from "./partition-steps.js";
 import { readKeys } from "../../tables/read-keys.js";
+
+/** The most items of one partition whose delivery is asked for by key. */
+const ITEM_KEYS_MAX = 200;
+
+export interface Backfilled {
+  /** The position of the partition's last backfill entry. */
+  readonly position: Position;
+  /** The keys of all backfilled items. Undefined if there are many, or if an earlier attempt backfilled some. */
+  readonly itemKeys: readonly Uint8Array[] | undefined;
+}
 
 export interface BackfillOptions {
   readonly partitions: Partitions;
@@ -29,17 +41,15 @@ export class Backfill {
     this.#options = options;
   }
 
-  /**
-   * Resumes the partition's backfill. Resolves to the position of its last backfill entry, or to POSITION_NONE if the
-   * partition has no items and so no rows to deliver.
-   */
-  async run(partition: PartitionId): Promise<Position> {
+  /** Resumes the partition's backfill. */
+  async run(partition: PartitionId): Promise<Backfilled> {
     const { partitions, tableId, derivedId, isWanted, pause } = this.#options;
     const state = encodeReadRequest({ kind: "derived", tableId, derivedId });
     const record = new ByteReader(await partitions.read(partition, state, { consistency: "strong" })).bytes();
     const progress = decodeBackfillProgress(record.length === 0 ? undefined : record);
-    if (progress.completeAt !== undefined) return progress.completeAt;
+    if (progress.completeAt !== undefined) return { position: progress.completeAt, itemKeys: undefined };
     let after = progress.lastKey;
+    let itemKeys: Uint8Array[] | undefined = after === undefined ? [] : undefined;
     const pace = new BackfillPace(pause);
     while (isWanted()) {
       const { size } = pace;
@@ -56,8 +66,9 @@ export class Backfill {
       const result = decodeBackfillResult(await partitions.write(partition, command, REPEATABLE));
       switch (result.kind) {
         case "backfilled":
-          if (after === undefined && keys.length === 0) return POSITION_NONE;
-          if (isLast && result.count === keys.length) return result.position;
+          itemKeys?.push(...keys.slice(0, result.count));
+          if (itemKeys !== undefined && itemKeys.length > ITEM_KEYS_MAX) itemKeys = undefined;
+          if (isLast && result.count === keys.length) return { position: result.position, itemKeys };
           after = keys[result.count - 1];
           pace.accepted(result.count);
           break;
@@ -68,6 +79,20 @@ export class Backfill {
           throw new CoveyError("ServiceUnavailable", `partition ${partition} has not adopted the index`);
       }
     }
-    return POSITION_NONE;
+    return { position: POSITION_NONE, itemKeys: undefined };
+  }
+
+  /**
+   * Resolves once a partition's backfilled rows have reached the global index (X10). For a few items, the leader says
+   * so at once (X17). Otherwise we wait for the outbox to drain, which takes at least a second.
+   */
+  async untilDelivered(partition: PartitionId, { position, itemKeys }: Backfilled): Promise<void> {
+    const { partitions, pause } = this.#options;
+    if (itemKeys !== undefined) {
+      if (itemKeys.length === 0) return;
+      const request = encodeReadRequest({ kind: "delivery", keys: itemKeys });
+      if (decodeIsDelivered(await partitions.read(partition, request, { consistency: "strong" }))) return;
+    }
+    await untilDelivered(partitions, partition, position, pause);
   }
 }

@@ -22,7 +22,7 @@ import {
 import type { TableChanges } from "../table-changes.js";
 import { Backfill } from "./backfill.js";
 import type { IndexRepair } from "./index-repair.js";
-import { adoptEverywhere, forEachPartition, sweepDerivedData, untilDelivered } from "./partition-steps.js";
+import { adoptEverywhere, forEachPartition, sweepDerivedData } from "./partition-steps.js";
 
 const PARTITION_CONCURRENCY = 8;
 /** Poll interval while a backfilled index waits for the table's indexes to be repaired. */
@@ -123,11 +123,11 @@ export class SchemaChanger implements Job<TableTask> {
       );
     };
     const backfill = new Backfill({ partitions, tableId: table.id, derivedId: id, isWanted, pause });
-    const doneAt = await this.#everywhere((partition) => backfill.run(partition));
+    const done = await this.#everywhere((partition) => backfill.run(partition));
     if (!isWanted()) return false;
     // Expiry rows do not go through the outbox.
     if (id !== derivedDataOf(table).expiry?.id)
-      await this.#everywhere((partition) => untilDelivered(partitions, partition, doneAt[partition]!, pause));
+      await this.#everywhere((partition) => backfill.untilDelivered(partition, done[partition]!));
     while (isWanted() && this.#repair.repairIfNeeded(tables.byId(table.id)!)) await pause(REPAIR_POLL_MS);
     return isWanted();
   }

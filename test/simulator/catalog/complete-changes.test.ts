@@ -92,6 +92,16 @@ describe("in a healthy cluster, the next request through another node", () => {
     expect(await described()).not.toHaveProperty("Table.GlobalSecondaryIndexes");
   });
 
+  it("finds an index on a small table ACTIVE, with all its rows", async () => {
+    await create();
+    for (let i = 0; i < 30; i++) await put(TableName, `${i}`);
+    await change("UpdateTable", ADD_INDEX);
+    expect(await described()).toMatchObject({
+      Table: { GlobalSecondaryIndexes: [{ IndexStatus: "ACTIVE" }] },
+    });
+    expect(await send(n2, "Scan", { IndexName: "byColor" })).toMatchObject({ Count: 30 });
+  });
+
   it("finds time to live DISABLED, and can enable it again", async () => {
     await create();
     await put(TableName, "a");

@@ -146,6 +146,7 @@ describe("the schema changer", () => {
     await update({ Delete: { IndexName: "byColor" } });
     await expect.poll(indexState).toBeUndefined();
     expect(await rowsOf(RecordKind.globalIndex)).toEqual([]);
+    await expect.poll(() => rowsOf(RecordKind.outbox)).toEqual([]);
     await put(1, "blue");
     expect(await rowsOf(RecordKind.outbox)).toEqual([]);
     await createIndex();
