@@ -9,7 +9,8 @@ import { useNodes } from "../support/use-nodes.js";
 
 const TABLES = 5;
 const WRITES = 40;
-const FROZEN_MS = 300;
+/** CreateTable waits half a second for the frozen node (F7), and the writes must arrive before it resumes. */
+const FROZEN_MS = 800;
 
 const nodes = useNodes();
 
