@@ -9,6 +9,8 @@ export type StorageErrorCode =
   | "DirectoryNotWritable"
   /** The directory contains files that do not belong to Covey. */
   | "ForeignDirectory"
+  /** The directory was created by `covey dev` and is opened by `covey start`, or the other way round. */
+  | "WrongMode"
   /** The directory's data format is not supported by this version of Covey. */
   | "UnknownFormat"
   /**
@@ -50,6 +52,16 @@ export class DirectoryNotWritableError extends StorageError {
 export class ForeignDirectoryError extends StorageError {
   constructor(directory: string, entry: string) {
     super("ForeignDirectory", `${directory} is not a Covey data directory: it contains ${entry}`);
+  }
+}
+
+export class WrongModeError extends StorageError {
+  constructor(directory: string, isDevDirectory: boolean) {
+    const [owner, other] = isDevDirectory ? ["dev", "start"] : ["start", "dev"];
+    super(
+      "WrongMode",
+      `${directory} was created by "covey ${owner}", so "covey ${other}" does not open it: choose another directory with --data`,
+    );
   }
 }
 

@@ -79,7 +79,7 @@ export class DevMode implements Pick<Database, "operations" | "execute"> {
   async #services(): Promise<ClusterServices> {
     await this.#options.database.opened;
     const services = this.#options.services()!;
-    // Someone may have pointed `covey dev` at the data directory of a real cluster's node.
+    // Other nodes can join this one if they are given its secret.
     if (services.topology.topology.members.length > 1)
       throw validationError("refused because this node is part of a larger cluster");
     return services;

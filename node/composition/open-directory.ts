@@ -7,8 +7,8 @@ import { storageProblem } from "../storage-problem.js";
 /** Opens the node's data directory. Rejects with StartError for problems that the operator can fix. */
 export async function openDirectory(config: NodeConfig): Promise<DataDirectory> {
   try {
-    const { dataDirectory: path, durability } = config;
-    return await DataDirectory.open({ path, durability, newId, newKey: () => NodeKey.create() });
+    const { dataDirectory: path, durability, isDev = false } = config;
+    return await DataDirectory.open({ path, durability, isDev, newId, newKey: () => NodeKey.create() });
   } catch (error) {
     throw storageProblem(error) ?? error;
   }

@@ -22,6 +22,7 @@ import {
   ForeignDirectoryError,
   StoreCorruptError,
   UnknownFormatError,
+  WrongModeError,
 } from "../errors.js";
 import { replaceFile, syncDirectory, systemFileSync, type FileSync } from "./file-sync.js";
 import { unlessMissing } from "./missing-file.js";
@@ -51,6 +52,8 @@ const identitySchema = z.object({
   /** The private key that the node id was derived from, if any. A copy of the directory has the same key. */
   key: z.string().optional(),
   storeId: z.string().min(1),
+  /** The directory was created by `covey dev`. */
+  dev: z.literal(true).optional(),
   /**
    * How many times the directory has been opened, including this time. The count can repeat if an older copy of the
    * directory is restored (R38).
@@ -91,6 +94,12 @@ export interface DataDirectoryOptions {
   readonly path: string;
   /** The durability that the store will be opened with. */
   readonly durability: Durability;
+  /**
+   * Whether `covey dev` opens the directory. It must match how the directory was created: `covey dev` would serve a real
+   * node's data to anyone and let them reset it, and it accepts policies that a real node would not enforce. Offline
+   * tools omit this and can open both kinds.
+   */
+  readonly isDev?: boolean;
   /** Generates random node ids, store ids and start ids. */
   readonly newId: () => string;
   /**
@@ -137,17 +146,19 @@ export class DataDirectory implements GenerationRecord {
   /**
    * Opens the directory, formatting it if it is empty, and durably increments the boot count.
    *
-   * Throws `DirectoryInUseError`, `DirectoryNotWritableError`, `ForeignDirectoryError`, `UnknownFormatError`, or
-   * `StoreCorruptError` if the identity file is invalid.
+   * Throws `DirectoryInUseError`, `DirectoryNotWritableError`, `ForeignDirectoryError`, `UnknownFormatError`,
+   * `WrongModeError`, or `StoreCorruptError` if the identity file is invalid.
    */
   static async open(options: DataDirectoryOptions): Promise<DataDirectory> {
-    const { path, durability, fileSync = systemFileSync, machineBoot = linuxBoot } = options;
+    const { path, durability, isDev, fileSync = systemFileSync, machineBoot = linuxBoot } = options;
     await prepare(path, fileSync);
     const lock = await DirectoryLock.acquire(path);
     try {
       const found = await readIdentity(path);
       if (found?.retired === true) await empty(path);
       const before = found?.retired === true ? undefined : found;
+      if (before !== undefined && isDev !== undefined && isDev !== (before.dev === true))
+        throw new WrongModeError(path, !isDev);
       const run = { durability, machineBoot: await machineBoot(), stopped: false };
       const identity: Identity =
         before === undefined
@@ -155,6 +166,7 @@ export class DataDirectory implements GenerationRecord {
               format: DATA_FORMAT,
               nodeId: options.newId(),
               storeId: options.newId(),
+              ...(isDev === true && { dev: true }),
               bootCount: 1,
               storeGeneration: 0,
               run,

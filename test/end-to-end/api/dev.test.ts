@@ -189,6 +189,30 @@ describe("covey dev", () => {
     expect(await second.program.ended).toBe(0);
   });
 
+  it.each([
+    ["start", "dev"],
+    ["dev", "start"],
+  ])("keeps a directory of covey %s from being opened by covey %s", async (owner, other) => {
+    const directory = mkdtempSync(join(tmpdir(), "covey-dev-test-"));
+    onTestFinished(() => rmSync(directory, { recursive: true, maxRetries: 5 }));
+    const run = (command: string): Program => {
+      const ports = ["http", "grpc", "admin", "gossip"].flatMap((name) => [`--${name}-port`, "0"]);
+      const small = ["--partitions", "1", "--ballast-bytes", "0", "--log-level", "info"];
+      const program = new Program(COVEY, [command, "--data", directory, ...ports, ...small]);
+      onTestFinished(() => program.signal("SIGKILL"));
+      return program;
+    };
+    const first = run(owner);
+    await first.shown(/"listening"/);
+    first.signal("SIGKILL");
+    await first.ended;
+
+    const second = run(other);
+
+    await expect.poll(() => second.errors).toContain(`was created by "covey ${owner}"`);
+    expect(await second.ended).toBe(1);
+  });
+
   it.each(["SIGINT", "SIGKILL"] as const)("leaves nothing behind with --memory after %s", async (signal) => {
     const { program } = await startDev("--memory", "--log-level", "info");
     const directory = /"file":"([^"]+)cluster-secret"/.exec(program.output)![1]!;
