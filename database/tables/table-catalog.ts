@@ -12,6 +12,7 @@ import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import { compareBytes } from "../../core/bytes.js";
 import { CoveyError } from "../../core/errors.js";
 import type { Epoch } from "../../core/ids.js";
+import type { WriteOptions } from "../../replication/partitions.js";
 import {
   countOf,
   encodeCount,
@@ -30,6 +31,8 @@ import { decodeDeletedTable, decodeTable, encodeDeletedTable, encodeTable } from
 
 const TABLE_PREFIX = "table/";
 const CLOSED_PREFIX = "closed-table/";
+/** No record is ever stored under this prefix; see `#bind`. */
+const BOUND_PREFIX = "bound-table/";
 /** Key of the counter that assigns table ids. */
 const TABLE_ID_KEY = "table-id";
 /** A change fails after conflicting this many times in a row with other changes to the same table. */
@@ -156,12 +159,7 @@ export class TableCatalog implements TableLookup {
   /** Returns the catalog entry for a table management request. Throws ResourceNotFoundException. */
   described(name: string): CatalogEntry {
     const entry = this.#byName.get(name);
-    if (entry === undefined) {
-      throw new CoveyError(
-        "ResourceNotFoundException",
-        `Requested resource not found: Table: ${name} not found`,
-      );
-    }
+    if (entry === undefined) throw tableNotFound(name);
     return entry;
   }
 
@@ -241,11 +239,18 @@ export class TableCatalog implements TableLookup {
    * Changes a table. `change` receives the current entry and returns the new definition, whose revision is then
    * incremented. It can also return the same object to do nothing, or throw to reject the change. Resolves to the entry
    * that was written, although by then the table may have been deleted or replaced. Throws ResourceInUseException while
-   * the table is being created or deleted.
+   * the table is being created or deleted. A client's request passes its `operation`, so that all its attempts apply to
+   * the same table (F8).
    */
-  async change(name: string, change: (entry: CatalogEntry) => TableDefinition): Promise<CatalogEntry> {
+  async change(
+    name: string,
+    change: (entry: CatalogEntry) => TableDefinition,
+    operation: WriteOptions = {},
+  ): Promise<CatalogEntry> {
     const written = await this.#attempt(name, async () => {
-      const entry = this.described(name);
+      const entry = this.#byName.get(name);
+      if (operation.operationId !== undefined) await this.#bind(operation, name, entry?.table.id);
+      if (entry === undefined) throw tableNotFound(name);
       this.#refuseWhileChanging(entry);
       const table = change(entry);
       if (table === entry.table) return entry;
@@ -310,6 +315,25 @@ export class TableCatalog implements TableLookup {
       if (record === undefined) return this.#group.version;
       return await this.#group.compareAndSet([{ key: record.key, expectedVersion: record.version }]);
     });
+  }
+
+  /**
+   * Binds a client's operation to the table that has this name now, or to none. Throws ResourceNotFoundException if
+   * another attempt has bound it differently (F8). The write changes no record, but its key contains the table id, and
+   * the system group refuses a known operation id with another command (R11).
+   */
+  async #bind(
+    { operationId, retry }: WriteOptions,
+    name: string,
+    tableId: number | undefined,
+  ): Promise<void> {
+    const changes = [{ key: `${BOUND_PREFIX}${tableId ?? "none"}`, expectedVersion: 0 }];
+    try {
+      await this.#group.compareAndSet(changes, { operationId, retry });
+    } catch (error) {
+      const isRebound = error instanceof CoveyError && error.code === "IdempotentParameterMismatchException";
+      throw isRebound ? tableNotFound(name) : error;
+    }
   }
 
   /** Returns the entry under a deleted table's name, if the table has not been released yet. */
@@ -389,4 +413,11 @@ export class TableCatalog implements TableLookup {
     this.#byName.set(name, entry);
     this.#byId.set(table.id, table);
   }
+}
+
+function tableNotFound(name: string): CoveyError {
+  return new CoveyError(
+    "ResourceNotFoundException",
+    `Requested resource not found: Table: ${name} not found`,
+  );
 }

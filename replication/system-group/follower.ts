@@ -6,6 +6,7 @@ import type { Clock } from "../../core/clock.js";
 import { CoveyError, unknownOutcome } from "../../core/errors.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import type { PartitionView } from "../machine.js";
+import type { WriteOptions } from "../partitions.js";
 import type { ReplicationDriver } from "../replication-driver.js";
 import type { SystemChange, SystemGroup, SystemRecord } from "./system-group.js";
 import { decodeOutcome, encodeChanges, readAll, readRecord } from "./system-machine.js";
@@ -69,9 +70,12 @@ export class SystemGroupFollower implements SystemGroup {
     return records.sort((a, b) => (a.key < b.key ? -1 : 1));
   }
 
-  async compareAndSet(changes: readonly SystemChange[]): Promise<number | undefined> {
+  async compareAndSet(
+    changes: readonly SystemChange[],
+    options: WriteOptions = {},
+  ): Promise<number | undefined> {
     const partition = this.#replication.systemPartition;
-    const version = decodeOutcome(await this.#replication.write(partition, encodeChanges(changes), {}));
+    const version = decodeOutcome(await this.#replication.write(partition, encodeChanges(changes), options));
     if (version === undefined || (await this.#reach(version))) return version;
     // The write is committed but not yet visible here. Report an unknown outcome, not a refusal (R10).
     throw unknownOutcome(partition, notApplied(version));

@@ -4,6 +4,7 @@
  */
 import type { z } from "zod";
 import { FormatError, parseDocument } from "../../core/json-document.js";
+import type { WriteOptions } from "../partitions.js";
 
 export interface SystemRecord {
   readonly key: string;
@@ -62,9 +63,10 @@ export interface SystemGroup {
   list(prefix: string): SystemRecord[];
   /**
    * Applies `changes` atomically. Resolves to the new version once they are committed and visible in this node's copy.
-   * Resolves to undefined on a version mismatch, in which case the caller should reread and retry.
+   * Resolves to undefined on a version mismatch, in which case the caller should reread and retry. An operation id in
+   * `options` works as it does for a partition (R11).
    */
-  compareAndSet(changes: readonly SystemChange[]): Promise<number | undefined>;
+  compareAndSet(changes: readonly SystemChange[], options?: WriteOptions): Promise<number | undefined>;
   /** Resolves when this node's copy reflects everything committed before the call. */
   refresh(): Promise<void>;
   /**

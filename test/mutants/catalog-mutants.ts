@@ -1,4 +1,4 @@
-/** Mutants of stale catalog detection. Each breaks part of the rules F1 to F5. */
+/** Mutants of stale catalog detection. Each breaks part of the rules F1 to F8. */
 import type { Mutant } from "./mutant.js";
 
 const CATALOG = "database/tables/table-catalog.ts";
@@ -94,5 +94,12 @@ export const CATALOG_MUTANTS: readonly Mutant[] = [
     "DescribeTable does not refresh the catalog",
     "database/operations/tables/describe-table.ts",
     "describesCatalog: true,",
+  ),
+  mutant(
+    "F8",
+    "a late attempt at DeleteTable deletes the next table",
+    CATALOG,
+    "if (operation.operationId !== undefined)",
+    "if (false)",
   ),
 ];

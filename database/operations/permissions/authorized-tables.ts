@@ -4,6 +4,7 @@
  * catalog through this class, which reauthorizes the request if the catalog has changed.
  */
 import type { Authorize } from "../../../access/permission.js";
+import type { WriteOptions } from "../../../replication/partitions.js";
 import type { CatalogEntry } from "../../tables/table-catalog.js";
 import type { DeletedTable, TableProperties, TableDefinition } from "../../tables/table-definition.js";
 import type { OperationPermission, Tables } from "../operation.js";
@@ -65,11 +66,16 @@ export class AuthorizedTables implements Tables {
     return this.#checked().create(table);
   }
 
-  change(name: string, change: (entry: CatalogEntry) => TableDefinition): Promise<CatalogEntry> {
-    return this.#checked().change(name, (entry) => {
+  change(
+    name: string,
+    change: (entry: CatalogEntry) => TableDefinition,
+    operation?: WriteOptions,
+  ): Promise<CatalogEntry> {
+    const checkedChange = (entry: CatalogEntry): TableDefinition => {
       this.#checked();
       return change(entry);
-    });
+    };
+    return this.#checked().change(name, checkedChange, operation);
   }
 
   #checked(): Tables {

@@ -23,7 +23,7 @@ export const deleteResourcePolicy: Operation<PolicyChange> = {
   }),
   permissions: (request, services) => [policyPermission(NAME, request.ResourceArn, services)],
 
-  async run(request, _context, services) {
-    return jsonResponse({ RevisionId: await changePolicy(NAME, request, undefined, services) });
+  async run(request, context, services) {
+    return jsonResponse({ RevisionId: await changePolicy(NAME, request, undefined, context, services) });
   },
 };

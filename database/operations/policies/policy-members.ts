@@ -6,6 +6,7 @@ import {
 } from "../../../access/policies/principal-ids.js";
 import { policyProblem } from "../../../access/policies/policy.js";
 import { CoveyError } from "../../../core/errors.js";
+import type { RequestContext } from "../../database.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
 import {
   TABLE_POLICY,
@@ -104,34 +105,39 @@ export async function changePolicy(
   operation: string,
   { ResourceArn: arn, ExpectedRevisionId: expected }: PolicyChange,
   json: string | undefined,
+  context: RequestContext,
   services: Services,
 ): Promise<string | undefined> {
   let revisionId: string | undefined;
-  await services.tables.change(policyLocation(operation, arn, services).table.name, ({ table }) => {
-    const { key } = policyLocation(operation, arn, services);
-    const old = table.policies?.[key];
-    revisionId = old?.revisionId;
-    if (expected !== undefined && expected !== (revisionId ?? "NO_POLICY"))
-      throw policyNotFound(revisionMismatch(table.name, expected, revisionId));
-    if (old?.json === json) return table;
+  await services.tables.change(
+    policyLocation(operation, arn, services).table.name,
+    ({ table }) => {
+      const { key } = policyLocation(operation, arn, services);
+      const old = table.policies?.[key];
+      revisionId = old?.revisionId;
+      if (expected !== undefined && expected !== (revisionId ?? "NO_POLICY"))
+        throw policyNotFound(revisionMismatch(table.name, expected, revisionId));
+      if (old?.json === json) return table;
 
-    const live = new Set([TABLE_POLICY, ...derivedDataOf(table).streams.map(streamLabel)]);
-    const policies = Object.entries(table.policies ?? {}).filter(
-      ([other]) => other !== key && live.has(other),
-    );
-    if (json !== undefined) {
-      const policy = newPolicy(json, table);
-      policies.push([key, policy]);
-      revisionId = policy.revisionId;
-    }
-    if (policies.length > POLICIES_MAX) {
-      throw new CoveyError(
-        "LimitExceededException",
-        `A table and its streams can have ${POLICIES_MAX} policies`,
+      const live = new Set([TABLE_POLICY, ...derivedDataOf(table).streams.map(streamLabel)]);
+      const policies = Object.entries(table.policies ?? {}).filter(
+        ([other]) => other !== key && live.has(other),
       );
-    }
-    return { ...table, policies: Object.fromEntries(policies) };
-  });
+      if (json !== undefined) {
+        const policy = newPolicy(json, table);
+        policies.push([key, policy]);
+        revisionId = policy.revisionId;
+      }
+      if (policies.length > POLICIES_MAX) {
+        throw new CoveyError(
+          "LimitExceededException",
+          `A table and its streams can have ${POLICIES_MAX} policies`,
+        );
+      }
+      return { ...table, policies: Object.fromEntries(policies) };
+    },
+    context,
+  );
   return revisionId;
 }
 

@@ -45,9 +45,9 @@ export const putResourcePolicy: Operation<PutResourcePolicyRequest> = {
     return [permission, { ...permission, resourcePolicy, refusal: LOCKS_OUT }];
   },
 
-  async run(request, _context, services) {
+  async run(request, context, services) {
     checkPolicy(request.Policy, policyPermission(NAME, request.ResourceArn, services).resource, services);
     const policy = await boundPolicy(request.Policy, services);
-    return jsonResponse({ RevisionId: await changePolicy(NAME, request, policy, services) });
+    return jsonResponse({ RevisionId: await changePolicy(NAME, request, policy, context, services) });
   },
 };

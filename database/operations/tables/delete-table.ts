@@ -28,22 +28,26 @@ export const deleteTable: Operation<{ readonly TableName: string }> = {
   checkFirst: refuseMissingName,
   permissions: onTable("dynamodb:DeleteTable"),
 
-  async run(request, _context, services) {
-    const { table } = await services.tables.change(request.TableName, (current) => {
-      if (current.table.deletionProtection) {
-        throw validationError(
-          "Resource cannot be deleted as it is currently protected against deletion. Disable deletion protection first.",
-        );
-      }
-      if (derivedDataOf(current.table).globalIndexes.some(({ state }) => state !== "active")) {
-        throw new CoveyError(
-          "ResourceInUseException",
-          "Attempt to change a resource which is still in use: " +
-            "Cannot delete table while indexes are being created, updated, or deleted.",
-        );
-      }
-      return { ...current.table, deletedAtMs: services.clock.wallMs() };
-    });
+  async run(request, context, services) {
+    const { table } = await services.tables.change(
+      request.TableName,
+      (current) => {
+        if (current.table.deletionProtection) {
+          throw validationError(
+            "Resource cannot be deleted as it is currently protected against deletion. Disable deletion protection first.",
+          );
+        }
+        if (derivedDataOf(current.table).globalIndexes.some(({ state }) => state !== "active")) {
+          throw new CoveyError(
+            "ResourceInUseException",
+            "Attempt to change a resource which is still in use: " +
+              "Cannot delete table while indexes are being created, updated, or deleted.",
+          );
+        }
+        return { ...current.table, deletedAtMs: services.clock.wallMs() };
+      },
+      context,
+    );
     const described = Object.entries(describeTable(services.config, table, "DELETING"));
     const description = Object.fromEntries(described.filter(([member]) => !OMITTED.has(member)));
     services.sweepTable(unclosedTable(table)!);

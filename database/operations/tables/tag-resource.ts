@@ -29,19 +29,23 @@ export const tagResource: Operation<TagResourceRequest> = {
     return [{ ...permission, requestTags: () => tagMap(request.Tags) }];
   },
 
-  async run(request, _context, services) {
+  async run(request, context, services) {
     const { name, arn } = tableNameOfArn(request.ResourceArn, "TagResource", services);
     const added = checkTags(request.Tags ?? []);
     if (added.length === 0) {
       throw validationError("Atleast one Tag needs to be provided as Input.");
     }
     tableOfArn(name, arn, services);
-    await services.tables.change(name, (current) => {
-      const keys = new Set(added.map((tag) => tag.Key));
-      const tags = [...current.table.tags.filter((tag) => !keys.has(tag.Key)), ...added];
-      checkTagCount(tags);
-      return { ...current.table, tags };
-    });
+    await services.tables.change(
+      name,
+      (current) => {
+        const keys = new Set(added.map((tag) => tag.Key));
+        const tags = [...current.table.tags.filter((tag) => !keys.has(tag.Key)), ...added];
+        checkTagCount(tags);
+        return { ...current.table, tags };
+      },
+      context,
+    );
     return emptyResponse();
   },
 };

@@ -29,7 +29,7 @@ export const untagResource: Operation<UntagResourceRequest> = {
     return [permissionOn("dynamodb:UntagResource", targetOf(services, name), values)];
   },
 
-  async run(request, _context, services) {
+  async run(request, context, services) {
     const { name, arn } = tableNameOfArn(request.ResourceArn, "UntagResource", services);
     const { TagKeys: keys = [] } = request;
     if (keys.length === 0) {
@@ -37,10 +37,14 @@ export const untagResource: Operation<UntagResourceRequest> = {
     }
     for (const key of keys) checkTagKey(key);
     tableOfArn(name, arn, services);
-    await services.tables.change(name, (current) => {
-      const tags = current.table.tags.filter((tag) => !keys.includes(tag.Key));
-      return tags.length === current.table.tags.length ? current.table : { ...current.table, tags };
-    });
+    await services.tables.change(
+      name,
+      (current) => {
+        const tags = current.table.tags.filter((tag) => !keys.includes(tag.Key));
+        return tags.length === current.table.tags.length ? current.table : { ...current.table, tags };
+      },
+      context,
+    );
     return emptyResponse();
   },
 };

@@ -41,7 +41,7 @@ export const updateTable: Operation<UpdateTableRequest> = {
   checkFirst: refuseMissingName,
   permissions: onTable("dynamodb:UpdateTable"),
 
-  async run(request, _context, services) {
+  async run(request, context, services) {
     refuseNothing(request);
     if (request.BillingMode === "PROVISIONED" && request.ProvisionedThroughput === undefined) {
       throw validationError(
@@ -52,9 +52,13 @@ export const updateTable: Operation<UpdateTableRequest> = {
     checkStreamChange(request.StreamSpecification);
     checkIndexUpdates(request);
 
-    const { table } = await services.tables.change(request.TableName, (current) => {
-      return changed(current.table, request, services);
-    });
+    const { table } = await services.tables.change(
+      request.TableName,
+      (current) => {
+        return changed(current.table, request, services);
+      },
+      context,
+    );
     const stats = await services.statistics.of(table);
     const description = describeTable(services.config, table, "UPDATING", stats);
     return jsonResponse({ TableDescription: description });

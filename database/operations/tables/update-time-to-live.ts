@@ -43,10 +43,12 @@ export const updateTimeToLive: Operation<UpdateTimeToLiveRequest> = {
   checkFirst: refuseMissingName,
   permissions: onTable("dynamodb:UpdateTimeToLive"),
 
-  async run(request, _context, services) {
+  async run(request, context, services) {
     const { Enabled, AttributeName } = request.TimeToLiveSpecification;
-    await services.tables.change(request.TableName, ({ table }) =>
-      withDerivedData(table, changed(derivedDataOf(table), request.TimeToLiveSpecification)),
+    await services.tables.change(
+      request.TableName,
+      ({ table }) => withDerivedData(table, changed(derivedDataOf(table), request.TimeToLiveSpecification)),
+      context,
     );
     return jsonResponse({ TimeToLiveSpecification: { Enabled, AttributeName } });
   },

@@ -5,6 +5,7 @@
  */
 import { CoveyError } from "../../../core/errors.js";
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
+import type { RequestContext } from "../../../database/database.js";
 import { LogAgreement } from "../../checkers/log-agreement.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import { tableRequest } from "../../support/tables.js";
@@ -122,11 +123,12 @@ class RecreatingWorkload {
       await this.#world.sleep(nextBetween(this.#random, 0, 500));
       const absent = (this.#absent = this.#pick(this.#cluster.nodes));
       const backMs = this.#takeOffline(absent);
-      await this.#delete(table);
+      const deletion = await this.#delete(table);
       table = await this.#create();
       while (!absent.isUp) await this.#world.sleep(1);
       // Send every kind of request to the absent node. If it is frozen, it receives them when it resumes.
       const requests = this.#clients.requests(absent, table).map((request) => request());
+      requests.push(this.#deleteLate(absent, deletion));
       await Promise.race([Promise.all(requests), this.#world.sleep(backMs - this.#world.nowMs + 1_000)]);
       requests.forEach((request) => this.#inBackground(request));
     }
@@ -146,16 +148,28 @@ class RecreatingWorkload {
     return this.#world.nowMs + durationMs;
   }
 
-  /** Deletes the table while reads race with the deletion of its rows. Resolves when the name is free. */
-  async #delete(table: Incarnation): Promise<void> {
+  /** Deletes the table while reads race with the deletion of its rows. Resolves to the operation id when the name is free. */
+  async #delete(table: Incarnation): Promise<string> {
     table.deleteSentMs = this.#world.nowMs;
     const absent = this.#absent!;
     for (let ms = 0; ms < 30; ms += 3)
       this.#world.after(ms, () => this.#inBackground(this.#pick(this.#clients.requests(absent, table))()));
-    await this.#repeat("DeleteTable", { TableName: TABLE_NAME }, [
-      "ResourceNotFoundException",
-      "ResourceInUseException",
-    ]);
+    const operationId = `delete table ${table.number}`;
+    const doneCodes = ["ResourceNotFoundException", "ResourceInUseException"];
+    await this.#repeat("DeleteTable", { TableName: TABLE_NAME }, doneCodes, { operationId, retry: true });
+    return operationId;
+  }
+
+  /** Delivers a delayed first attempt at a DeleteTable whose table has been replaced. */
+  async #deleteLate(node: SimulatedNode, operationId: string): Promise<void> {
+    const response = await this.#clients.send(
+      node,
+      "DeleteTable",
+      { TableName: TABLE_NAME },
+      { operationId },
+    );
+    if (response !== undefined && !(response instanceof CoveyError))
+      throw new InvariantViolation("F8", `a late attempt to ${operationId} deleted a later table`);
   }
 
   /**
@@ -191,10 +205,15 @@ class RecreatingWorkload {
    * Retries a request until it succeeds or fails with one of `doneCodes`, which show that an earlier attempt took
    * effect. Throws InvariantViolation if the first attempt fails with one of them.
    */
-  async #repeat(operation: string, input: object, doneCodes: readonly string[] = []): Promise<void> {
+  async #repeat(
+    operation: string,
+    input: object,
+    doneCodes: readonly string[] = [],
+    context?: RequestContext,
+  ): Promise<void> {
     for (let attempt = 1; ; attempt++) {
       const node = this.#pick(this.#cluster.nodes.filter((one) => one !== this.#absent));
-      const response = await this.#clients.send(node, operation, input);
+      const response = await this.#clients.send(node, operation, input, context);
       if (response instanceof CoveyError) {
         const isDone = doneCodes.includes(response.code);
         if (isDone && attempt === 1)
