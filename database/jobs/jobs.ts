@@ -1,4 +1,5 @@
 /** All background jobs of a node. README.md says how to add one. */
+import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { Expirer, type ExpirerOptions } from "./expirer.js";
@@ -17,7 +18,7 @@ import { TableSweeper } from "./table-sweeper.js";
 import { TransactionRecovery, type TransactionRecoveryOptions } from "./transaction-recovery.js";
 import { TransactionSweeper } from "./transaction-sweeper.js";
 
-const ENABLING_POLL_MS = 20;
+const EXPIRE_POLL_MS = 20;
 
 export type JobsOptions = ExpirerOptions &
   FeedDriverOptions &
@@ -71,8 +72,17 @@ export class Jobs {
     const wait = (delayMs: number): Promise<void> => pause(clock, delayMs);
     const isEnabling = ({ derived, deletedAtMs }: TableDefinition): boolean =>
       derived?.expiry?.state === "building" && deletedAtMs === undefined;
-    while (tables.all().some(isEnabling)) await wait(ENABLING_POLL_MS);
-    await this.runnerOf(this.expirer).runToEnd();
+    while (tables.all().some(isEnabling)) await wait(EXPIRE_POLL_MS);
+    for (;;) {
+      try {
+        await this.runnerOf(this.expirer).runToEnd();
+        break;
+      } catch (error) {
+        // Partitions refuse expirations while their indexes are behind (X8).
+        if (!(error instanceof CoveyError) || error.code !== "ThrottlingException") throw error;
+        await wait(EXPIRE_POLL_MS);
+      }
+    }
     for (const { partition, position } of local.localPartitions())
       await untilDelivered(partitions, partition, position, wait);
   }

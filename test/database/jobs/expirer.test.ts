@@ -1,5 +1,5 @@
 /** Runs the expirer over one node's partitions, one round at a time. */
-import { beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { CoveyError, quorumUnavailable } from "../../../core/errors.js";
 import { RecordKind } from "../../../core/record-kind.js";
 import type { ExpireCommand } from "../../../database/commands/expire-command.js";
@@ -117,6 +117,24 @@ describe("the expirer", () => {
     expect((await left()).length).toBe(300 - one.job.expiredItems);
     await one.poll();
     expect(await left()).toEqual([]);
+  });
+
+  it("retries throttled deletions when it is asked to expire items now", async () => {
+    node.database.jobs.start();
+    onTestFinished(() => node.database.jobs.stop());
+    await put(1, { N: String(nowSecond - 1) });
+    node.partitions.intercept = (kind) => {
+      if (kind !== "write") return;
+      node.partitions.intercept = undefined;
+      throw new CoveyError("ThrottlingException", "the indexes are behind");
+    };
+    const ticker = setInterval(() => node.clock.advance(20), 5);
+    onTestFinished(() => clearInterval(ticker));
+
+    await node.database.jobs.expireNow();
+
+    expect(await left()).toEqual([]);
+    expect(node.logged).toMatchObject([{ job: "expiry", code: "ThrottlingException" }]);
   });
 
   it("goes on with other tables where one of them is refused, as when its indexes are behind", async () => {
