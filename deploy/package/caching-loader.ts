@@ -57,7 +57,7 @@ export class CachingLoader {
   save(): void {
     for (const { path, script, sourceChecksum } of this.#unsaved.splice(0)) {
       ifPossible(() => {
-        mkdirSync(this.#directory, { recursive: true });
+        mkdirSync(this.#directory, { recursive: true, mode: 0o755 });
         accessSync(this.#directory, constants.W_OK);
         const code = script.createCachedData();
         const checksum = Buffer.alloc(CHECKSUM_BYTES);

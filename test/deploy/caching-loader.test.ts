@@ -42,6 +42,16 @@ it("reuses the cache instead of writing it again", () => {
   expect(statSync(cacheFile()).ino).toBe(ino);
 });
 
+it("lets only its owner write to the cache, whatever the umask", () => {
+  const umask = process.umask(0);
+  try {
+    run("module.exports = 1;");
+  } finally {
+    process.umask(umask);
+  }
+  expect([cache, cacheFile()].map((path) => statSync(path).mode & 0o022)).toEqual([0, 0]);
+});
+
 it("ignores the cache of another source of the same length", () => {
   run("module.exports = 1;");
   expect(run("module.exports = 2;")).toBe(2);
