@@ -46,6 +46,10 @@ export function addDevCommand(program: Command, startNode: StartNode): void {
   }
   command.action((options: ParsedOptions) => {
     const isMemory = options.memory === true;
+    // Keep running if nobody reads the banner. The logger does the same.
+    process.stdout.on("error", (error: NodeJS.ErrnoException) => {
+      if (error.code !== "EPIPE") throw error;
+    });
     const start: StartNode = async (config, logger) => {
       const node = await startNode(config, logger);
       void node.whenReady().then((ports) => process.stdout.write(banner(config, ports, isMemory)));

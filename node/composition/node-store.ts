@@ -7,6 +7,7 @@
  * If only the journal's last record is damaged, the replicas query the other voters in the same way but keep their data
  * (R39).
  */
+import { StartError } from "../../core/start-error.js";
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import type { Replica } from "../../replication/consensus/replica.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
@@ -102,7 +103,8 @@ export class NodeStore {
   }
 
   /**
-   * Opens the store. If it is corrupt or belongs to another node, replaces it with an empty one. Throws `StorageError`.
+   * Opens the store. If it is corrupt or belongs to another node, replaces it with an empty one. Throws `StorageError`,
+   * or in `covey dev` StartError if the store has lost data.
    */
   async open(partitionCount: number): Promise<CachedStore> {
     const { directory, config, logger } = this.#options;
@@ -117,6 +119,14 @@ export class NodeStore {
       logger.error({ path: aside }, "moved aside a store that belongs to another node");
       store = await this.#open(partitionCount);
       await admitStore(store, directory);
+    }
+    if (config.isDev === true && this.distrusted) {
+      // No other node could rebuild the replicas, so the node would never become ready.
+      await store.close();
+      throw new StartError(
+        "directory-unusable",
+        `${directory.path} has lost data (${directory.distrusted}): delete it, or run "covey accept-loss --data ${directory.path}" to continue with what is left`,
+      );
     }
     this.#store = store;
     const cached = new CachedStore(store, { budgetBytes: config.cacheBytes, layout: CACHED_KEYS });

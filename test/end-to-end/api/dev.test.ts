@@ -3,7 +3,7 @@
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { get, type IncomingMessage } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,7 +13,8 @@ import { DynamoDBStreams } from "@aws-sdk/client-dynamodb-streams";
 import { IAM } from "@aws-sdk/client-iam";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import type * as testing from "../../../cli/testing/index.js";
-import { REPOSITORY } from "../../support/local-nodes.js";
+import { freePlacement } from "../../support/free-placement.js";
+import { MAIN, REPOSITORY } from "../../support/local-nodes.js";
 import { Program } from "../support/program.js";
 
 const TESTING = pathToFileURL(join(REPOSITORY, "dist/cli/testing/index.js")).href;
@@ -189,6 +190,23 @@ describe("covey dev", () => {
     expect(await second.program.ended).toBe(0);
   });
 
+  it("exits if its store is corrupt, and starts again after accept-loss", async () => {
+    const directory = mkdtempSync(join(tmpdir(), "covey-dev-test-"));
+    onTestFinished(() => rmSync(directory, { recursive: true, maxRetries: 5 }));
+    const first = await startDev("--data", directory);
+    first.program.signal("SIGINT");
+    await first.program.ended;
+    const database = join(directory, "store/rocksdb");
+    const manifest = readFileSync(join(database, "CURRENT"), "utf8").trim();
+    writeFileSync(join(database, manifest), "damaged damaged");
+
+    await expect(startDev("--data", directory)).rejects.toThrow(/ended with 1[^]*has lost data.*delete it/);
+
+    expect(await new Program(COVEY, ["accept-loss", "--data", directory]).ended).toBe(0);
+    const { client } = await startDev("--data", directory);
+    await client.createTable(table("items"));
+  });
+
   it.each([
     ["start", "dev"],
     ["dev", "start"],
@@ -197,7 +215,7 @@ describe("covey dev", () => {
     onTestFinished(() => rmSync(directory, { recursive: true, maxRetries: 5 }));
     const run = (command: string): Program => {
       const ports = ["http", "grpc", "admin", "gossip"].flatMap((name) => [`--${name}-port`, "0"]);
-      const small = ["--partitions", "1", "--ballast-bytes", "0", "--log-level", "info"];
+      const small = ["--partitions", "1", "--ballast-size", "0", "--log-level", "info"];
       const program = new Program(COVEY, [command, "--data", directory, ...ports, ...small]);
       onTestFinished(() => program.signal("SIGKILL"));
       return program;
@@ -234,6 +252,22 @@ describe("covey dev", () => {
     expect((await client.listTables()).TableNames).toEqual([]);
     expect((await new IAM({ endpoint, region: "us-east-1", credentials }).listUsers()).Users).toEqual([]);
     expect([await statusFor("host.docker.internal"), await statusFor("evil.example")]).toEqual([200, 400]);
+  });
+
+  it("keeps running if its standard output is closed", async () => {
+    const { httpPort: port } = await freePlacement("", 1);
+    const node = spawn(process.execPath, [MAIN, "dev", "--memory", "--port", String(port)]);
+    onTestFinished(() => void node.kill("SIGKILL"));
+    const ended = once(node, "exit");
+    node.stdout.destroy();
+    const client = new DynamoDB({ endpoint: `http://127.0.0.1:${port}`, region: "us-east-1", credentials });
+    const isServing = () => client.listTables().then(Boolean, () => false);
+    await expect.poll(async () => node.exitCode !== null || (await isServing())).toBe(true);
+    await client.createTable(table("items"));
+
+    node.kill("SIGTERM");
+
+    expect(await ended).toEqual([0, null]);
   });
 
   it("refuses to join a cluster", async () => {
