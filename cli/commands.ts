@@ -23,7 +23,10 @@ export function addClusterCommands(program: Command, context: CommandContext): v
       .description(description)
       .option("--admin <host:port>", "admin port of the node", context.adminAddress);
 
-  addSecretCommands(program, context, report);
+  program.commandsGroup("Operate a cluster:");
+  add("status", "show the members of the cluster, its partitions and the moves in progress")
+    .option("--json", "print JSON")
+    .action((options: { admin: string; json?: true }) => report(showStatus(options, context)));
 
   add("drain", "prepare a node to stop: other nodes take over as leaders, and it reports not ready")
     .addOption(durationOption("--timeout", "how long to wait for the handover", { defaultMs: 60_000 }))
@@ -32,9 +35,9 @@ export function addClusterCommands(program: Command, context: CommandContext): v
     )
     .action((options: DrainOptions) => report(drain(options, context)));
 
-  add("status", "show the members of the cluster, its partitions and the moves in progress")
-    .option("--json", "print JSON")
-    .action((options: { admin: string; json?: true }) => report(showStatus(options, context)));
+  add("undrain", "return a drained node to service").action((options: { admin: string }) =>
+    report(undrain(options, context)),
+  );
 
   add("admin <path> [json]", "print a page of the admin port, such as /topology, or post JSON to it").action(
     (path: string, json: string | undefined, options: { admin: string }) =>
@@ -43,6 +46,7 @@ export function addClusterCommands(program: Command, context: CommandContext): v
 
   const addChange = (usage: string, description: string): Command =>
     add(usage, `${description}; shows the plan first, and waits until all partitions have moved`)
+      .summary(description)
       .option("--yes", "commit the plan without asking")
       .addOption(durationOption("--timeout", "how long to wait for the moves", { defaultMs: DAY_MS }));
   const changeNode =
@@ -66,13 +70,13 @@ export function addClusterCommands(program: Command, context: CommandContext): v
     (options: ChangeOptions) => report(changeMembers({ change: "updateMembers" }, options, context)),
   );
 
-  add("undrain", "return a drained node to service").action((options: { admin: string }) =>
-    report(undrain(options, context)),
-  );
-
+  program.commandsGroup("Security:");
+  addSecretCommands(program, context, report);
   addIdentityCommands(program, context, report);
   addPolicyCommand(program, context, report);
   addKeysCommands(program, context, report);
+
+  program.commandsGroup("Kubernetes:");
   addProvisionCommands(program, context, report);
   addAutoscaleCommand(program, context, report);
 }

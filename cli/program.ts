@@ -20,6 +20,7 @@ export function createProgram(startNode: StartNode): Command {
     .description("A masterless key-value cluster that speaks the DynamoDB API")
     .version(VERSION, "--version", "print the version")
     .configureOutput({ outputError: (message, write) => write(oneLine(message)) });
+  program.commandsGroup("Run a node:");
   addDevCommand(program, startNode);
   addStartCommand(program, startNode);
   program
@@ -42,7 +43,6 @@ export function createProgram(startNode: StartNode): Command {
         },
       ),
     );
-  addSinkCommand(program);
   addClusterCommands(program, {
     clock: new SystemClock(),
     adminAddress: localAddress("admin", process.env),
@@ -54,7 +54,10 @@ export function createProgram(startNode: StartNode): Command {
       return (what, message) => logger.info(what, message);
     },
   });
-  return program;
+  program.commandsGroup("Other commands:");
+  addSinkCommand(program);
+  // List only the names. With their arguments, the descriptions would not fit into 80 columns.
+  return program.helpCommand(true).configureHelp({ subcommandTerm: (command) => command.name() });
 }
 
 /**

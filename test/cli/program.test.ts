@@ -55,6 +55,13 @@ describe("covey start", () => {
   });
 });
 
+it("groups the commands in the help, with covey dev first", async () => {
+  const { printed } = await output("--help");
+  expect(printed).toMatch(/^Run a node:\n {2}dev /m);
+  expect(printed).toMatch(/^Operate a cluster:\n {2}status /m);
+  expect(printed).not.toMatch(/^Commands:|.{81}/m);
+});
+
 it("marks required options in the help", () => {
   const program = createProgram(() => Promise.reject(new Error("no node is started here")));
   const commands = program.commands.flatMap((command) => [command, ...command.commands]);
