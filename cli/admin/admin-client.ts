@@ -87,9 +87,18 @@ export class AdminClient {
       });
     } catch (cause) {
       if (cause instanceof CommandError) throw new AdminError(cause.message, { cause });
-      throw new AdminError(`no reply from the admin port ${this.address}: ${reasonOf(cause)}`, { cause });
+      throw new AdminError(noReplyMessage(this.address, cause), { cause });
     }
   }
+}
+
+/** Returns the message for a request to the admin port at `address` that failed with the socket's `error`. */
+export function noReplyMessage(address: string, error: unknown): string {
+  // The default address is wrong for `covey dev`, whose admin port is a free one.
+  const isLocalRefusal =
+    (error as NodeJS.ErrnoException).code === "ECONNREFUSED" && address.startsWith("127.0.0.1:");
+  const hint = isLocalRefusal ? "; if the node is running, pass its admin address with --admin" : "";
+  return `no reply from the admin port ${address}: ${reasonOf(error)}${hint}`;
 }
 
 /** Parses JSON. Invalid JSON is returned as the original string, which then fails schema validation. */

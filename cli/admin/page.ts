@@ -1,6 +1,7 @@
 /** `covey admin` fetches any path from the admin port, handling TLS and request signing. */
 import { Connection, type ConnectionOptions } from "../connection.js";
 import { CommandError, type CommandContext } from "../command-context.js";
+import { noReplyMessage } from "./admin-client.js";
 
 /**
  * Sends a GET, or a POST if `json` is given. Always prints the response, and rejects with CommandError if the request
@@ -15,9 +16,9 @@ export async function printPage(
   const post = json === undefined ? {} : { headers: { "content-type": "application/json" }, body: json };
   const { status, text } = await Connection.of(options)
     .send({ address: admin, path, service: "covey", ...post })
-    .catch((error: NodeJS.ErrnoException) => {
+    .catch((error: unknown) => {
       if (error instanceof CommandError) throw error;
-      throw new CommandError(`no reply from the admin port ${admin}: ${error.message || error.code}`);
+      throw new CommandError(noReplyMessage(admin, error));
     });
   print(text.endsWith("\n") ? text : `${text}\n`);
   if (status >= 300) throw new CommandError(`${admin}${path} replied ${status}`);

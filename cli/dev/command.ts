@@ -33,10 +33,13 @@ export function addDevCommand(program: Command, startNode: StartNode): void {
     .command("dev")
     .description("run one node for development and tests, without any setup")
     .option("--port, --http-port <port>", "port of the DynamoDB endpoint; 0 picks a free one (default: 8000)")
-    .option("--host <host>", "listen here; 0.0.0.0 lets anyone on the network in (default: 127.0.0.1)")
-    .option("--data <directory>", `keep the data here (default: ${DEFAULTS.dataDirectory})`)
+    .option(
+      "--host <host>",
+      "address to listen on; with 0.0.0.0, anyone on the network can connect (default: 127.0.0.1)",
+    )
+    .option("--data <directory>", `where to keep the data (default: ${DEFAULTS.dataDirectory})`)
     .addOption(new Option("--memory", "keep no data after the node stops").conflicts("data"))
-    .option("--admin-port <port>", "port for health checks, metrics and resets (default: a free one)")
+    .option("--admin-port <port>", "port for resets, metrics and `covey status` (default: a free one)")
     .option("--grpc-port <port>", "port for Covey's own client (default: a free one)")
     .addOption(stopWithParentOption())
     .addHelpText("after", "\nThe other flags of `covey start` work too, such as --log-level info.");
@@ -51,12 +54,19 @@ export function addDevCommand(program: Command, startNode: StartNode): void {
       if (error.code !== "EPIPE") throw error;
     });
     const start: StartNode = async (config, logger) => {
-      const node = await startNode(config, logger);
+      const node = await startNode(config, logger).catch(explainLockedDirectory);
       void node.whenReady().then((ports) => process.stdout.write(banner(config, ports, isMemory)));
       return node;
     };
     return runNode(start, options, (sources) => resolveDevConfig(sources, isMemory));
   });
+}
+
+/** Rethrows the error. A second `covey dev` in the same folder is an easy mistake, so that one gets a remedy. */
+function explainLockedDirectory(error: unknown): never {
+  if (!(error instanceof StartError) || error.problem !== "directory-locked") throw error;
+  const message = `${error.message}; stop it, or start this node with --memory or another --data`;
+  throw new StartError(error.problem, message, { cause: error });
 }
 
 /** Throws StartError. */

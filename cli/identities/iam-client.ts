@@ -32,6 +32,10 @@ export class IamClient {
           : new CommandError(`cannot reach ${address}: ${error.message}`);
       });
     if (status === 200 && text.startsWith(`<${action}Response`)) return text;
+    if (textOf(text, "Code") === "MissingAuthenticationToken")
+      throw new CommandError(
+        "no credentials: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or pass --cluster-secret-file",
+      );
     throw new CommandError(
       textOf(text, "Message") || `${address} does not serve the IAM API (HTTP ${status})`,
     );

@@ -11,7 +11,7 @@ import { pathToFileURL } from "node:url";
 import { DynamoDB, type CreateTableInput } from "@aws-sdk/client-dynamodb";
 import { DynamoDBStreams } from "@aws-sdk/client-dynamodb-streams";
 import { IAM } from "@aws-sdk/client-iam";
-import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import type * as testing from "../../../cli/testing/index.js";
 import { freePlacement } from "../../support/free-placement.js";
 import { MAIN, REPOSITORY } from "../../support/local-nodes.js";
@@ -268,6 +268,23 @@ describe("covey dev", () => {
     node.kill("SIGTERM");
 
     expect(await ended).toEqual([0, null]);
+  });
+
+  it("says what to do when it is started twice, or when commands lack its address or credentials", async () => {
+    const directory = mkdtempSync(join(tmpdir(), "covey-dev-test-"));
+    onTestFinished(() => rmSync(directory, { recursive: true, maxRetries: 5 }));
+    const { endpoint } = await startDev("--data", directory);
+    vi.stubEnv("AWS_ACCESS_KEY_ID", undefined);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const errorOf = async (...args: string[]) => {
+      const program = new Program(COVEY, args);
+      expect(await program.ended).toBe(1);
+      return program.errors;
+    };
+
+    expect(await errorOf("dev", "--port", "0", "--data", directory)).toMatch(/open; stop it, .* --memory/);
+    expect(await errorOf("admin", "/status", "--admin", "127.0.0.1:1")).toMatch(/address with --admin$/m);
+    expect(await errorOf("user", "list", "--endpoint", endpoint)).toMatch(/set AWS_ACCESS_KEY_ID/);
   });
 
   it("refuses to join a cluster", async () => {

@@ -97,5 +97,7 @@ it("shows the members, and decommissions one, also when that one is asked", asyn
 it("says in one line that a node does not respond", async () => {
   const program = new Program(MAIN, ["drain", "--admin", "127.0.0.1:1"]);
   expect(await program.ended).toBe(1);
-  expect(program.errors).toMatch(/^covey: no reply from the admin port 127\.0\.0\.1:1: [^\n]+\n$/);
+  expect(program.errors).toMatch(
+    /^covey: no reply from the admin port 127\.0\.0\.1:1: [^\n]+ with --admin\n$/,
+  );
 });
