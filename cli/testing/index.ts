@@ -43,7 +43,7 @@ export interface Covey extends AsyncDisposable {
    */
   reset(): Promise<void>;
   /**
-   * Moves the clock of TTL forward, and resolves once the items that have expired are deleted. Calls add up. No other
+   * Moves the TTL clock forward, and resolves once the items that have expired are deleted. Calls add up. No other
    * clock moves. Rejects unless `milliseconds` is a whole number from 0 up to a total of 100 years.
    *
    * @example await db.advanceTime(24 * 60 * 60 * 1000);

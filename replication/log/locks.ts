@@ -1,8 +1,7 @@
 /**
  * An in-memory copy of the partition's lock rows. Every write and strong read must check whether a transaction has
- * locked its item (T4, T14), or DeleteTable its table (F2),
- * and while there are no locks this costs one comparison. The layer above writes and
- * interprets the rows.
+ * locked its item (T4, T14), or DeleteTable has locked its table (F2). While there are no locks, this costs one
+ * comparison. The layer above writes and interprets the rows.
  *
  * The copy is updated when entries become visible, before any reads waiting for those entries are served.
  */

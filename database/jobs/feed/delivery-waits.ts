@@ -13,7 +13,7 @@ export const DELIVERY_WAIT_MS = 2_000;
 
 /**
  * - `delivered`: every target has committed the rows.
- * - `late`: some target has not, and the wait is over.
+ * - `late`: the wait ended before every target had committed them.
  * - `notLeader`: this node does not feed the partition, so another one must be asked.
  */
 export type Delivery = "delivered" | "late" | "notLeader";

@@ -113,5 +113,5 @@ export const advanceTimeInput = z.strictObject({
 });
 
 export const advanceTimeResult = z.object({
-  aheadMs: count.describe("How far the clock of TTL is now ahead of real time."),
+  aheadMs: count.describe("How far the TTL clock is now ahead of real time."),
 });

@@ -232,8 +232,7 @@ export const ADMIN_ROUTES = {
     method: "POST",
     path: "/dev/advance-time",
     permission: "covey:Administer",
-    description:
-      "Only in `covey dev`: moves the clock of TTL forward, and deletes the items that have expired.",
+    description: "Only in `covey dev`: moves the TTL clock forward, and deletes the items that have expired.",
     input: node.advanceTimeInput,
     output: node.advanceTimeResult,
     audit: "body",
