@@ -191,14 +191,43 @@ class RecreatingWorkload {
       )
     )
       this.#createdBeforeClosed++;
+    await this.#untilActive(table);
     for (const key of this.#clients.fixedKeys) {
       const Item = { [table.keyName]: { S: key }, table: { N: String(number) } };
       await this.#repeat("PutItem", { TableName: TABLE_NAME, Item });
-      table.activeMs = Math.min(table.activeMs, this.#world.nowMs);
     }
     table.filledMs = this.#world.nowMs;
     this.#log(`${this.#world.nowMs.toFixed(0)} ms: table ${number} is filled`);
     return table;
+  }
+
+  /** Waits as an SDK's waiter does. Until then, a stale node may still write to the previous table (F1). */
+  async #untilActive(table: Incarnation): Promise<void> {
+    for (;;) {
+      const response = await this.#clients.send(this.#presentNode(), "DescribeTable", {
+        TableName: TABLE_NAME,
+      });
+      const shown = response instanceof CoveyError ? undefined : response?.Table;
+      if (shown?.TableStatus === "ACTIVE" && shown.ProvisionedThroughput.ReadCapacityUnits === table.number)
+        break;
+      await this.#checkServesNothing(this.#presentNode());
+      await this.#world.sleep(RETRY_MS);
+    }
+    table.activeMs = this.#world.nowMs;
+  }
+
+  /** Checks that a node serves no read while its catalog shows the table as CREATING (F1). */
+  async #checkServesNothing(node: SimulatedNode): Promise<void> {
+    const isCreating = (): boolean =>
+      node.isUp && this.#cluster.databaseOf(node).tables.byName(TABLE_NAME)?.table.replaces !== undefined;
+    if (!isCreating()) return;
+    const response = await this.#clients.send(node, "Scan", { TableName: TABLE_NAME });
+    if (response !== undefined && !(response instanceof CoveyError) && isCreating())
+      throw new InvariantViolation("F1", `${node.nodeId} served a table whose predecessor is not closed`);
+  }
+
+  #presentNode(): SimulatedNode {
+    return this.#pick(this.#cluster.nodes.filter((one) => one !== this.#absent));
   }
 
   /**
@@ -212,8 +241,7 @@ class RecreatingWorkload {
     context?: RequestContext,
   ): Promise<void> {
     for (let attempt = 1; ; attempt++) {
-      const node = this.#pick(this.#cluster.nodes.filter((one) => one !== this.#absent));
-      const response = await this.#clients.send(node, operation, input, context);
+      const response = await this.#clients.send(this.#presentNode(), operation, input, context);
       if (response instanceof CoveyError) {
         const isDone = doneCodes.includes(response.code);
         if (isDone && attempt === 1)

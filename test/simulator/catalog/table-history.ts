@@ -8,7 +8,7 @@ import { InvariantViolation } from "../../checkers/violation.js";
 /** One table in the sequence. Each timestamp is Infinity until its event happens. */
 export class Incarnation {
   createSentMs = Infinity;
-  /** When the table's first write was acknowledged. */
+  /** When DescribeTable first showed the table as ACTIVE. */
   activeMs = Infinity;
   /**
    * When the last of the table's initial items was acknowledged. Every table is populated with the same keys right
