@@ -25,6 +25,7 @@ jobs:
             kills,
             transactions,
             indexes,
+            dev,
             handoff,
             growth,
             autoscale,

@@ -53,6 +53,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "checks that none of 10,000 queries on a synchronous index misses the write before it",
     command: endToEnd("api/synchronous-indexes.test.ts"),
   },
+  dev: {
+    summary: "runs 10,000 index queries and 500 deletions of a table against covey dev",
+    command: endToEnd("api/dev.test.ts"),
+  },
   handoff: {
     summary: "keeps a replica away for a minute under full load and times its recovery",
     command: endToEnd("faults/handoff.test.ts"),

@@ -13,6 +13,7 @@ import { DynamoDBStreams } from "@aws-sdk/client-dynamodb-streams";
 import { IAM } from "@aws-sdk/client-iam";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import type * as testing from "../../../cli/testing/index.js";
+import { IS_LONG } from "../../harness/mode.js";
 import { freePlacement } from "../../support/free-placement.js";
 import { MAIN, REPOSITORY } from "../../support/local-nodes.js";
 import { Program } from "../support/program.js";
@@ -21,6 +22,7 @@ const TESTING = pathToFileURL(join(REPOSITORY, "dist/cli/testing/index.js")).hre
 const COVEY = "covey/covey.cjs";
 const { startCovey } = (await import(TESTING)) as typeof testing;
 const HOUR_MS = 3_600_000;
+const [QUERIES, PAIRS] = IS_LONG ? [10_000, 500] : [100, 10];
 const credentials = { accessKeyId: "any", secretAccessKey: "any" };
 
 function table(TableName: string, more: Partial<CreateTableInput> = {}): CreateTableInput {
@@ -65,6 +67,41 @@ describe("startCovey", () => {
     expect(await arnIn("local")).toBe("arn:aws:dynamodb:local:000000000000:table/items");
     expect(await arnIn("fakeRegion")).toBe("arn:aws:dynamodb:us-east-1:000000000000:table/items");
     expect((await client.listTagsOfResource({ ResourceArn: TableDescription!.TableArn })).Tags).toEqual([]);
+  });
+
+  it(`shows the write before each of ${QUERIES} index queries`, async () => {
+    const key = (AttributeName: string) => [{ AttributeName, KeyType: "HASH" as const }];
+    await client.createTable(
+      table("items", {
+        AttributeDefinitions: ["id", "color"].map((AttributeName) => ({ AttributeName, AttributeType: "S" })),
+        GlobalSecondaryIndexes: [
+          { IndexName: "byColor", KeySchema: key("color"), Projection: { ProjectionType: "ALL" } },
+        ],
+      }),
+    );
+    let missed = 0;
+    for (let i = 0; i < QUERIES; i++) {
+      const color = { S: String(i) };
+      await client.putItem({ TableName: "items", Item: { id: { S: String(i % 10) }, color } });
+      const { Count } = await client.query({
+        TableName: "items",
+        IndexName: "byColor",
+        KeyConditionExpression: "color = :color",
+        ExpressionAttributeValues: { ":color": color },
+      });
+      if (Count !== 1) missed++;
+    }
+
+    expect(missed).toBe(0);
+  });
+
+  it(`deletes a table and creates it again ${PAIRS} times without waiting`, async () => {
+    for (let i = 0; i <= PAIRS; i++) {
+      await client.createTable(table("items"));
+      await client.putItem({ TableName: "items", Item: { id: { S: String(i) } } });
+      expect(await ids()).toEqual([String(i)]);
+      await client.deleteTable({ TableName: "items" });
+    }
   });
 
   it("reports an exact item count", async () => {
