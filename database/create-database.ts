@@ -108,6 +108,7 @@ class Coordinator implements DatabaseWithJobs {
       slice,
       statistics: new TableStatistics(partitions, local, clock),
       sweepTable: (table) => sweeps.runNow(this.jobs.tableSweeper.taskFor(table)),
+      untilClosed: (tableName, deadlineMs) => this.jobs.tableChanges.untilClosed(tableName, deadlineMs),
       transactions: this.#transactions,
       synchronousIndexes: new SynchronousIndexes(partitions, clock, indexes),
       meter,

@@ -6,6 +6,8 @@
 import type { JobContext } from "./runner/job.js";
 
 const WAIT_MS_MAX = 1_000;
+/** CreateTable waits longer for a deleted table's name, because it fails if the wait ends early. */
+const NAME_WAIT_MS_MAX = 5_000;
 
 export class TableChanges {
   readonly #context: Pick<JobContext, "tables" | "clock">;
@@ -30,19 +32,28 @@ export class TableChanges {
    * Waits for the table's tracked work, and then for the other nodes to apply the catalog changes. Gives up after a
    * second, or halfway to the request's deadline on the monotonic clock. Never rejects.
    */
-  async untilComplete(tableName: string | undefined, deadlineMs = Infinity): Promise<void> {
-    const { clock } = this.#context;
-    const waitMs = Math.min(WAIT_MS_MAX, Math.max(0, deadlineMs - clock.monotonicMs()) / 2);
-    let cancel!: () => void;
-    const timeout = new Promise<void>((resolve) => (cancel = clock.after(waitMs, resolve)));
-    await Promise.race([this.#complete(tableName), timeout]);
-    cancel();
+  untilComplete(tableName: string | undefined, deadlineMs = Infinity): Promise<void> {
+    const complete = this.#tracked(tableName).then(() => this.#context.tables.untilEverywhere());
+    return this.#bounded(complete, WAIT_MS_MAX, deadlineMs);
   }
 
-  async #complete(tableName: string | undefined): Promise<void> {
+  /** Waits for the table's tracked work only. Gives up after five seconds, or halfway to the deadline. Never rejects. */
+  untilClosed(tableName: string, deadlineMs = Infinity): Promise<void> {
+    return this.#bounded(this.#tracked(tableName), NAME_WAIT_MS_MAX, deadlineMs);
+  }
+
+  async #tracked(tableName: string | undefined): Promise<void> {
     const work = [...this.#work].filter(([, name]) => name === tableName).map(([promise]) => promise);
     // The job's runner reports a failure and retries the work.
     await Promise.allSettled(work);
-    await this.#context.tables.untilEverywhere();
+  }
+
+  async #bounded(work: Promise<void>, waitMsMax: number, deadlineMs: number): Promise<void> {
+    const { clock } = this.#context;
+    const waitMs = Math.min(waitMsMax, Math.max(0, deadlineMs - clock.monotonicMs()) / 2);
+    let cancel!: () => void;
+    const timeout = new Promise<void>((resolve) => (cancel = clock.after(waitMs, resolve)));
+    await Promise.race([work, timeout]);
+    cancel();
   }
 }

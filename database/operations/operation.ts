@@ -43,6 +43,8 @@ export interface Services {
   readonly statistics: TableStatistics;
   /** Starts closing a deleted table and deleting its rows in the background. */
   readonly sweepTable: (table: DeletedTable) => void;
+  /** Waits a few seconds at most for `sweepTable` to free the table's name. Never rejects. */
+  readonly untilClosed: (tableName: string, deadlineMs: number | undefined) => Promise<void>;
   readonly transactions: Pick<Transactions, "write" | "items">;
   readonly synchronousIndexes: SynchronousIndexes;
   readonly meter: TableMeter;

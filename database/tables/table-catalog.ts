@@ -3,9 +3,8 @@
  * machine by id. Either is a single map access, because records are decoded when they change rather than when they are
  * read.
  *
- * A deleted table keeps its record, as DELETING, until every partition has closed it. CreateTable can take the record
- * over before that, but the new table stays CREATING until then (F1). A closed table whose rows are still being swept
- * has only a small record under its id.
+ * A deleted table keeps its record and its name, as DELETING, until every partition has closed it (F1). A closed table
+ * whose rows are still being swept has only a small record under its id.
  */
 import { TableKeyring, type Notes } from "../../access/sealing/table-keyring.js";
 import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
@@ -212,34 +211,26 @@ export class TableCatalog implements TableLookup {
     return this.#group.untilEverywhere();
   }
 
-  /**
-   * Creates a table with a new id. Resolves to the DELETING table that it replaces, if any. The new table may already
-   * have been deleted by then.
-   */
-  async create(table: TableProperties): Promise<DeletedTable | undefined> {
+  /** Creates a table with a new id. Throws ResourceInUseException if the name is taken, even by a DELETING table (F1). */
+  async create(table: TableProperties): Promise<void> {
     const { name } = table;
     const { secrets, newKey } = this.#sealing ?? {};
     const keys = newKey && { keyring: TableKeyring.create({ table, secrets }, newKey) };
-    let replaces: DeletedTable | undefined;
     await this.#attempt(name, async () => {
       const old = this.#byName.get(name);
-      if (old !== undefined && old.table.deletedAtMs === undefined) {
-        throw new CoveyError("ResourceInUseException", `Table already exists: ${name}`);
-      }
-      replaces = old && unclosedTable(old.table);
-      const value = encodeTable({ ...this.#markRepaired(table), ...keys, ...(replaces && { replaces }) });
+      if (old !== undefined) throw new CoveyError("ResourceInUseException", `Table already exists: ${name}`);
+      const value = encodeTable({ ...this.#markRepaired(table), ...keys });
       return await this.#group.compareAndSet([
-        { key: TABLE_PREFIX + name, expectedVersion: old?.version ?? 0, value, numberedBy: TABLE_ID_KEY },
+        { key: TABLE_PREFIX + name, expectedVersion: 0, value, numberedBy: TABLE_ID_KEY },
       ]);
     });
-    return replaces;
   }
 
   /**
    * Changes a table. `change` receives the current entry and returns the new definition, whose revision is then
    * incremented. It can also return the same object to do nothing, or throw to reject the change. Resolves to the entry
    * that was written, although by then the table may have been deleted or replaced. Throws ResourceInUseException while
-   * the table is being created or deleted. A client's request passes its `operation`, so that all its attempts apply to
+   * the table is being deleted. A client's request passes its `operation`, so that all its attempts apply to
    * the same table (F8).
    */
   async change(
@@ -251,7 +242,7 @@ export class TableCatalog implements TableLookup {
       const entry = this.#byName.get(name);
       if (operation.operationId !== undefined) await this.#bind(operation, name, entry?.table.id);
       if (entry === undefined) throw tableNotFound(name);
-      this.#refuseWhileChanging(entry);
+      refuseIfDeleting(entry.table);
       const table = change(entry);
       if (table === entry.table) return entry;
       const changed = entry.table.derived === undefined ? this.#markRepaired(table) : table;
@@ -266,7 +257,7 @@ export class TableCatalog implements TableLookup {
   }
 
   /**
-   * Like `change`, but for the keyring, and also allowed while the table is being created. The callback receives the
+   * Like `change`, but for the keyring. The callback receives the
    * new revision number. Does nothing if the table is unencrypted or deleted.
    */
   async changeKeys(
@@ -287,22 +278,17 @@ export class TableCatalog implements TableLookup {
   }
 
   /**
-   * Records that every partition has closed a deleted table. The table disappears, and its successor, if any, becomes
-   * ACTIVE. If it has rows, `deleted` lists it until `forget` is called. Does nothing if another node has done this.
+   * Records that every partition has closed a deleted table. The table disappears, and its name is free.
+   * If it has rows, `deleted` lists it until `forget` is called. Does nothing if another node has done this.
    */
   async release(deleted: DeletedTable, { hasRows }: { readonly hasRows: boolean }): Promise<void> {
     const { name, id } = deleted;
     await this.#attempt(name, async () => {
       const entry = this.#entryHeldBy(deleted);
       if (entry === undefined) return this.#group.version;
-      const { replaces, ...successor } = entry.table;
       const closed = { key: CLOSED_PREFIX + id, expectedVersion: 0, value: encodeDeletedTable(deleted) };
       return await this.#group.compareAndSet([
-        {
-          key: TABLE_PREFIX + name,
-          expectedVersion: entry.version,
-          value: replaces && encodeTable(successor),
-        },
+        { key: TABLE_PREFIX + name, expectedVersion: entry.version },
         ...(hasRows ? [closed] : []),
       ]);
     });
@@ -350,16 +336,6 @@ export class TableCatalog implements TableLookup {
     const repaired = this.#lastRecovery();
     if (table.derived === undefined || repaired === 0) return table;
     return { ...table, derived: { ...table.derived, repaired } };
-  }
-
-  #refuseWhileChanging(entry: CatalogEntry): void {
-    const status = statusOf(entry.table);
-    if (status === "ACTIVE") return;
-    throw new CoveyError(
-      "ResourceInUseException",
-      "Attempt to change a resource which is still in use: Table is being " +
-        `${status === "CREATING" ? "created" : "deleted"}: ${entry.table.name}`,
-    );
   }
 
   /**
@@ -413,6 +389,14 @@ export class TableCatalog implements TableLookup {
     this.#byName.set(name, entry);
     this.#byId.set(table.id, table);
   }
+}
+
+function refuseIfDeleting({ name, deletedAtMs }: TableDefinition): void {
+  if (deletedAtMs === undefined) return;
+  throw new CoveyError(
+    "ResourceInUseException",
+    `Attempt to change a resource which is still in use: Table is being deleted: ${name}`,
+  );
 }
 
 function tableNotFound(name: string): CoveyError {

@@ -50,8 +50,6 @@ export interface TableDefinition {
   readonly revision: number;
   /** Set by DeleteTable. The record is removed once every partition has closed the table. */
   readonly deletedAtMs?: number;
-  /** The previous table with this name, until every partition has closed it. This table serves no items before (F1). */
-  readonly replaces?: DeletedTable;
   readonly key: KeySchema;
   /** The attribute definitions in request order, which DescribeTable returns. */
   readonly attributes: readonly KeyAttribute[];
@@ -85,17 +83,15 @@ export interface TableDefinition {
   readonly policies?: Readonly<Record<string, ResourcePolicy>>;
 }
 
-/** Returns the status that DescribeTable shows. UPDATING appears only in the response to UpdateTable. */
-export function statusOf({ deletedAtMs, replaces }: TableDefinition): TableStatus {
-  if (deletedAtMs !== undefined) return "DELETING";
-  return replaces === undefined ? "ACTIVE" : "CREATING";
+/** Returns the status that DescribeTable shows. CREATING and UPDATING appear only in the responses to those changes. */
+export function statusOf({ deletedAtMs }: TableDefinition): TableStatus {
+  return deletedAtMs === undefined ? "ACTIVE" : "DELETING";
 }
 
-/** Returns the deleted table with this table's name that partitions may not have closed yet: itself or its predecessor. */
-export function unclosedTable(table: TableDefinition): DeletedTable | undefined {
-  const { name, id, deletedAtMs, derived, replaces } = table;
+/** Returns what is needed to close and sweep a DELETING table, or undefined for any other. */
+export function unclosedTable({ name, id, deletedAtMs, derived }: TableDefinition): DeletedTable | undefined {
   return deletedAtMs === undefined
-    ? replaces
+    ? undefined
     : { name, id, deletedAtMs, hasDerivedData: derived !== undefined };
 }
 

@@ -71,7 +71,6 @@ const propertiesSchema = z.looseObject({
   createdAtMs: z.number(),
   revision: z.number(),
   deletedAtMs: optionalNumber,
-  replaces: deletedSchema.exactOptional(),
   key: z.looseObject({ partition: attribute, sort: attribute.exactOptional() }),
   attributes: z.array(attribute),
   localIndexes: z.array(index.extend({ sort: attribute })),

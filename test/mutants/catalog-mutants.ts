@@ -22,12 +22,11 @@ export const CATALOG_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "F1",
-    "a new table serves requests before its predecessor is closed",
-    CATALOG,
-    'statusOf(entry.table) !== "ACTIVE"',
-    'statusOf(entry.table) === "DELETING"',
+    "CreateTable takes the name of a table that is not closed yet",
+    "database/operations/tables/create-table.ts",
+    "await services.untilClosed(table.name, context.deadlineMs);",
+    "await services.tables.release(deleted, { hasRows: true });",
   ),
-  mutant("F1", "a table that is DELETING keeps its name", CATALOG, " && old.table.deletedAtMs === undefined"),
   mutant(
     "F2",
     "a closed table's items are not locked until they are swept",

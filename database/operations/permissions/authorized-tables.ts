@@ -6,7 +6,7 @@
 import type { Authorize } from "../../../access/permission.js";
 import type { WriteOptions } from "../../../replication/partitions.js";
 import type { CatalogEntry } from "../../tables/table-catalog.js";
-import type { DeletedTable, TableProperties, TableDefinition } from "../../tables/table-definition.js";
+import type { TableProperties, TableDefinition } from "../../tables/table-definition.js";
 import type { OperationPermission, Tables } from "../operation.js";
 
 export class AuthorizedTables implements Tables {
@@ -62,7 +62,7 @@ export class AuthorizedTables implements Tables {
     return this.#tables.refresh();
   }
 
-  create(table: TableProperties): Promise<DeletedTable | undefined> {
+  create(table: TableProperties): Promise<void> {
     return this.#checked().create(table);
   }
 

@@ -1,8 +1,10 @@
 import { CoveyError, validationError } from "../../../core/errors.js";
+import type { RequestContext } from "../../database.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { initialDerivedData, type DerivedData } from "../../tables/derived-data.js";
 import { describeTable, tableArn } from "../../tables/table-description.js";
 import {
+  unclosedTable,
   TABLE_POLICY,
   type BillingMode,
   type TableProperties,
@@ -67,7 +69,7 @@ export const createTable: Operation<CreateTableRequest> = {
     return actions.map((action) => ({ action, resource, requestTags: () => tagMap(request.Tags) }));
   },
 
-  async run(request, _context, services) {
+  async run(request, context, services) {
     const mode = request.BillingMode ?? "PROVISIONED";
     checkBilling(mode, request.ProvisionedThroughput);
     const keys = checkedKeys(request, mode);
@@ -92,12 +94,34 @@ export const createTable: Operation<CreateTableRequest> = {
     }
     const policy = json && (await boundPolicy(json, services));
     const table = definitionOf(request, { name, mode, keys, derived, tags, policy, services });
-    const replaced = await services.tables.create(table);
-    // Close the old table from here as well, because the node that deleted it may be down.
-    if (replaced !== undefined) services.sweepTable(replaced);
+    await createWhenFree(table, context, services);
     return jsonResponse({ TableDescription: describeTable(services.config, table, "CREATING") });
   },
 };
+
+/**
+ * Creates the table. If a DELETING table still has the name, first closes that one from here, because the node that
+ * deleted it may be down. Throws ResourceInUseException if that takes too long (F1).
+ */
+async function createWhenFree(
+  table: TableProperties,
+  context: RequestContext,
+  services: Services,
+): Promise<void> {
+  try {
+    await services.tables.create(table);
+  } catch (error) {
+    if (!(error instanceof CoveyError) || error.code !== "ResourceInUseException") throw error;
+    const old = services.tables.byName(table.name);
+    if (old !== undefined) {
+      const deleted = unclosedTable(old.table);
+      if (deleted === undefined) throw error;
+      services.sweepTable(deleted);
+      await services.untilClosed(table.name, context.deadlineMs);
+    }
+    await services.tables.create(table);
+  }
+}
 
 /** Rejects a missing TableName, for which DynamoDB uses a different message than for other members. */
 export function refuseMissingName(input: unknown): void {

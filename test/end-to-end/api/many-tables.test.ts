@@ -26,8 +26,6 @@ const CHANGE_MS_MAX = 60_000;
 
 /** `npm run test:long tables` runs more. */
 const PAIRS = IS_LONG ? 500 : 15;
-/** How long a response waits for its change to complete. */
-const WAIT_MS = 1_000;
 
 const nodes = useNodes();
 let clients: readonly DynamoDBClient[] = [];
@@ -65,12 +63,10 @@ it(
   async () => {
     const TableName = "recreated";
     const failures: unknown[] = [];
-    let slowPairs = 0;
     await create(clients[0]!, TableName);
     for (let pair = 0; pair < PAIRS; pair++) {
       const through = (step: number): DynamoDBClient => clients[(pair + step) % clients.length]!;
       await through(0).send(new PutItemCommand({ TableName, Item: { id: { S: `${pair}` } } }));
-      const beganMs = performance.now();
       await through(0).send(new DeleteTableCommand({ TableName }));
       await create(through(1), TableName).catch((error: unknown) => {
         failures.push(error);
@@ -81,16 +77,9 @@ it(
           ),
         );
       });
-      // On a slow machine, the responses can come before the old table is closed.
-      if (performance.now() - beganMs > WAIT_MS) {
-        slowPairs++;
-        await until("the table is active", async () => (await statusOf(through(2), TableName)) === "ACTIVE");
-      }
       expect((await through(2).send(new ScanCommand({ TableName }))).Items).toEqual([]);
     }
-    console.log(
-      `${failures.length} of ${PAIRS} delete-then-create pairs failed; ${slowPairs} took over a second`,
-    );
+    console.log(`${failures.length} of ${PAIRS} delete-then-create pairs failed`);
     expect(failures).toEqual([]);
   },
   PAIRS * 5_000,

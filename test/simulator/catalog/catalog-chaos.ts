@@ -1,7 +1,7 @@
 /**
  * A seeded run with the faults of `chaos.ts`, in which a table is repeatedly deleted and recreated, sometimes with a
  * different key. Each time, one node misses the change because it is frozen, down, cut off or slow to update its
- * catalog. The steps of a deletion are delayed, so the next table is often created before they have finished.
+ * catalog. The steps of a deletion are delayed, so CreateTable often has to wait for them.
  */
 import { CoveyError } from "../../../core/errors.js";
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
@@ -84,7 +84,7 @@ class RecreatingWorkload {
   readonly #clients: TableClients;
   /** The node that misses the current change. */
   #absent: SimulatedNode | undefined;
-  #createdBeforeClosed = 0;
+  #createdWhileDeleting = 0;
 
   constructor(cluster: DatabaseCluster, nemesis: Nemesis, log: (line: string) => void) {
     this.#cluster = cluster;
@@ -99,7 +99,7 @@ class RecreatingWorkload {
     return {
       ...this.#clients.counts,
       "tables created": this.#history.current?.number ?? 0,
-      "created before the last was closed": this.#createdBeforeClosed,
+      "created after waiting for the name": this.#createdWhileDeleting,
     };
   }
 
@@ -148,7 +148,7 @@ class RecreatingWorkload {
     return this.#world.nowMs + durationMs;
   }
 
-  /** Deletes the table while reads race with the deletion of its rows. Resolves to the operation id when the name is free. */
+  /** Deletes the table while reads race with the deletion of its rows. Resolves to the operation id. */
   async #delete(table: Incarnation): Promise<string> {
     table.deleteSentMs = this.#world.nowMs;
     const absent = this.#absent!;
@@ -184,14 +184,8 @@ class RecreatingWorkload {
     const request = { BillingMode: "PROVISIONED", ProvisionedThroughput };
     table.createSentMs = this.#world.nowMs;
     const input = tableRequest(TABLE_NAME, `${table.keyName}:S`, { request });
-    await this.#repeat("CreateTable", input, ["ResourceInUseException"]);
-    if (
-      this.#cluster.nodesUp.some(
-        (node) => this.#cluster.databaseOf(node).tables.byName(TABLE_NAME)?.table.replaces,
-      )
-    )
-      this.#createdBeforeClosed++;
-    await this.#untilActive(table);
+    while (!(await this.#tryCreate(input, number))) await this.#world.sleep(RETRY_MS);
+    table.createdMs = this.#world.nowMs;
     for (const key of this.#clients.fixedKeys) {
       const Item = { [table.keyName]: { S: key }, table: { N: String(number) } };
       await this.#repeat("PutItem", { TableName: TABLE_NAME, Item });
@@ -201,29 +195,24 @@ class RecreatingWorkload {
     return table;
   }
 
-  /** Waits as an SDK's waiter does. Until then, a stale node may still write to the previous table (F1). */
-  async #untilActive(table: Incarnation): Promise<void> {
-    for (;;) {
-      const response = await this.#clients.send(this.#presentNode(), "DescribeTable", {
-        TableName: TABLE_NAME,
-      });
-      const shown = response instanceof CoveyError ? undefined : response?.Table;
-      if (shown?.TableStatus === "ACTIVE" && shown.ProvisionedThroughput.ReadCapacityUnits === table.number)
-        break;
-      await this.#checkServesNothing(this.#presentNode());
-      await this.#world.sleep(RETRY_MS);
+  /** Resolves to true if table `number` exists now. CreateTable is refused while the previous one is DELETING (F1). */
+  async #tryCreate(input: object, number: number): Promise<boolean> {
+    const node = this.#presentNode();
+    const old = node.isUp ? this.#cluster.databaseOf(node).tables.byName(TABLE_NAME) : undefined;
+    const response = await this.#clients.send(node, "CreateTable", input);
+    if (response === undefined) return false;
+    if (!(response instanceof CoveyError)) {
+      if (old?.table.deletedAtMs !== undefined) this.#createdWhileDeleting++;
+      return true;
     }
-    table.activeMs = this.#world.nowMs;
-  }
-
-  /** Checks that a node serves no read while its catalog shows the table as CREATING (F1). */
-  async #checkServesNothing(node: SimulatedNode): Promise<void> {
-    const isCreating = (): boolean =>
-      node.isUp && this.#cluster.databaseOf(node).tables.byName(TABLE_NAME)?.table.replaces !== undefined;
-    if (!isCreating()) return;
-    const response = await this.#clients.send(node, "Scan", { TableName: TABLE_NAME });
-    if (response !== undefined && !(response instanceof CoveyError) && isCreating())
-      throw new InvariantViolation("F1", `${node.nodeId} served a table whose predecessor is not closed`);
+    // An earlier attempt may have taken effect.
+    const described = await this.#clients.send(this.#presentNode(), "DescribeTable", {
+      TableName: TABLE_NAME,
+    });
+    return (
+      !(described instanceof CoveyError) &&
+      described?.Table?.ProvisionedThroughput.ReadCapacityUnits === number
+    );
   }
 
   #presentNode(): SimulatedNode {

@@ -7,7 +7,7 @@ import type { SimulatedClock } from "../world/clock.js";
 
 /** The probability that a command of each kind is delayed. */
 const DELAYED: Readonly<Record<string, number>> = { close: 0.15, sweep: 0.4 };
-/** Longer than DeleteTable and the following CreateTable wait together (F7). */
+/** Longer than DeleteTable waits (F7). */
 const DELAY_MS = [2_000, 5_000] as const;
 
 export function withSlowDeletion(partitions: Partitions, clock: SimulatedClock, random: Random): Partitions {

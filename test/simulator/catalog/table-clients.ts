@@ -23,10 +23,7 @@ interface Response {
   readonly Items?: readonly Item[];
   readonly Responses?: readonly { readonly Item?: Item; readonly Error?: { readonly Code: string } }[] &
     Readonly<Record<string, readonly Item[]>>;
-  readonly Table?: {
-    readonly TableStatus: string;
-    readonly ProvisionedThroughput: { readonly ReadCapacityUnits: number };
-  };
+  readonly Table?: { readonly ProvisionedThroughput: { readonly ReadCapacityUnits: number } };
 }
 
 export class TableClients {

@@ -8,8 +8,7 @@ import { InvariantViolation } from "../../checkers/violation.js";
 /** One table in the sequence. Each timestamp is Infinity until its event happens. */
 export class Incarnation {
   createSentMs = Infinity;
-  /** When DescribeTable first showed the table as ACTIVE. */
-  activeMs = Infinity;
+  createdMs = Infinity;
   /**
    * When the last of the table's initial items was acknowledged. Every table is populated with the same keys right
    * after it is created.
@@ -43,9 +42,9 @@ const NO_VERDICT: ReadonlySet<ErrorCode> = new Set([
 export class TableHistory {
   readonly all: Incarnation[] = [];
 
-  /** The newest table that is known to be ACTIVE. */
+  /** The newest table whose creation was acknowledged. */
   get current(): Incarnation | undefined {
-    return this.all.findLast(({ activeMs }) => activeMs < Infinity);
+    return this.all.findLast(({ createdMs }) => createdMs < Infinity);
   }
 
   /**
@@ -57,7 +56,7 @@ export class TableHistory {
     for (const number of numbers) {
       if (number === undefined && !mayBeMissing)
         throw new InvariantViolation("F2", `${what} missed an acknowledged write`);
-      if (number !== undefined && this.all.some((one) => one.number > number && one.activeMs < calledMs))
+      if (number !== undefined && this.all.some((one) => one.number > number && one.createdMs < calledMs))
         throw new InvariantViolation(
           "F2",
           `${what} returned data of table ${number}, which had been replaced`,
@@ -66,7 +65,7 @@ export class TableHistory {
   }
 
   /**
-   * Checks that an error is acceptable for a request that is valid for `table` and was sent after `table` was ACTIVE.
+   * Checks that an error is acceptable for a request that is valid for `table` and was sent after `table` was created.
    * The error must be transient, unless the table's deletion has begun.
    */
   checkRefusal({ what, returnedMs }: Observation, table: Incarnation, code: ErrorCode): void {

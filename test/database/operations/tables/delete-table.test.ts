@@ -109,22 +109,17 @@ describe("DeleteTable", () => {
     expect((await node.run("Scan", { TableName })).Items).toEqual([Key]);
   });
 
-  it("frees the name while partitions are unavailable, but the new table stays CREATING until they are back", async () => {
+  it("keeps the name while partitions are unavailable, because they could still accept writes to the old table", async () => {
     const { id } = node.tables.usable(TableName);
     refuseWrites();
     await node.run("DeleteTable", { TableName });
-    await createTable(node, TableName, "pk:S", { globalIndexes: ["byColor color:S - ALL"] });
-    await node.database.stop();
-    expect((await node.run("DescribeTable", { TableName })).Table).toMatchObject({
-      TableStatus: "CREATING",
-      GlobalSecondaryIndexes: [{ IndexStatus: "CREATING" }],
-    });
-    expect((await node.error("Scan", { TableName })).code).toBe("ResourceNotFoundException");
-    expect(await node.error("DeleteTable", { TableName })).toMatchObject({
+    await expect(createTable(node, TableName, "pk:S")).rejects.toMatchObject({
       code: "ResourceInUseException",
-      message: `Attempt to change a resource which is still in use: Table is being created: ${TableName}`,
     });
+    await node.database.stop();
+    expect(await status()).toBe("DELETING");
     await takeOver();
+    await createTable(node, TableName, "pk:S");
     expect([await status(), await rowsOf(id)]).toEqual(["ACTIVE", 0]);
     expect((await node.run("Scan", { TableName })).Count).toBe(0);
   });
