@@ -1,7 +1,8 @@
 /**
- * Generates `proto/generated` from all .proto files under `proto`: one ES module, its types, and a JSON description of
- * covey.v1.Database that the node uses to convert messages. `npm run proto` runs this after a build, and a test checks
- * that the committed output is up to date.
+ * Generates `proto/generated` from the .proto files: an ES module with types for the public messages, another for the
+ * messages between nodes, which the client's package leaves out, and a JSON description of covey.v1.Database that the
+ * node uses to convert messages. `npm run proto` runs this after a build, and a test checks that the committed output is
+ * up to date.
  *
  * The static code needs only protobufjs's reader and writer at run time, not its reflection. We patch one thing.
  * protobufjs decodes 64-bit integers as Long objects whenever the `long` package is installed, and this can only be
@@ -13,10 +14,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { main as pbjs } from "protobufjs-cli/pbjs.js";
-
-const MODULE = "covey.js";
-const TYPES = "covey.d.ts";
-const DATABASE = "database.json";
 
 const HEADER = "/* eslint-disable */\n// Made by `npm run proto` from the .proto files. Do not edit.\n";
 
@@ -82,33 +79,43 @@ function $number(value) {
 }
 `;
 
+const SHARED_READER = '\nimport { NumberReader as $Reader } from "./covey.js";\n';
+
+/** Each module is generated from one folder under `covey`. Both use the same reader class. */
+const MODULES = [
+  { name: "covey", folder: "v1", reader: NUMBER_READER, readerType: NUMBER_READER_TYPE },
+  { name: "peer", folder: "peer/v1", reader: SHARED_READER, readerType: "" },
+];
+
 /** Generates code from the .proto files under `protoDirectory` into `outputDirectory`, creating it if needed. */
 export async function generate(protoDirectory: string, outputDirectory: string): Promise<void> {
-  const sources = (await readdir(protoDirectory, { recursive: true }))
-    .filter((name) => name.endsWith(".proto"))
-    .sort()
-    .map((name) => join(protoDirectory, name));
+  await mkdir(outputDirectory, { recursive: true });
   const scratch = await mkdtemp(join(tmpdir(), "covey-proto-"));
   try {
-    // Run twice, because the types are generated from the module's comments but the final module omits them.
-    await runPbjs(["--dts", "--out", join(scratch, MODULE), ...options(protoDirectory), ...sources]);
-    const types = await readFile(join(scratch, TYPES), "utf8");
-    await runPbjs(["--no-comments", "--out", join(scratch, MODULE), ...options(protoDirectory), ...sources]);
-    const module = await readFile(join(scratch, MODULE), "utf8");
+    for (const { name, folder, reader, readerType } of MODULES) {
+      const directory = join(protoDirectory, "covey", folder);
+      const files = (await readdir(directory)).filter((file) => file.endsWith(".proto")).sort();
+      const sources = files.map((file) => join(directory, file));
+      const args = ["--out", join(scratch, `${name}.js`), ...options(protoDirectory, name), ...sources];
+      // Run twice, because the types are generated from the module's comments but the final module omits them.
+      await runPbjs(["--dts", ...args]);
+      const types = await readFile(join(scratch, `${name}.d.ts`), "utf8");
+      await runPbjs(["--no-comments", ...args]);
+      const module = await readFile(join(scratch, `${name}.js`), "utf8");
 
-    await mkdir(outputDirectory, { recursive: true });
-    await writeFile(join(outputDirectory, MODULE), HEADER + withNumberReader(module));
-    await writeFile(join(outputDirectory, TYPES), HEADER + withoutLong(types) + NUMBER_READER_TYPE);
+      await writeFile(join(outputDirectory, `${name}.js`), HEADER + withReader(module, reader));
+      await writeFile(join(outputDirectory, `${name}.d.ts`), HEADER + withoutLong(types) + readerType);
+    }
     const database = ["--target", "json", "--path", protoDirectory, "covey/v1/database.proto"];
-    await runPbjs(["--out", join(outputDirectory, DATABASE), ...database]);
+    await runPbjs(["--out", join(outputDirectory, "database.json"), ...database]);
   } finally {
     await rm(scratch, { recursive: true });
   }
 }
 
-function options(protoDirectory: string): string[] {
+function options(protoDirectory: string, root: string): string[] {
   return [
-    ...["--target", "static-module", "--wrap", "esm", "--root", "covey", "--path", protoDirectory],
+    ...["--target", "static-module", "--wrap", "esm", "--root", root, "--path", protoDirectory],
     ...["--alt-comment", "--force-number"],
     ...["--no-verify", "--no-convert", "--no-delimited", "--no-typeurl", "--no-service"],
   ];
@@ -120,13 +127,13 @@ function runPbjs(args: string[]): Promise<void> {
   });
 }
 
-function withNumberReader(module: string): string {
+function withReader(module: string, reader: string): string {
   const imported = replaceOnce(
     module,
     'import $protobuf from "protobufjs/minimal.js";\n',
     'import { Buffer as $Buffer } from "node:buffer";\nimport $protobuf from "protobufjs/minimal.js";\n',
   );
-  const aliased = replaceOnce(imported, "const $Reader = $protobuf.Reader, ", `${NUMBER_READER}\nconst `);
+  const aliased = replaceOnce(imported, "const $Reader = $protobuf.Reader, ", `${reader}\nconst `);
   const keyed = aliased.replaceAll(" key = reader.stringVerify();", " key = reader.mapKey();");
   return keyed.replaceAll(/\$util\.Long \? \$util\.Long\.fromBits\(0,0,(true|false)\) : 0/g, "0");
 }

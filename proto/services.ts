@@ -52,7 +52,7 @@ class BoundedReader extends NumberReader {
   }
 }
 
-function unaryMethod<Request, Response>(
+export function unaryMethod<Request, Response>(
   path: string,
   request: MessageType<Request>,
   response: MessageType<Response>,
@@ -147,13 +147,6 @@ export const databaseService = {
 };
 
 export const clusterService = methodsOf("Cluster", ["GetTopology", "GetStatus"]);
-
-const { CompareStoresRequest, CompareStoresResponse } = covey.peer.v1;
-
-/** The covey.peer.v1.Stores service. The Peer service has its own frame codec in node/peer. */
-export const storesService = {
-  Compare: unaryMethod("/covey.peer.v1.Stores/Compare", CompareStoresRequest, CompareStoresResponse),
-};
 
 /** The service name in a gRPC call's signature scope (A6). No other port accepts it. */
 export const SIGNING_SERVICE = "covey-grpc";

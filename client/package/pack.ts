@@ -36,10 +36,8 @@ const manifest = {
 
 rmSync(FOLDER, { recursive: true, force: true });
 execFileSync("tsc", ["-p", "client/package"], { stdio: "inherit" });
-cpSync("proto/generated", `${FOLDER}/proto/generated`, {
-  recursive: true,
-  filter: (path) => !path.endsWith(".json"),
-});
+for (const name of ["covey.js", "covey.d.ts"])
+  cpSync(`proto/generated/${name}`, `${FOLDER}/proto/generated/${name}`);
 cpSync("client/package/README.md", `${FOLDER}/README.md`);
 cpSync("LICENSE", `${FOLDER}/LICENSE`);
 writeFileSync(`${FOLDER}/package.json`, `${JSON.stringify(manifest, undefined, 2)}\n`);

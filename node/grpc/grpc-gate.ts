@@ -17,8 +17,8 @@ import {
   databaseService,
   OPERATION_ID_METADATA,
   SIGNING_SERVICE,
-  storesService,
 } from "../../proto/services.js";
+import { storesService } from "../../proto/peer-services.js";
 import { errorOfAttempt } from "../attempt.js";
 import { serviceError } from "./status.js";
 import type { Logger } from "../logging.js";

@@ -2,7 +2,7 @@
  * Parses a frame from a peer. Entries, payloads, keys and values are views into `bytes`. Holding one keeps the whole
  * frame in memory, so copy any that are long-lived.
  */
-import { covey } from "../../proto/generated/covey.js";
+import { covey } from "../../proto/generated/peer.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import { GOODBYE_REASONS, type Goodbye, type Hello } from "./hello.js";
 import { DELIMITED, fieldKey, FRAME, VARINT } from "./peer-fields.js";

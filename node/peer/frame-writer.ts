@@ -4,7 +4,7 @@
  * current event-loop turn.
  */
 import { ByteWriter } from "../../core/byte-writer.js";
-import { covey } from "../../proto/generated/covey.js";
+import { covey } from "../../proto/generated/peer.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import { GOODBYE_REASONS, type Goodbye, type Hello } from "./hello.js";
 import { FRAME } from "./peer-fields.js";

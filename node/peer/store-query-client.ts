@@ -7,8 +7,8 @@ import { status, type Client, type handleUnaryCall, type ServiceError } from "@g
 import type { IssuedCertificate, NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
 import type { NodeId, StoreId } from "../../core/ids.js";
-import { covey } from "../../proto/generated/covey.js";
-import { storesService } from "../../proto/services.js";
+import { covey } from "../../proto/generated/peer.js";
+import { storesService } from "../../proto/peer-services.js";
 import type { AskStore, StorePeer, StoreReport } from "../../cluster/peer-store-tracker.js";
 import type { GrpcService } from "../grpc/grpc-server.js";
 import { dialPeer, PeerIdentity } from "../tls/peer-tls.js";

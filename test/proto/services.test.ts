@@ -1,7 +1,8 @@
 import { fileURLToPath } from "node:url";
 import protobuf from "protobufjs";
 import { describe, expect, it } from "vitest";
-import { clusterService, databaseService, storesService, type Method } from "../../proto/services.js";
+import { storesService } from "../../proto/peer-services.js";
+import { clusterService, databaseService, type Method } from "../../proto/services.js";
 
 const protoDirectory = fileURLToPath(new URL("../../proto", import.meta.url));
 

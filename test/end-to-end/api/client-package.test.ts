@@ -1,6 +1,6 @@
 /** Goal: a user can install the client package, and the examples in its README type-check and run. */
 import { execFile } from "node:child_process";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -42,6 +42,14 @@ describe("the package covey-client, installed in an empty folder", () => {
       "@grpc/grpc-js",
       "protobufjs",
     ]);
+  });
+
+  it("does not contain the messages between nodes", async () => {
+    const installed = join(folder, "node_modules", "covey-client");
+    const files = (await readdir(installed, { recursive: true })).filter((name) => /\.(js|ts)$/.test(name));
+    expect(files).toContain(join("proto", "generated", "covey.js"));
+    for (const name of files)
+      expect((await readFile(join(installed, name), "utf8")).includes("peer.v1"), name).toBe(false);
   });
 
   it("runs the examples of its README, one after the other", async () => {

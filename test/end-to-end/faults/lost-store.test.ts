@@ -9,7 +9,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Client, credentials } from "@grpc/grpc-js";
 import { describe, expect, it } from "vitest";
 import { acceptLoss } from "../../../cli/accept-loss.js";
-import { storesService } from "../../../proto/services.js";
+import { storesService } from "../../../proto/peer-services.js";
 import { SALT_BYTES } from "../../../storage/journal/journal-record.js";
 import { callUnary } from "../../node/grpc/grpc-fixture.js";
 import { adminPage } from "../../support/admin-page.js";

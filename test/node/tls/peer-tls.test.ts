@@ -13,7 +13,7 @@ import { PEER_PATHS } from "../../../node/peer/peer-service.js";
 import { createStoresService, StoreQueryClient } from "../../../node/peer/store-query-client.js";
 import { OperatorCertificate } from "../../../node/tls/operator-certificate.js";
 import { PeerIdentity } from "../../../node/tls/peer-tls.js";
-import { storesService } from "../../../proto/services.js";
+import { storesService } from "../../../proto/peer-services.js";
 import { needs } from "../../harness/requirements.js";
 import { linked, PeerNode, until, type PeerNodeOptions } from "../peer/peer-node.js";
 import { certificatesOf, DAY_MS, operatorFiles, SILENT, tlsOf } from "./fixture.js";
