@@ -11,10 +11,26 @@ export class DecimalNumber {
     this.text = text;
   }
 
+  /**
+   * Converts the number to text.
+   *
+   * @returns All its digits.
+   * @throws Nothing.
+   * @example
+   * console.log(`${new DecimalNumber("0.10000000000000000001")}`);
+   */
   toString(): string {
     return this.text;
   }
 
+  /**
+   * Makes `JSON.stringify` write the number as a string, so that no digits are lost.
+   *
+   * @returns All its digits.
+   * @throws Nothing.
+   * @example
+   * JSON.stringify({ price: new DecimalNumber("0.10000000000000000001") });
+   */
   toJSON(): string {
     return this.text;
   }

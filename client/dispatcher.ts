@@ -36,6 +36,8 @@ export interface DispatchRequest {
   readonly changesNothing: boolean;
   readonly isTransaction: boolean;
   readonly timeoutMs: number;
+  /** Stops the retries. */
+  readonly signal: AbortSignal | undefined;
 }
 
 export class Dispatcher {
@@ -79,7 +81,8 @@ export class Dispatcher {
         const failed = { error: thrown, attempt, repeatable, remainingMs };
         const delayMs = retryDelayMs(retryPolicy, failed, random);
         if (delayMs === undefined) throw finalError(request, thrown, doubt);
-        await pause(clock, delayMs);
+        await pause(clock, delayMs, request.signal);
+        if (request.signal?.aborted === true) throw finalError(request, thrown, doubt);
       }
     }
   }

@@ -1,6 +1,6 @@
 /**
- * The client's errors. Every call rejects with a `CoveyError`, or a subclass, that has a stable `code`. Match on `code`
- * or the class, never on the message. This is the inverse of the server's `node/grpc/status.ts`.
+ * The client's errors. A failed request rejects with a `CoveyError`, or a subclass, that has a stable `code`. Match on
+ * `code` or the class, never on the message. This is the inverse of the server's `node/grpc/status.ts`.
  */
 import { status, type ServiceError } from "@grpc/grpc-js";
 import type { Item } from "../core/items/attribute-value.js";
@@ -8,6 +8,7 @@ import { CoveyError, type ErrorCode, type Outcome } from "../core/errors.js";
 import { covey } from "../proto/generated/covey.js";
 import { ERROR_METADATA } from "../proto/services.js";
 import { unmarshalItem, type NativeValue } from "./marshalling.js";
+import type { ReturnedItem, TableDescription, WriteRequest } from "./requests.js";
 
 /** The item did not meet the condition. Nothing was changed. */
 export class ConditionalCheckFailedError extends CoveyError {
@@ -74,6 +75,66 @@ function failuresIn(details: CoveyError["details"]): ActionFailure[] {
 export class UnknownOutcomeError extends CoveyError {
   constructor(message: string, cause: unknown, code: ErrorCode = "InternalServerError") {
     super(code, message, { outcome: "unknown", cause });
+  }
+}
+
+/** One segment of a parallel scan failed, so the scan is incomplete. It has the `code` of the request's error. */
+export class ScanSegmentError extends CoveyError {
+  readonly segment: number;
+  /** Where the segment can be resumed. Undefined if its first page failed. */
+  readonly exclusiveStartKey: ReturnedItem | undefined;
+
+  constructor(cause: CoveyError, segment: number, exclusiveStartKey: ReturnedItem | undefined) {
+    super(cause.code, `segment ${segment} of the scan failed: ${cause.message}`, { cause });
+    this.segment = segment;
+    this.exclusiveStartKey = exclusiveStartKey;
+  }
+}
+
+/** A write and its zero-based position in the input. */
+export interface IndexedWrite {
+  readonly index: number;
+  readonly write: WriteRequest;
+}
+
+/**
+ * `batchWriteAll` stopped early. Of the first `readCount` writes in the input, all took effect except those in
+ * `notWritten` and `uncertain`. No later write was sent. `cause` is the first failure: a CoveyError, a TypeError for a
+ * value that cannot be stored, an error thrown by the input, or the reason of an aborted signal.
+ *
+ * This is not a CoveyError, because its writes do not share one outcome.
+ */
+export class BatchWriteError extends Error {
+  override readonly name = "BatchWriteError";
+  readonly readCount: number;
+  readonly writtenCount: number;
+  /** Writes that did not take effect and never will, in input order. */
+  readonly notWritten: readonly IndexedWrite[];
+  /** Writes that may have taken effect or still may, in input order. No later write to their keys was sent. */
+  readonly uncertain: readonly IndexedWrite[];
+
+  constructor(cause: unknown, progress: Pick<BatchWriteError, "readCount" | "notWritten" | "uncertain">) {
+    const { readCount, notWritten, uncertain } = progress;
+    const writtenCount = readCount - notWritten.length - uncertain.length;
+    const counts = `${writtenCount} written, ${notWritten.length} not written, ${uncertain.length} uncertain`;
+    const reason = cause instanceof Error ? cause.message : String(cause);
+    super(`stopped after reading ${readCount} writes (${counts}): ${reason}`, { cause });
+    this.readCount = readCount;
+    this.writtenCount = writtenCount;
+    this.notWritten = notWritten;
+    this.uncertain = uncertain;
+  }
+}
+
+/** A waiter's time ran out. The change that it waited for may still complete. */
+export class WaiterTimeoutError extends Error {
+  override readonly name = "WaiterTimeoutError";
+  /** The last description seen. Undefined if the table did not exist or the cluster did not respond. */
+  readonly table: TableDescription | undefined;
+
+  constructor(message: string, table: TableDescription | undefined) {
+    super(message);
+    this.table = table;
   }
 }
 

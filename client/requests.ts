@@ -16,6 +16,11 @@ export interface CallOptions {
    * the original result. By default, each call gets a new id.
    */
   readonly operationId?: string;
+  /**
+   * Stops the retries. An attempt in flight is still awaited, so that the outcome of a write is not lost. If the signal
+   * is already aborted, nothing is sent and the call rejects with the signal's reason.
+   */
+  readonly signal?: AbortSignal;
 }
 
 type AttributeType = "S" | "N" | "B";
@@ -263,9 +268,9 @@ export interface ScanInput extends PageInput {
   readonly totalSegments?: number;
 }
 
-export interface PageOutput extends Output {
+export interface PageOutput<Item = ReturnedItem> extends Output {
   /** Absent with `select: "COUNT"`. */
-  readonly items?: readonly ReturnedItem[];
+  readonly items?: readonly Item[];
   readonly count: number;
   readonly scannedCount: number;
   /** Present if there may be more pages. */

@@ -5,18 +5,18 @@
  *     node dist/examples/chat-client.js 127.0.0.1:7000
  */
 import assert from "node:assert/strict";
-import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import {
-  ConditionalCheckFailedError,
-  CoveyClient,
-  type PageOutput,
-  type WriteRequest,
-} from "../client/index.js";
+import { ConditionalCheckFailedError, CoveyClient } from "../client/index.js";
 
 const CHATS = 10;
 const MESSAGES = 100;
-const BATCH = 25;
+
+interface Message {
+  chat_id: string;
+  message_id: number;
+  text: string;
+  edits?: number;
+}
 
 /**
  * Creates a table, uses it and deletes it. `endpoint` is the "host:port" of a node's gRPC server. `print` receives one
@@ -28,8 +28,8 @@ export async function chatClient(
   tableName = "chat-client",
 ): Promise<void> {
   const client = new CoveyClient({ endpoints: [endpoint] });
+  const chat = client.table<Message, "chat_id" | "message_id">(tableName);
   const inChat = {
-    tableName,
     keyConditionExpression: "chat_id = :chat",
     expressionAttributeValues: { ":chat": "chat-3" },
     consistentRead: true,
@@ -47,15 +47,13 @@ export async function chatClient(
         { attributeName: "message_id", keyType: "RANGE" },
       ],
     });
-    while ((await client.describeTable({ tableName })).table.tableStatus !== "ACTIVE") await sleep(100);
+    await client.waitUntilTableExists({ tableName });
     print(`created table ${tableName}`);
 
-    const writes = Array.from({ length: CHATS * MESSAGES }, (_, n) => putRequest(n));
-    for (let i = 0; i < writes.length; i += BATCH)
-      await writeAll(client, tableName, writes.slice(i, i + BATCH));
-    print(`wrote ${writes.length} messages in ${CHATS} chats`);
+    const { writtenCount } = await chat.putAll(messages());
+    print(`wrote ${writtenCount} messages in ${CHATS} chats`);
 
-    const range = await client.query({
+    const range = await chat.query({
       ...inChat,
       keyConditionExpression: "chat_id = :chat AND message_id BETWEEN :from AND :to",
       expressionAttributeValues: { ":chat": "chat-3", ":from": 9, ":to": 20 },
@@ -63,12 +61,12 @@ export async function chatClient(
     assert.deepEqual(messageIds(range), upTo(20).slice(9));
     print(`read messages 9 to 20 of chat-3, in order: ${range.count}`);
 
-    const newest = await client.query({ ...inChat, scanIndexForward: false, limit: 5 });
+    const newest = await chat.query({ ...inChat, scanIndexForward: false, limit: 5 });
     assert.deepEqual(messageIds(newest), [99, 98, 97, 96, 95]);
     print(`read the newest ${newest.count} messages of chat-3, in reverse`);
 
     const pages: number[][] = [];
-    for await (const page of client.queryAll({ ...inChat, limit: 30 })) {
+    for await (const page of chat.paginateQuery({ ...inChat, limit: 30 })) {
       if (page.count > 0) pages.push(messageIds(page));
     }
     assert.deepEqual(
@@ -79,35 +77,30 @@ export async function chatClient(
     print(`read chat-3 in ${pages.length} pages by limit and lastEvaluatedKey`);
 
     const scanned = new Set<string>();
-    for await (const page of client.scanAll({ tableName, consistentRead: true })) {
-      for (const item of page.items!) scanned.add(`${String(item["chat_id"])}/${String(item["message_id"])}`);
-    }
+    for await (const message of chat.paginateParallelScan({ totalSegments: 4, consistentRead: true }).items())
+      scanned.add(`${message.chat_id}/${message.message_id}`);
     assert.equal(scanned.size, CHATS * MESSAGES);
     print(`scanned all ${scanned.size} messages`);
 
-    const updated = await client.updateItem({
-      tableName,
-      key: first,
+    const updated = await chat.update(first, {
       updateExpression: "SET #text = :text, edits = if_not_exists(edits, :none) + :one",
       expressionAttributeNames: { "#text": "text" },
       expressionAttributeValues: { ":text": "edited", ":none": 0, ":one": 1 },
-      returnValues: "ALL_NEW",
     });
-    assert.deepEqual(updated.attributes, { ...first, text: "edited", edits: 1 });
+    assert.deepEqual(updated, { ...first, text: "edited", edits: 1 });
     print("edited a message");
 
-    const putTwice = client.putItem({
-      tableName,
-      item: { ...first, text: "again" },
-      conditionExpression: "attribute_not_exists(chat_id)",
-    });
+    const putTwice = chat.put(
+      { ...first, text: "again" },
+      { conditionExpression: "attribute_not_exists(chat_id)" },
+    );
     await assert.rejects(putTwice, ConditionalCheckFailedError);
     print("was refused a message that exists: ConditionalCheckFailedError");
 
-    const get = () => client.getItem({ tableName, key: first, consistentRead: true });
-    assert.equal((await get()).item?.["text"], "edited");
-    await client.deleteItem({ tableName, key: first });
-    assert.equal((await get()).item, undefined);
+    const get = () => chat.get(first, { consistentRead: true });
+    assert.equal((await get())?.text, "edited");
+    await chat.delete(first);
+    assert.equal(await get(), undefined);
     print("deleted a message");
 
     await client.deleteTable({ tableName });
@@ -117,23 +110,14 @@ export async function chatClient(
   }
 }
 
-/** Builds the request for message `n`. Messages are assigned to chats round-robin. */
-function putRequest(n: number): WriteRequest {
-  const message_id = Math.floor(n / CHATS);
-  return { putRequest: { item: { chat_id: `chat-${n % CHATS}`, message_id, text: `message ${n}` } } };
+/** Yields all messages, assigned to chats round-robin. */
+function* messages(): Generator<Message> {
+  for (let n = 0; n < CHATS * MESSAGES; n++)
+    yield { chat_id: `chat-${n % CHATS}`, message_id: Math.floor(n / CHATS), text: `message ${n}` };
 }
 
-/** A batch is not atomic, so this retries unprocessed items until none are left. */
-async function writeAll(client: CoveyClient, tableName: string, requests: WriteRequest[]): Promise<void> {
-  let left: readonly WriteRequest[] | undefined = requests;
-  while (left?.length) {
-    const response = await client.batchWriteItem({ requestItems: { [tableName]: left } });
-    left = response.unprocessedItems[tableName];
-  }
-}
-
-function messageIds(page: PageOutput): number[] {
-  return page.items!.map((item) => item["message_id"] as number);
+function messageIds(page: { readonly items: readonly Message[] }): number[] {
+  return page.items.map((message) => message.message_id);
 }
 
 function upTo(last: number): number[] {

@@ -99,7 +99,14 @@ export class StreamConsumer {
     });
   }
 
-  /** Starts delivering records. Resolves once the lease table is ready. Rejects with CoveyError. */
+  /**
+   * Starts delivering records. Resolves once the lease table is ready.
+   *
+   * @throws CoveyError: ResourceNotFoundException if the stream does not exist. WaiterTimeoutError if the lease table
+   *   is not ready within a minute.
+   * @example
+   * await consumer.start();
+   */
   async start(): Promise<void> {
     await this.#leases.open();
     const known = new Set((await this.#leases.list()).map(({ name }) => name));
@@ -111,6 +118,10 @@ export class StreamConsumer {
   /**
    * Resolves once all handlers have finished and the leases are released. If the cluster does not respond within a few
    * seconds, it resolves anyway, and other workers must wait for the leases to expire.
+   *
+   * @throws Nothing. Errors go to `onError`.
+   * @example
+   * await consumer.stop();
    */
   async stop(): Promise<void> {
     this.#isStopped = true;
@@ -123,6 +134,26 @@ export class StreamConsumer {
     ]);
   }
 
+  /**
+   * Calls `stop` at the end of an `await using` block.
+   *
+   * @throws Nothing.
+   * @example
+   * await using worker = new StreamConsumer({ client, streamArn, leaseTable: "leases", handle: console.log });
+   * await worker.start();
+   */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop();
+  }
+
+  /**
+   * Reports this worker's progress, without sending a request.
+   *
+   * @returns `{ shards, records, behindMs }`.
+   * @throws Nothing.
+   * @example
+   * console.log(consumer.stats().behindMs);
+   */
   stats(): ConsumerStats {
     const readers = [...this.#held.values()].map(({ reader }) => reader);
     return {

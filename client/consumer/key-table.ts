@@ -2,8 +2,9 @@ import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
 import type { CoveyClient } from "../covey-client.js";
+import { tableStatus, waitFor } from "../tables/waiters.js";
 
-const POLL_MS = 50;
+const RETRY_MS = 50;
 const ATTEMPTS_MAX = 5;
 
 /**
@@ -29,10 +30,8 @@ export async function createKeyTable(options: {
       if (!(error instanceof CoveyError)) throw error;
       if (error.code === "ResourceInUseException") break;
       if (error.outcome !== "unknown" || attempt === ATTEMPTS_MAX) throw error;
-      await pause(clock, POLL_MS);
+      await pause(clock, RETRY_MS);
     }
   }
-  while ((await client.describeTable({ tableName })).table.tableStatus === "CREATING") {
-    await pause(clock, POLL_MS);
-  }
+  await waitFor(client, clock, tableStatus(tableName, "ACTIVE", "UPDATING"));
 }

@@ -27,7 +27,10 @@ export interface Lease {
 }
 
 export interface LeaseTableOptions {
-  readonly client: Pick<CoveyClient, "createTable" | "describeTable" | "putItem" | "deleteItem" | "scanAll">;
+  readonly client: Pick<
+    CoveyClient,
+    "createTable" | "describeTable" | "putItem" | "deleteItem" | "paginateScan"
+  >;
   readonly clock: Clock;
   readonly tableName: string;
   readonly workerId: string;
@@ -55,8 +58,8 @@ export class LeaseTable {
   async list(): Promise<readonly Lease[]> {
     const { client, clock, tableName } = this.#options;
     const leases: Lease[] = [];
-    for await (const page of client.scanAll({ tableName, consistentRead: true }))
-      leases.push(...page.items!.map(leaseOf));
+    for await (const item of client.paginateScan({ tableName, consistentRead: true }).items())
+      leases.push(leaseOf(item));
     const nowMs = clock.monotonicMs();
     const before = this.#workers;
     this.#workers = new Map(

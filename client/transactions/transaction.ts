@@ -17,22 +17,54 @@ export class Transaction {
     this.#draft = new Draft(sender, "TransactWriteItems", options);
   }
 
+  /**
+   * Adds a write of a whole item.
+   *
+   * @returns This transaction.
+   * @throws TypeError if a value cannot be stored or `commit` has been called.
+   * @example
+   * client.transaction().put({ tableName: "orders", item: { id: 7, total: 30 } });
+   */
   put(action: actions.PutAction): this {
     this.#draft.add(action, "Put");
     return this;
   }
 
+  /**
+   * Adds a change of an item's attributes.
+   *
+   * @returns This transaction.
+   * @throws TypeError if a value cannot be stored or `commit` has been called.
+   * @example
+   * client.transaction().update({ tableName: "orders", key: { id: 7 }, updateExpression: "REMOVE coupon" });
+   */
   update(action: actions.UpdateAction): this {
     this.#draft.add(action, "Update");
     return this;
   }
 
+  /**
+   * Adds the deletion of an item.
+   *
+   * @returns This transaction.
+   * @throws TypeError if a value cannot be stored or `commit` has been called.
+   * @example
+   * client.transaction().delete({ tableName: "carts", key: { user: "ann" } });
+   */
   delete(action: actions.DeleteAction): this {
     this.#draft.add(action, "Delete");
     return this;
   }
 
-  /** Adds a condition on an item that the transaction does not change. */
+  /**
+   * Adds a condition on an item that the transaction does not change.
+   *
+   * @returns This transaction.
+   * @throws TypeError if a value cannot be stored or `commit` has been called.
+   * @example
+   * const conditionExpression = "attribute_exists(id)";
+   * client.transaction().conditionCheck({ tableName: "users", key: { id: 101 }, conditionExpression });
+   */
   conditionCheck(action: actions.ConditionCheckAction): this {
     this.#draft.add(action, "ConditionCheck");
     return this;
@@ -40,9 +72,13 @@ export class Transaction {
 
   /**
    * Commits the transaction. Conflicts, throttling and lost responses are retried according to the client's retry
-   * policy; failed conditions are not. Rejects with TransactionCanceledError, which lists the failed actions, with
-   * UnknownOutcomeError, or with another CoveyError if the whole request was rejected. After UnknownOutcomeError, call
-   * `commit` again within 10 minutes to learn the outcome. The transaction takes effect at most once.
+   * policy; failed conditions are not. The transaction takes effect at most once.
+   *
+   * @throws TransactionCanceledError, which lists the failed actions, UnknownOutcomeError, or another CoveyError if the
+   *   whole request was rejected. After UnknownOutcomeError, call `commit` again within 10 minutes to learn the
+   *   outcome.
+   * @example
+   * await client.transaction().delete({ tableName: "carts", key: { user: "ann" } }).commit();
    */
   async commit(): Promise<void> {
     await this.#draft.commit();
@@ -58,7 +94,12 @@ export class SqlTransaction {
   }
 
   /**
-   * Adds a statement, passing interpolated values as parameters. Throws TypeError in the same cases as `Transaction`.
+   * Adds a statement, passing interpolated values as parameters.
+   *
+   * @returns This transaction.
+   * @throws TypeError if a value cannot be stored or `commit` has been called.
+   * @example
+   * client.sqlTransaction().sql`UPDATE orders SET total = ${30} WHERE id = ${7}`;
    */
   sql(texts: TemplateStringsArray, ...parameters: readonly NativeValue[]): this {
     this.#draft.add(statementOf(texts, parameters));
@@ -66,8 +107,12 @@ export class SqlTransaction {
   }
 
   /**
-   * Resolves to one item per SELECT, in order, with `undefined` for missing items. Resolves to an empty list for
-   * writes. Retries and errors are the same as for `Transaction.commit`.
+   * Commits the statements, with the same retries as `Transaction.commit`.
+   *
+   * @returns One item per SELECT, in order, with `undefined` for missing items. An empty list for writes.
+   * @throws The errors of `Transaction.commit`.
+   * @example
+   * const [order] = await client.sqlTransaction().sql`SELECT * FROM orders WHERE id = ${7}`.commit();
    */
   async commit(): Promise<(ReturnedItem | undefined)[]> {
     return itemsOf(await this.#draft.commit());

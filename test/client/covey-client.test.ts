@@ -346,7 +346,7 @@ describe("CoveyClient", () => {
       return { Items: page, Count: 2, ScannedCount: 2, ...(first < 4 && { LastEvaluatedKey: page[1] }) };
     });
     const seen: unknown[] = [];
-    for await (const page of client.scanAll({ tableName: "chat" })) {
+    for await (const page of client.paginateScan({ tableName: "chat" })) {
       seen.push(...page.items!.map((item) => item["message_id"]));
     }
     expect(seen).toEqual([0, 1, 2, 3, 4, 5]);

@@ -54,6 +54,14 @@ describe("StreamConsumer", () => {
     expect(workers.reduce((sum, worker) => sum + worker.stats().records, 0)).toBe(160);
   }, 60_000);
 
+  it("releases its shards when it is disposed", async () => {
+    {
+      await using worker = await work(cluster.connect());
+      await expect.poll(() => worker.stats().shards, PATIENT).toBe(4);
+    }
+    expect(shardsOf()).toEqual([0]);
+  });
+
   it("writes once in a while, and not for each shard, while nothing changes", async () => {
     await cluster.write(20, 0, 1);
     await work(cluster.connect());

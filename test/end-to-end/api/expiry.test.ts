@@ -38,7 +38,7 @@ describe("expiry", () => {
     while ((await status()) !== "ENABLED") await sleep(100);
     const ids = async () => {
       const found: number[] = [];
-      for await (const { items } of client.scanAll({ tableName, consistentRead: true }))
+      for await (const { items } of client.paginateScan({ tableName, consistentRead: true }))
         found.push(...items!.map(({ id }) => id as number));
       return found.sort((a, b) => a - b);
     };

@@ -26,7 +26,7 @@ describe("a search index", () => {
     });
     await using client = new CoveyClient({ endpoints: [first!] });
     const items = new Map<string, unknown>();
-    for await (const page of client.scanAll({ tableName: "products", consistentRead: true }))
+    for await (const page of client.paginateScan({ tableName: "products", consistentRead: true }))
       for (const item of page.items!) items.set(item["sku"] as string, item);
     expect(items.size).toBe(200);
     expect(search.documents("products")).toEqual(items);

@@ -1,0 +1,78 @@
+/** Polls DescribeTable until a table or an index has the wanted status. */
+import type { Clock } from "../../core/clock.js";
+import { CoveyError } from "../../core/errors.js";
+import { pause } from "../../core/pause.js";
+import { untilAborted } from "../bulk/until-aborted.js";
+import { WaiterTimeoutError } from "../errors.js";
+import type { OperationsClient } from "../operations-client.js";
+import type { TableDescription } from "../requests.js";
+
+const POLL_MS_MIN = 25;
+const POLL_MS_MAX = 1_000;
+/** Timers fire at once if their delay is longer than this. */
+const TIMER_MS_MAX = 2 ** 31 - 1;
+
+export interface WaiterOptions {
+  /** How long to wait in total. Default 60,000. Use `Infinity` for no limit. */
+  readonly timeoutMs?: number;
+  /** Stops waiting. The waiter rejects with the signal's reason. */
+  readonly signal?: AbortSignal;
+}
+
+interface Wanted {
+  readonly tableName: string;
+  /** The table or index, for error messages. */
+  readonly subject: string;
+  /** Returns the subject's status, or `undefined` if it does not exist. */
+  readonly statusOf: (table: TableDescription) => string | undefined;
+  /** Use `undefined` to wait until the subject does not exist. */
+  readonly statuses: readonly (string | undefined)[];
+}
+
+export function tableStatus(tableName: string, ...statuses: Wanted["statuses"]): Wanted {
+  return { tableName, subject: `table ${tableName}`, statusOf: (table) => table.tableStatus, statuses };
+}
+
+export function indexActive(tableName: string, indexName: string): Wanted {
+  return {
+    tableName,
+    subject: `global index ${indexName} of table ${tableName}`,
+    statusOf: (table) =>
+      table.globalSecondaryIndexes?.find((one) => one.indexName === indexName)?.indexStatus,
+    statuses: ["ACTIVE"],
+  };
+}
+
+/** Resolves to the table's last description, or to `undefined` if the table does not exist. */
+export async function waitFor(
+  client: Pick<OperationsClient, "describeTable">,
+  clock: Clock,
+  { tableName, subject, statusOf, statuses }: Wanted,
+  { timeoutMs = 60_000, signal: callerSignal }: WaiterOptions = {},
+): Promise<TableDescription | undefined> {
+  if (!(timeoutMs > 0)) throw new RangeError(`timeoutMs must be positive, not ${timeoutMs}`);
+  let table: TableDescription | undefined;
+  let state = "the cluster did not respond";
+  const timeout = new AbortController();
+  const expire = (): void =>
+    timeout.abort(new WaiterTimeoutError(`waited ${timeoutMs} ms for ${subject}: ${state}`, table));
+  const cancel = timeoutMs > TIMER_MS_MAX ? undefined : clock.after(timeoutMs, expire);
+  const signal = AbortSignal.any([timeout.signal, ...(callerSignal ? [callerSignal] : [])]);
+  try {
+    for (let pollMs = POLL_MS_MIN; ; pollMs = Math.min(2 * pollMs, POLL_MS_MAX)) {
+      const described = untilAborted(client.describeTable({ tableName }, { signal }), signal);
+      table = await described.then((response) => response.table, undefinedIfMissing);
+      const status = table && statusOf(table);
+      if (statuses.includes(status)) return table;
+      state = status === undefined ? "it does not exist" : `it is ${status}`;
+      await pause(clock, pollMs, signal);
+    }
+  } finally {
+    cancel?.();
+  }
+}
+
+function undefinedIfMissing(error: unknown): undefined {
+  if (error instanceof CoveyError && error.code === "ResourceNotFoundException") return undefined;
+  throw error;
+}
