@@ -222,7 +222,7 @@ export class BaseClient {
       purpose: purposeOf(operation, input),
       operationId: isWrite ? (options.operationId ?? this.#newOperationId()) : undefined,
       retry: isWrite && (options.retry ?? options.operationId !== undefined),
-      isTransaction,
+      writesSeveralItems: isTransaction || operation === "BatchWriteItem",
       changesNothing: effect === "read",
       timeoutMs: options.timeoutMs ?? this.#requestTimeoutMs,
       signal: options.signal,

@@ -34,7 +34,8 @@ export interface DispatchRequest {
   /** Set if an earlier call may already have sent this write with the same operation id. */
   readonly retry: boolean;
   readonly changesNothing: boolean;
-  readonly isTransaction: boolean;
+  /** A transaction or a batch of writes. */
+  readonly writesSeveralItems: boolean;
   readonly timeoutMs: number;
   /** Stops the retries. */
   readonly signal: AbortSignal | undefined;
@@ -148,8 +149,9 @@ function finalError(request: DispatchRequest, last: CoveyError, doubt: CoveyErro
   // earlier attempts.
   const isResponse = last.outcome === "none" && !isNodeFailure(last) && last.code !== "ThrottlingException";
   // Transactions are the exception: only a cancellation proves that an earlier attempt will not commit (T11, T12).
+  // So are batches: a node can reject a retry as a whole although an earlier attempt applied some of its writes.
   const leavesDoubt =
-    doubt !== undefined && request.isTransaction && last.code !== "TransactionCanceledException";
+    doubt !== undefined && request.writesSeveralItems && last.code !== "TransactionCanceledException";
   if (isResponse && !leavesDoubt) return last;
   if (!doubt) {
     // If an earlier call used the same operation id, the write may have taken effect even though this call was

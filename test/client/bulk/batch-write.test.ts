@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { BatchWriteError, CoveyError, DecimalNumber, type WriteRequest } from "../../../client/index.js";
-import { unknownOutcome } from "../../../core/errors.js";
+import { unknownOutcome, validationError } from "../../../core/errors.js";
 import {
   ATTEMPTS_MAX,
   collect,
@@ -129,6 +129,16 @@ describe("batchWriteAll", () => {
     expect(indexes(error.uncertain)).toEqual(range(25, 30));
     expect(indexes(error.notWritten)).toEqual([30]);
     expect(JSON.stringify(cluster.requests("BatchWriteItem"))).not.toContain("later");
+  });
+
+  it("stays uncertain if the retry of an uncertain batch is rejected", async () => {
+    cluster.intercept("BatchWriteItem", async (_input, run, count) => {
+      if (count > 1) throw validationError("a new index rejects one of the items");
+      await run();
+      throw unknownOutcome(0, "the leader died");
+    });
+    const error = await failureOf(cluster.chat.putAll(messages(2)));
+    expect(indexes(error.uncertain)).toEqual([0, 1]);
   });
 
   it("reports a rejected batch without waiting for more input", async () => {
