@@ -132,8 +132,9 @@ export class CoveyClient extends OperationsClient {
    * Reads any number of items by key, 100 at a time as the loop asks for them. Resends unprocessed keys with backoff.
    *
    * @returns One `{ key, item }` per key, in the order of `keys`. `item` is undefined only if the item does not exist.
-   * @throws In the loop, the errors of `batchGetItem`, or ThrottlingException if keys stay unprocessed. The signal's
-   *   reason if it is aborted.
+   *   Without `consistentRead`, a recent write may be missing.
+   * @throws In the loop, the errors of `batchGetItem`, ThrottlingException if keys stay unprocessed, or TypeError if
+   *   `projectionExpression` omits a key attribute. The signal's reason if it is aborted.
    * @example
    * const keys = [{ id: 101 }, { id: 102 }];
    * for await (const { key, item } of client.batchGetAll({ tableName: "users", keys })) console.log(key, item);

@@ -2,7 +2,7 @@
  * Runs one request: picks a node, sends the request, and retries according to the retry policy until the deadline. Its
  * errors distinguish requests that definitely had no effect from those that may have had one.
  */
-import type { Clock } from "../core/clock.js";
+import { TIMER_MS_MAX, type Clock } from "../core/clock.js";
 import { CoveyError, isAccessRefusal, errorForRetriedWrite, throttled } from "../core/errors.js";
 import type { NodeId } from "../core/ids.js";
 import { pause } from "../core/pause.js";
@@ -124,7 +124,7 @@ export class Dispatcher {
   #within(timeoutMs: number, work: Promise<void>): Promise<void> {
     const { clock, cluster } = this.#options;
     return new Promise((resolve, reject) => {
-      const cancel = clock.after(timeoutMs, () => reject(cluster.unreachableError()));
+      const cancel = clock.after(Math.min(timeoutMs, TIMER_MS_MAX), () => reject(cluster.unreachableError()));
       work.then(resolve, reject).finally(cancel);
     });
   }

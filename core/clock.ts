@@ -14,3 +14,6 @@ export interface Clock {
   /** Calls `callback` at the end of the current event-loop turn, after ready I/O has been handled. */
   atTurnEnd(callback: () => void): void;
 }
+
+/** Timers fire at once if their delay is longer than this. */
+export const TIMER_MS_MAX = 2 ** 31 - 1;

@@ -5,7 +5,7 @@ import { toWire } from "../request-shape.js";
 import type { KeysAndAttributes, ReturnedItem } from "../requests.js";
 import { keyIdOf, sendUntilProcessed, type BatchSender } from "./batch-requests.js";
 import type { ReadAllOptions } from "./paginator.js";
-import { untilAborted } from "./until-aborted.js";
+import { eachUntilAborted, untilAborted } from "./until-aborted.js";
 
 /** BatchGetItem's limit. A node enforces the limit on a response's size by leaving keys unprocessed. */
 const KEYS_MAX = 100;
@@ -42,8 +42,7 @@ export async function* batchGetAll(
 ): AsyncGenerator<KeyAndItem, void> {
   let batch: Wanted[] = [];
   let index = 0;
-  for await (const key of keys) {
-    options.signal?.throwIfAborted();
+  for await (const key of eachUntilAborted(keys, options.signal)) {
     batch.push({ key, wire: marshalItem(key, `keys[${index++}]`) });
     if (batch.length < KEYS_MAX) continue;
     yield* readBatch(sender, input, batch, options);

@@ -22,6 +22,8 @@ export function keyIdOf(item: Item, keyNames: readonly string[]): string {
   return JSON.stringify(
     keyNames.map((name) => {
       const value = attributeOf(item, name);
+      // Keys are stored as UTF-8, in which every lone surrogate becomes U+FFFD.
+      if (value?.S !== undefined) return [name, { S: value.S.replace(/\p{Surrogate}/gu, "\ufffd") }];
       return [name, value?.N === undefined ? value : normalizeNumber(value.N)];
     }),
   );

@@ -1,5 +1,5 @@
 /** Polls DescribeTable until a table or an index has the wanted status. */
-import type { Clock } from "../../core/clock.js";
+import { TIMER_MS_MAX, type Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
 import { untilAborted } from "../bulk/until-aborted.js";
@@ -9,8 +9,6 @@ import type { TableDescription } from "../requests.js";
 
 const POLL_MS_MIN = 25;
 const POLL_MS_MAX = 1_000;
-/** Timers fire at once if their delay is longer than this. */
-const TIMER_MS_MAX = 2 ** 31 - 1;
 
 export interface WaiterOptions {
   /** How long to wait in total. Default 60,000. Use `Infinity` for no limit. */

@@ -1,5 +1,5 @@
-import { describe, expect, it } from "vitest";
-import { ATTEMPTS_MAX, collect, messages, ScriptedCluster } from "../scripted-cluster.js";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { ATTEMPTS_MAX, collect, messages, NEVER, ScriptedCluster } from "../scripted-cluster.js";
 
 const cluster = new ScriptedCluster();
 
@@ -26,6 +26,37 @@ describe("batchGetAll", () => {
     expect(cluster.requests("BatchGetItem")).toMatchObject([
       { RequestItems: { chat: { ConsistentRead: true } } },
     ]);
+  });
+
+  it("stops when it is aborted while it waits for the next key", async () => {
+    const abort = new AbortController();
+    async function* stalling() {
+      yield* messages(1);
+      setImmediate(() => abort.abort("enough"));
+      await NEVER;
+    }
+    await expect(collect(cluster.chat.getAll(stalling(), { signal: abort.signal }))).rejects.toBe("enough");
+  });
+
+  it("closes the input when the loop is left, even after an abort", async () => {
+    const abort = new AbortController();
+    const keys = (function* () {
+      yield* messages(500);
+    })();
+    for await (const result of cluster.chat.getAll(keys, { signal: abort.signal })) {
+      abort.abort();
+      if (result) break;
+    }
+    await cluster.settle();
+    expect(keys.next().done).toBe(true);
+  });
+
+  it("connects with an unlimited timeout", async () => {
+    const timers = vi.spyOn(globalThis, "setTimeout");
+    onTestFinished(() => timers.mockRestore());
+    await collect(cluster.chat.getAll(messages(1), { timeoutMs: Infinity }));
+    // Node.js would fire such a timer after 1 ms, and so fail the attempt.
+    expect(timers.mock.calls.map(([, delayMs]) => delayMs)).not.toContain(Infinity);
   });
 
   it("throws instead of reporting unprocessed keys as missing", async () => {

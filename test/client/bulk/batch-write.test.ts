@@ -72,6 +72,14 @@ describe("batchWriteAll", () => {
     expect(await stored()).toEqual([{ chat: "a", number: 1, text: "new" }]);
   });
 
+  it("treats strings that are equal in UTF-8 as one key", async () => {
+    // A string that was cut in the middle of an emoji ends with a lone surrogate, which is encoded as U+FFFD.
+    const keys = ["a\ud83d", "a\ud83e", "a\ufffd"].map((chat) => ({ chat, number: 1 }));
+    await cluster.chat.putAll(keys.map((key, i) => ({ ...key, text: `version ${i}` })));
+    const texts = (await collect(cluster.chat.getAll(keys))).map(({ item }) => item?.text);
+    expect(texts).toEqual(["version 2", "version 2", "version 2"]);
+  });
+
   it("reads only a bounded way ahead, and closes the input when it is aborted", async () => {
     const slow = gate();
     cluster.intercept("BatchWriteItem", (_input, run) => slow.opened.then(() => run()));
