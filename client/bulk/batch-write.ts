@@ -16,8 +16,11 @@ import { untilAborted } from "./until-aborted.js";
 
 /** BatchWriteItem's limit. */
 const WRITES_MAX = 25;
-/** Bytes of JSON per batch. 25 items of the largest size can exceed the maximum size of a message once encoded. */
-const BYTES_MAX = 2 * 1024 * 1024;
+/**
+ * Bytes of JSON per batch, unless a single write is larger. Larger batches are no faster, and on a busy cluster they
+ * queue for longer than an attempt may take, so their retries add to the load.
+ */
+const BYTES_MAX = 512 * 1024;
 
 export interface BatchWriteAllInput {
   readonly tableName: string;
@@ -28,7 +31,7 @@ export interface BatchWriteAllInput {
 export interface BatchWriteAllOptions {
   /** Timeout for each request, including its retries. Defaults to the client's `requestTimeoutMs`. */
   readonly timeoutMs?: number;
-  /** Maximum batches in flight. Default 8. */
+  /** Maximum batches in flight, each of up to 25 writes and about 512 KiB. Default 8. Lower it if requests time out. */
   readonly concurrency?: number;
   /** Stops sending batches. Those in flight are awaited, so that the error can say which writes took effect. */
   readonly signal?: AbortSignal;

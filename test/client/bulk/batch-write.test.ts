@@ -44,7 +44,7 @@ describe("batchWriteAll", () => {
 
   it("splits by encoded size", async () => {
     // Each control character takes one byte in the item and six in JSON.
-    const large = messages(5).map((message) => ({ ...message, text: "\x01".repeat(150_000) }));
+    const large = messages(5).map((message) => ({ ...message, text: "\x01".repeat(40_000) }));
     await cluster.chat.putAll(large, { concurrency: 1 });
     expect(batchSizes()).toEqual([2, 2, 1]);
   });
