@@ -23,6 +23,7 @@ const WRITES = 200;
 describe("the guide for plain machines", needs("network namespaces", "systemd machines", "haproxy"), () => {
   let reader: GuideReader;
   let gateway: Gateway | undefined;
+  let agent: Agent;
   let client: DynamoDBClient;
   let printed: string;
 
@@ -35,11 +36,12 @@ describe("the guide for plain machines", needs("network namespaces", "systemd ma
     const key = await reader.run(COMPUTER, ". ./shop.env; echo -n $AWS_ACCESS_KEY_ID $AWS_SECRET_ACCESS_KEY");
     const [accessKeyId, secretAccessKey] = key.split(" ") as [string, string];
     const ca = await reader.run(COMPUTER, "cat ca.pem");
+    agent = new Agent({ ca, servername: BALANCER_NAME, keepAlive: true });
     client = new DynamoDBClient({
       endpoint: `https://${await gateway.to(BALANCER_NAME, 8000)}`,
       region: "us-east-1",
       credentials: { accessKeyId, secretAccessKey },
-      requestHandler: { httpsAgent: new Agent({ ca, servername: BALANCER_NAME, keepAlive: true }) },
+      requestHandler: { httpsAgent: agent },
     });
   });
 
@@ -147,6 +149,8 @@ describe("the guide for plain machines", needs("network namespaces", "systemd ma
 
   /** Writes without a pause before, during and after `fault`. Expects no error, and finds every write afterwards. */
   async function underLoad(fault: () => Promise<void>): Promise<void> {
+    // Start with new connections. A node that was restarted in an earlier test would otherwise have none.
+    agent.destroy();
     const acknowledged: string[] = [];
     const errors: string[] = [];
     let isStopped = false;
