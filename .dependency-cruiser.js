@@ -51,6 +51,7 @@ const packageHomes = {
   "@opentelemetry/api": ["node"],
   pino: ["node"],
   commander: ["cli"],
+  "@aws-sdk/client-dynamodb": ["cli/data"],
   aws4fetch: ["sinks"],
 };
 

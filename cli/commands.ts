@@ -90,7 +90,7 @@ function parseReplicas(text: string): number {
 /**
  * Prints a one-line error and sets the exit code if the command fails. Unexpected errors are rethrown with their stack.
  */
-async function report(done: Promise<void>): Promise<void> {
+export async function report(done: Promise<void>): Promise<void> {
   try {
     await done;
   } catch (error) {

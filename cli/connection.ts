@@ -21,7 +21,7 @@ const TIMEOUT_MS = 60_000;
 /** Reload intervals for secrets and CAs. Nodes use the same values. */
 const FILE_RELOAD_MS = 2_000;
 const COMMAND_RELOAD_MS = 60_000;
-const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\]):\d+$/;
+export const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\]):\d+$/;
 
 /** The flags added by `withConnectionOptions`. */
 export interface ConnectionOptions {
@@ -149,11 +149,37 @@ export class Connection {
    */
   async send(request: HttpRequest): Promise<HttpReply> {
     const settings = await this.settings();
-    const { address } = request;
-    if (address.includes("://")) return await this.#sendTo(address, request, settings);
-    if (!settings.usesTls) return await this.#sendTo(`http://${address}`, request, settings);
+    return await this.#atOrigin(request.address, settings, (origin) =>
+      this.#sendTo(origin, request, settings),
+    );
+  }
+
+  /**
+   * Returns the URL that `send` would use for the DynamoDB endpoint at `address`. If that depends on whether the port
+   * speaks TLS, it sends a request to find out, and rejects like `send`.
+   */
+  async originOf(address: string): Promise<string> {
+    const settings = await this.settings();
+    return await this.#atOrigin(address, settings, async (origin) => {
+      if (origin === `https://${address}`)
+        await this.#sendTo(
+          origin,
+          { address, path: "/", service: "dynamodb" },
+          { ...settings, credentials: undefined },
+        );
+      return origin;
+    });
+  }
+
+  async #atOrigin<T>(
+    address: string,
+    settings: ConnectionSettings,
+    use: (origin: string) => Promise<T>,
+  ): Promise<T> {
+    if (address.includes("://")) return await use(address);
+    if (!settings.usesTls) return await use(`http://${address}`);
     try {
-      return await this.#sendTo(`https://${address}`, request, settings);
+      return await use(`https://${address}`);
     } catch (error) {
       // Retry in plaintext if a loopback port does not speak TLS, because by default a loopback cluster has a secret
       // but no TLS. Never do this for any other address.
@@ -163,7 +189,7 @@ export class Connection {
         throw new Error("the port does not use TLS; if that is intended, set COVEY_TLS=false", {
           cause: error,
         });
-      return await this.#sendTo(`http://${address}`, request, settings);
+      return await use(`http://${address}`);
     }
   }
 

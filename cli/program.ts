@@ -9,8 +9,9 @@ import { createLogger } from "../node/logging.js";
 import { EXIT_CANNOT_START, type StartNode } from "../node/node-process.js";
 import { VERSION } from "../node/version.js";
 import { StartError } from "../core/start-error.js";
-import { addClusterCommands } from "./commands.js";
+import { addClusterCommands, report } from "./commands.js";
 import { confirm } from "./confirm.js";
+import { addDataCommands } from "./data/commands.js";
 import { addDevCommand } from "./dev/command.js";
 import { addSinkCommand } from "./sink.js";
 import { addStartCommand } from "./start.js";
@@ -43,12 +44,17 @@ export function createProgram(startNode: StartNode): Command {
         },
       ),
     );
+  const shared = { clock: new SystemClock(), httpAddress: localAddress("http", process.env), confirm };
+  const streams = {
+    stdin: () => process.stdin,
+    stdout: () => process.stdout,
+    note: (line: string) => void process.stderr.write(`${line}\n`),
+  };
+  addDataCommands(program, { ...shared, ...streams }, report);
   addClusterCommands(program, {
-    clock: new SystemClock(),
+    ...shared,
     adminAddress: localAddress("admin", process.env),
-    httpAddress: localAddress("http", process.env),
     print: (text) => void process.stdout.write(text),
-    confirm,
     createLog: (name) => {
       const logger = createLogger({ level: "info", node: name });
       return (what, message) => logger.info(what, message);

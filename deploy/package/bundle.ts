@@ -21,6 +21,8 @@ const OUTPUT: OutputOptions = {
   // CommonJS starts faster than ES modules, and the code cache needs it.
   format: "cjs",
   strict: true,
+  // Code that is loaded through the code cache cannot call `import()`, which the AWS SDK uses for Node's own modules.
+  dynamicImportInCjs: false,
   entryFileNames: "[name].cjs",
   chunkFileNames: "[name].cjs",
   comments: false,

@@ -1,0 +1,202 @@
+/** The arguments, options and examples of the data commands (docs/cli.md). */
+import { InvalidArgumentError, Option, type Command } from "commander";
+import { withConnectionOptions } from "../connection.js";
+import { durationOption } from "../duration.js";
+import { FORMATS, type DataContext, type DataOptions } from "./context.js";
+import type * as handlers from "./handlers.js";
+import type { ReadOptions } from "./items.js";
+import type { Session } from "./session.js";
+import type { TableOptions } from "./tables.js";
+
+const STREAM_VIEWS = ["keys-only", "new-image", "old-image", "new-and-old-images"];
+const KEY = "partition key, then the sort key if the table has one; binary values in base64";
+
+type Run = (
+  options: DataOptions,
+  work: (loaded: typeof handlers, session: Session) => Promise<void>,
+) => Promise<void>;
+
+export function addDataCommands(
+  program: Command,
+  context: DataContext,
+  report: (done: Promise<void>) => Promise<void>,
+): void {
+  const run: Run = (options, work) =>
+    report(
+      import("./handlers.js").then((loaded) =>
+        loaded.withSession(options, context, (session) => work(loaded, session)),
+      ),
+    );
+  program.commandsGroup("Work with data:");
+  const table = program
+    .command("table")
+    .description("list, create, describe, update, empty and delete tables");
+  addTableCommands(table, run);
+  addItemCommands(program, run);
+}
+
+function addTableCommands(table: Command, run: Run): void {
+  const change =
+    (name: "create" | "update" | "empty" | "remove") => (tableName: string, options: TableOptions) =>
+      run(options, ({ tables }, session) => tables[name](session, tableName, options));
+  const timeout = (): Option =>
+    durationOption("--timeout", "how long to wait for each step", { defaultMs: 3_600_000 });
+
+  add(table, "list", "list the tables", ["covey table list", "covey table list --output json"])
+    .addOption(outputOption())
+    .action((options: DataOptions) => run(options, ({ tables }, session) => tables.list(session, options)));
+
+  add(table, "create <table>", "create a table and wait until it is active", [
+    "covey table create chat --key chat_id:S,message_id:N --index by_user=user_id:S,message_id:N",
+    "covey table create sessions --key id:S --ttl expires_at --stream new-image",
+  ])
+    .requiredOption(
+      "--key <name:type,...>",
+      "partition key and optional sort key, of type S, N or B (required)",
+    )
+    .option("--index <name=key>", "a global index with all attributes; repeatable", collect)
+    .option("--local-index <name=key>", "a local index with all attributes; repeatable", collect)
+    .addOption(new Option("--stream <view>", "record changes in a stream").choices(STREAM_VIEWS))
+    .option("--ttl <attribute>", "delete items when this time, in seconds since 1970, has passed")
+    .option("--deletion-protection", "refuse to delete the table")
+    .addOption(timeout())
+    .action(change("create"));
+
+  add(table, "describe <table>", "show a table's key, indexes, size and settings", [
+    "covey table describe chat",
+    "covey table describe chat --output json",
+  ])
+    .addOption(outputOption())
+    .action((name: string, options: DataOptions) =>
+      run(options, ({ tables }, session) => tables.describe(session, name, options)),
+    );
+
+  add(table, "update <table>", "change a table's indexes, stream, TTL or deletion protection", [
+    "covey table update sessions --add-index by_user=user_id:S",
+    "covey table update sessions --remove-index by_user --stream off --no-ttl --yes",
+  ])
+    .option("--add-index <name=key>", "add a global index and wait for its backfill; repeatable", collect)
+    .option("--remove-index <name>", "remove a global index; repeatable", collect)
+    .addOption(new Option("--stream <view>", "start or end the stream").choices([...STREAM_VIEWS, "off"]))
+    .option("--ttl <attribute>", "delete items when this time, in seconds since 1970, has passed")
+    .option("--no-ttl", "stop deleting expired items")
+    .option("--deletion-protection", "refuse to delete the table")
+    .option("--no-deletion-protection", "allow deleting the table")
+    .addOption(yesOption())
+    .addOption(timeout())
+    .action(change("update"));
+
+  add(table, "empty <table>", "delete all items of a table", ["covey table empty sessions --yes"])
+    .addOption(yesOption())
+    .addOption(timeout())
+    .action(change("empty"));
+
+  add(table, "delete <table>", "delete a table with its items", ["covey table delete sessions --yes"])
+    .addOption(yesOption())
+    .addOption(timeout())
+    .action(change("remove"));
+}
+
+function addItemCommands(program: Command, run: Run): void {
+  add(program, "put <table> [item]", "write an item, replacing any with the same key", [
+    `covey put chat '{"chat_id": "garden", "message_id": 7, "user_id": "ada", "text": "hello"}'`,
+    `covey put chat --dynamodb-json '{"chat_id": {"S": "garden"}, "message_id": {"N": "8"}, "tags": {"SS": ["new"]}}'`,
+  ])
+    .addHelpText("after", "\nWithout an item argument, the item is read from standard input.")
+    .addOption(typedOption())
+    .action((name: string, json: string | undefined, options: DataOptions) =>
+      run(options, ({ items }, session) => items.put(session, name, json, options)),
+    );
+
+  reading(
+    add(program, "get <table>", "print an item, using a strongly consistent read", [
+      "covey get chat garden 7",
+      "covey get chat garden 8 --dynamodb-json",
+    ]),
+  )
+    .argument("<key...>", KEY)
+    .action((name: string, key: string[], options: ReadOptions) =>
+      run(options, ({ items }, session) => items.get(session, name, key, options)),
+    );
+
+  paging(
+    add(program, "query <table>", "print the items with one partition key, in sort key order", [
+      "covey query chat garden --sort '>= 7' --reverse --limit 10",
+      "covey query chat garden --sort 'between 1 and 7'",
+      "covey query chat ada --index by_user",
+    ]),
+  )
+    .argument("<key>", "partition key of the table, or of the index")
+    .option("--sort <condition>", "= V, < V, <= V, > V, >= V, between A and B, or begins_with P")
+    .option("--reverse", "start with the highest sort key")
+    .action((name: string, key: string, options: ReadOptions) =>
+      run(options, ({ items }, session) => items.query(session, name, key, options)),
+    );
+
+  paging(
+    add(program, "scan <table>", "print all items of a table or index", [
+      "covey scan chat --limit 100",
+      "covey scan chat --attributes message_id,text --output csv",
+    ]),
+  ).action((name: string, options: ReadOptions) =>
+    run(options, ({ items }, session) => items.scan(session, name, options)),
+  );
+
+  add(program, "delete <table>", "delete an item", ["covey delete chat garden 7 --yes"])
+    .argument("<key...>", KEY)
+    .addOption(yesOption())
+    .action((name: string, key: string[], options: DataOptions) =>
+      run(options, ({ items }, session) => items.remove(session, name, key, options)),
+    );
+}
+
+function add(parent: Command, usage: string, description: string, examples: readonly string[]): Command {
+  const command = parent.command(usage).description(description).optionsGroup("Connection:");
+  command
+    .option(
+      "--endpoint <url>",
+      "DynamoDB endpoint (AWS_ENDPOINT_URL, or the profile's endpoint_url); default: the node on this machine",
+    )
+    .option("--region <name>", "region to sign for (AWS_REGION, or the profile's); default: us-east-1");
+  return withConnectionOptions(command)
+    .optionsGroup("Options:")
+    .addHelpText("after", `\nExamples:\n${examples.map((example) => `  ${example}`).join("\n")}`);
+}
+
+function reading(command: Command): Command {
+  return command
+    .option("--attributes <name,...>", "read only these attributes", (text) =>
+      text.split(",").map((name) => name.trim()),
+    )
+    .addOption(outputOption())
+    .addOption(typedOption());
+}
+
+function paging(command: Command): Command {
+  return reading(command)
+    .option("--index <name>", "read this index instead of the table")
+    .option("--limit <items>", "stop after this many items", parseLimit)
+    .option("--consistent", "use strongly consistent reads");
+}
+
+function outputOption(): Option {
+  return new Option("--output <format>", "default: readable on a terminal, otherwise jsonl").choices(FORMATS);
+}
+
+function typedOption(): Option {
+  return new Option("--dynamodb-json", 'use the typed form, such as {"N": "7"}, which keeps sets and binary');
+}
+
+function yesOption(): Option {
+  return new Option("--yes", "do not ask for confirmation");
+}
+
+function collect(value: string, earlier: readonly string[] = []): string[] {
+  return [...earlier, value];
+}
+
+function parseLimit(text: string): number {
+  if (!/^[1-9]\d{0,8}$/.test(text))
+    throw new InvalidArgumentError("It must be a whole number from 1 to 999999999.");
+  return Number(text);
+}

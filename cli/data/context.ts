@@ -1,0 +1,22 @@
+/** What the data commands get from the host program, and the flags that they share. */
+import type { Readable, Writable } from "node:stream";
+import type { CommandContext } from "../command-context.js";
+import type { ConnectionOptions } from "../connection.js";
+
+export const FORMATS = ["table", "json", "jsonl", "csv"] as const;
+export type Format = (typeof FORMATS)[number];
+
+export interface DataContext extends Pick<CommandContext, "clock" | "httpAddress" | "confirm"> {
+  readonly stdin: () => Readable & { readonly isTTY?: boolean };
+  readonly stdout: () => Writable & { readonly isTTY?: boolean };
+  /** Prints one line of progress on standard error. */
+  readonly note: (line: string) => void;
+}
+
+export interface DataOptions extends ConnectionOptions {
+  readonly endpoint?: string;
+  readonly region?: string;
+  readonly output?: Format;
+  readonly dynamodbJson?: true;
+  readonly yes?: true;
+}

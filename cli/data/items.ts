@@ -1,0 +1,145 @@
+/** `covey get`, `put`, `delete`, `query` and `scan`. */
+import { buffer } from "node:stream/consumers";
+import { isUtf8 } from "node:buffer";
+import type { ScanInput, ScanOutput, TableDescription } from "@aws-sdk/client-dynamodb";
+import { CommandError } from "../command-context.js";
+import type { DataOptions } from "./context.js";
+import { checkKey, keyCondition, keySchemaOf, parseKey } from "./keys.js";
+import { printRow, printRows } from "./output.js";
+import { confirmOrStop, describeTable, type Session } from "./session.js";
+import { parseItem, rowOf, type Item, type Row } from "./values.js";
+
+export interface ReadOptions extends DataOptions {
+  readonly index?: string;
+  readonly sort?: string;
+  readonly reverse?: true;
+  readonly limit?: number;
+  readonly consistent?: true;
+  readonly attributes?: readonly string[];
+}
+
+type Page = Pick<ScanInput, "ExclusiveStartKey" | "Limit">;
+
+export async function get(
+  session: Session,
+  name: string,
+  key: string[],
+  options: ReadOptions,
+): Promise<void> {
+  const table = await describeTable(session, name);
+  const { Item } = await session.db.getItem({
+    TableName: name,
+    Key: parseKey(keySchemaOf(table), key),
+    ConsistentRead: true,
+    ...projection(options.attributes),
+  });
+  if (Item === undefined) throw noItem(name, key);
+  const columns = columnsOf(table, options);
+  await printRow(session, rowOf(Item, options.dynamodbJson === true), { output: options.output, columns });
+}
+
+export async function put(
+  session: Session,
+  name: string,
+  json: string | undefined,
+  options: DataOptions,
+): Promise<void> {
+  const item = parseItem(json ?? (await readInput(session)), options.dynamodbJson === true);
+  checkKey(keySchemaOf(await describeTable(session, name)), item);
+  await session.db.putItem({ TableName: name, Item: item });
+}
+
+export async function remove(
+  session: Session,
+  name: string,
+  key: string[],
+  options: DataOptions,
+): Promise<void> {
+  const Key = parseKey(keySchemaOf(await describeTable(session, name)), key);
+  await confirmOrStop(session, options, `Delete the item ${key.join(" ")} from table "${name}"?`);
+  const { Attributes } = await session.db.deleteItem({ TableName: name, Key, ReturnValues: "ALL_OLD" });
+  if (Attributes === undefined) session.note(noItem(name, key).message);
+}
+
+export async function query(
+  session: Session,
+  name: string,
+  partition: string,
+  options: ReadOptions,
+): Promise<void> {
+  const table = await describeTable(session, name);
+  const condition = keyCondition(keySchemaOf(table, options.index), partition, options.sort);
+  const read = readParameters(name, options);
+  const input = {
+    ...read,
+    ...condition,
+    ExpressionAttributeNames: { ...read.ExpressionAttributeNames, ...condition.ExpressionAttributeNames },
+    ScanIndexForward: !options.reverse,
+  };
+  await printItems(session, table, options, (page) => session.db.query({ ...input, ...page }));
+}
+
+export async function scan(session: Session, name: string, options: ReadOptions): Promise<void> {
+  const table = await describeTable(session, name);
+  await printItems(session, table, options, (page) =>
+    session.db.scan({ ...readParameters(name, options), ...page }),
+  );
+}
+
+/** Yields the pages of a query or scan, up to `limit` items in total. */
+export async function* pagesOf(
+  read: (page: Page) => Promise<ScanOutput>,
+  limit?: number,
+): AsyncIterable<Item[]> {
+  let start: Item | undefined;
+  let left = limit;
+  do {
+    const { Items = [], LastEvaluatedKey } = await read({ ExclusiveStartKey: start, Limit: left });
+    yield Items;
+    start = LastEvaluatedKey;
+    if (left !== undefined) left -= Items.length;
+  } while (start !== undefined && left !== 0);
+}
+
+/** Returns the parameters that make a read return only these top-level attributes. */
+export function projection(
+  attributes: readonly string[] | undefined,
+): Pick<ScanInput, "ProjectionExpression" | "ExpressionAttributeNames"> {
+  if (attributes === undefined) return {};
+  const names = Object.fromEntries(attributes.map((name, i) => [`#a${i}`, name]));
+  return { ProjectionExpression: Object.keys(names).join(", "), ExpressionAttributeNames: names };
+}
+
+function readParameters(name: string, { index, consistent, attributes }: ReadOptions): ScanInput {
+  return { TableName: name, IndexName: index, ConsistentRead: consistent, ...projection(attributes) };
+}
+
+async function printItems(
+  session: Session,
+  table: TableDescription,
+  options: ReadOptions,
+  read: (page: Page) => Promise<ScanOutput>,
+): Promise<void> {
+  async function* rows(): AsyncIterable<Row[]> {
+    for await (const items of pagesOf(read, options.limit))
+      yield items.map((item) => rowOf(item, options.dynamodbJson === true));
+  }
+  const output = options.output ?? (options.dynamodbJson && "jsonl");
+  await printRows(session, rows(), { output, columns: columnsOf(table, options) });
+}
+
+function columnsOf(table: TableDescription, { index, attributes }: ReadOptions): readonly string[] {
+  const keys = [...keySchemaOf(table, index).attributes, ...keySchemaOf(table).attributes];
+  return attributes ?? [...new Set(keys.map(({ name }) => name))];
+}
+
+async function readInput(session: Session): Promise<string> {
+  if (session.stdin().isTTY) throw new CommandError("give the item as an argument or on standard input");
+  const bytes = await buffer(session.stdin());
+  if (!isUtf8(bytes)) throw new CommandError("the item is not valid UTF-8");
+  return bytes.toString();
+}
+
+function noItem(name: string, key: readonly string[]): CommandError {
+  return new CommandError(`table "${name}" has no item with the key ${key.join(" ")}`);
+}

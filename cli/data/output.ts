@@ -1,0 +1,123 @@
+/** Prints rows as a table, JSON, JSON lines or CSV, one page at a time. */
+import { stringify as toCsv } from "csv-stringify/sync";
+import { stringify } from "lossless-json";
+import { CommandError } from "../command-context.js";
+import { table } from "../format.js";
+import type { DataContext, Format } from "./context.js";
+import type { Row } from "./values.js";
+
+const CELL_LENGTH_MAX = 60;
+/** Characters that a terminal would act on, including those that reverse the direction of text. */
+const CONTROLS = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
+
+type Pages = AsyncIterable<readonly Row[]> | Iterable<readonly Row[]>;
+
+export interface Layout {
+  /** Default: a table on a terminal, and JSON lines otherwise. */
+  readonly output?: Format | undefined;
+  /** The columns that come first in a table or CSV. Other attributes follow by name. */
+  readonly columns?: readonly string[];
+}
+
+/**
+ * Prints each page before it asks for the next, and stops asking if the reader closes the pipe. Rejects with
+ * CommandError if writing fails, or if a later page has an attribute that the CSV header lacks.
+ */
+export async function printRows(
+  context: DataContext,
+  pages: Pages,
+  { output, columns = [] }: Layout,
+): Promise<void> {
+  const isTerminal = context.stdout().isTTY === true;
+  const format = output ?? (isTerminal ? "table" : "jsonl");
+  const render = { table: tables, json: jsonArray, jsonl: jsonLines, csv }[format];
+  await print(context, render(pages, columns, isTerminal));
+}
+
+/** Like `printRows` for a single row. As JSON it is an object, which is also the default on a terminal. */
+export async function printRow(context: DataContext, row: Row, layout: Layout): Promise<void> {
+  const format = layout.output ?? (context.stdout().isTTY ? "json" : "jsonl");
+  if (format === "json") await print(context, [`${toJson(row, 2)}\n`]);
+  else await printRows(context, [[row]], layout);
+}
+
+/** Replaces control characters with their JSON escapes. */
+export function escapeControls(text: string): string {
+  return text.replace(CONTROLS, (control) =>
+    control < " "
+      ? JSON.stringify(control).slice(1, -1)
+      : `\\u${control.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+}
+
+async function print(context: DataContext, chunks: AsyncIterable<string> | Iterable<string>): Promise<void> {
+  const stream = context.stdout();
+  // The write callback gets the error too. Without a listener, the event would end the process.
+  stream.once("error", () => undefined);
+  for await (const chunk of chunks) {
+    const error = await new Promise<NodeJS.ErrnoException | null | undefined>((done) =>
+      stream.write(chunk, done),
+    );
+    if (error?.code === "EPIPE") return;
+    if (error) throw new CommandError(`cannot write the output: ${error.message}`);
+  }
+}
+
+async function* jsonLines(pages: Pages): AsyncIterable<string> {
+  for await (const rows of pages) yield rows.map((row) => `${toJson(row)}\n`).join("");
+}
+
+async function* jsonArray(pages: Pages): AsyncIterable<string> {
+  let count = 0;
+  for await (const rows of pages)
+    yield rows.map((row) => `${count++ === 0 ? "[" : ","}\n  ${toJson(row)}`).join("");
+  yield count === 0 ? "[]\n" : "\n]\n";
+}
+
+/** Each page is its own table, because later pages may have other attributes and widths. */
+async function* tables(pages: Pages, first: readonly string[]): AsyncIterable<string> {
+  const shorten = (text: string): string =>
+    text.length > CELL_LENGTH_MAX ? `${text.slice(0, CELL_LENGTH_MAX - 1)}…` : text;
+  let separator = "";
+  for await (const rows of pages) {
+    if (rows.length === 0) continue;
+    const columns = columnsOf(rows, first);
+    const lines = [columns, ...rows.map((row) => cellsOf(row, columns))];
+    yield separator + table(lines.map((cells) => cells.map((cell) => shorten(escapeControls(cell)))));
+    separator = "\n";
+  }
+  if (separator === "") yield "(none)\n";
+}
+
+async function* csv(pages: Pages, first: readonly string[], isTerminal: boolean): AsyncIterable<string> {
+  const render = (lines: string[][]): string =>
+    toCsv(isTerminal ? lines.map((cells) => cells.map(escapeControls)) : lines, { quoted_match: /\r/ });
+  let header: string[] | undefined;
+  for await (const rows of pages) {
+    if (rows.length === 0) continue;
+    if (header === undefined) yield render([(header = columnsOf(rows, first))]);
+    const columns = columnsOf(rows, header);
+    if (columns.length > header.length)
+      throw new CommandError(
+        `the CSV is incomplete: a later item has the attribute ${toJson(columns[header.length])}, which the header ` +
+          "lacks; name the columns with --attributes, or use --output jsonl",
+      );
+    yield render(rows.map((row) => cellsOf(row, columns)));
+  }
+  if (header === undefined && first.length > 0) yield render([[...first]]);
+}
+
+function columnsOf(rows: readonly Row[], first: readonly string[]): string[] {
+  const names = new Set(rows.flatMap((row) => Object.keys(row)));
+  return [...new Set([...first, ...[...names].sort()])];
+}
+
+function cellsOf(row: Row, columns: readonly string[]): string[] {
+  const values = columns.map((name) => (Object.hasOwn(row, name) ? row[name] : ""));
+  return values.map((value) => (typeof value === "string" ? value : toJson(value)));
+}
+
+function toJson(value: unknown, indent?: number): string {
+  // JSON escapes only the ASCII control characters. The line breaks that remain are indentation.
+  return stringify(value, undefined, indent)!.split("\n").map(escapeControls).join("\n");
+}

@@ -1,0 +1,255 @@
+/** The data commands against `covey dev`. Most run in this process; the last tests run the bundled program. */
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Readable, Writable } from "node:stream";
+import { pathToFileURL } from "node:url";
+import { Command } from "commander";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { CommandError } from "../../../cli/command-context.js";
+import { addDataCommands } from "../../../cli/data/commands.js";
+import type * as testing from "../../../cli/testing/index.js";
+import { SystemClock } from "../../../core/system.js";
+import { MAIN, REPOSITORY } from "../../support/local-nodes.js";
+
+const TESTING = pathToFileURL(join(REPOSITORY, "dist/covey/testing/index.cjs")).href;
+const { startCovey } = (await import(TESTING)) as typeof testing;
+const DIGITS = "12345678901234567890123456789012345678";
+
+interface Terminal {
+  readonly isTTY?: boolean;
+  readonly input?: string;
+  /** The error code of every write. */
+  readonly failure?: string;
+}
+
+let db: testing.Covey;
+beforeAll(async () => void (db = await startCovey()));
+afterAll(() => db.stop());
+
+/** Returns a program whose user answers no to every question, and the chunks that it writes. */
+function createProgram({ isTTY = false, input = "", failure }: Terminal): {
+  program: Command;
+  chunks: string[];
+} {
+  const chunks: string[] = [];
+  const stdout = new Writable({
+    write(chunk: Buffer, _encoding, done) {
+      chunks.push(chunk.toString());
+      done(failure === undefined ? null : Object.assign(new Error(failure), { code: failure }));
+    },
+  });
+  const program = new Command("covey")
+    .exitOverride()
+    .configureOutput({ writeOut: (text) => chunks.push(text) });
+  const context = {
+    clock: new SystemClock(),
+    httpAddress: db.endpoint,
+    confirm: () => Promise.resolve(false),
+    stdin: () => Readable.from([Buffer.from(input)]),
+    stdout: () => Object.assign(stdout, { isTTY }),
+    note: () => undefined,
+  };
+  addDataCommands(program, context, (done) => done);
+  return { program, chunks };
+}
+
+/** Runs a command line, in which single quotes group words, and returns its output. */
+async function covey(line: string, terminal: Terminal = {}): Promise<string> {
+  const { program, chunks } = createProgram(terminal);
+  const words = [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
+  // The flag keeps the AWS settings of this machine from redirecting the test.
+  const endpoint = words.includes("--endpoint") ? [] : ["--endpoint", db.endpoint];
+  await program.parseAsync([...words, ...endpoint], { from: "user" });
+  return chunks.join("");
+}
+
+it("runs every example in the help", async () => {
+  const { program, chunks } = createProgram({});
+  const printed: Record<string, string> = {};
+  for (const command of program.commands.flatMap((one) => (one.commands.length > 0 ? one.commands : [one]))) {
+    command.outputHelp();
+    const examples =
+      chunks
+        .splice(0)
+        .join("")
+        .match(/(?<=^ {2}covey ).*/gm) ?? [];
+    expect(examples, command.name()).not.toEqual([]);
+    for (const example of examples) printed[example] = await covey(example);
+  }
+  expect(printed["table list --output json"]).toMatch(/^\[/);
+  expect(JSON.parse(printed["get chat garden 7"]!)).toMatchObject({ message_id: 7, text: "hello" });
+  expect(printed["query chat ada --index by_user"]).toBe(printed["get chat garden 7"]);
+  expect(printed["scan chat --attributes message_id,text --output csv"]).toBe(
+    "message_id,text\n7,hello\n8,\n",
+  );
+  expect(await covey("scan chat --attributes message_id")).toBe('{"message_id":8}\n');
+  expect(await covey("table list")).not.toContain("sessions");
+});
+
+describe("a table with items", () => {
+  beforeAll(async () => {
+    await covey("table create words --key id:N,word:S");
+    for (const word of ["a", "a and b", "ab", "b", "c"])
+      await covey(`put words '{"id": -1, "word": "${word}"}'`);
+  });
+
+  it.each([
+    ["--sort '= ab'", "ab"],
+    ["--sort '< ab'", "a|a and b"],
+    ["--sort '<=ab'", "a|a and b|ab"],
+    ["--sort '> b'", "c"],
+    ["--sort '>= b'", "b|c"],
+    ["--sort 'BETWEEN ab AND b'", "ab|b"],
+    [`--sort 'between "a and b" and b'`, "a and b|ab|b"],
+    [`--sort 'begins_with "a "'`, "a and b"],
+    ["--reverse --limit 2", "c|b"],
+  ])("queries with %s", async (flags, words) => {
+    const items = JSON.parse(await covey(`query words -1 ${flags} --output json`)) as { word: string }[];
+    expect(items.map(({ word }) => word).join("|")).toBe(words);
+  });
+
+  it("keeps 38 digits, sets and binary values", async () => {
+    const values = `[0.${DIGITS},null,false,"",{"isLosslessNumber":true}]`;
+    await covey("put words", { input: `{"id":${DIGITS},"word":"x","v":${values}}` });
+    expect(await covey(`get words ${DIGITS} x --attributes v`)).toBe(`{"v":${values}}\n`);
+    const v = { L: [{ NS: [DIGITS] }, { M: { b: { B: "AP8=" } } }, { BS: ["AA=="] }, { SS: ["s"] }] };
+    const item = { id: { N: "2" }, word: { S: "x" }, v };
+    await covey(`put words --dynamodb-json '${JSON.stringify(item)}'`);
+    expect(JSON.parse(await covey("get words 2 x --dynamodb-json"))).toEqual(item);
+    expect(await covey("get words 2 x --attributes v")).toBe(
+      `{"v":[[${DIGITS}],{"b":"AP8="},["AA=="],["s"]]}\n`,
+    );
+  });
+
+  it("prints a table on a terminal, and escapes control characters there in every format", async () => {
+    await covey(String.raw`put words '{"id": 3, "word": "x", "a\u0007": "\u001b[2J\n\u009b"}'`);
+    expect((await covey("query words 3", { isTTY: true })).split("\n")).toEqual([
+      String.raw`id  word  a\u0007`,
+      String.raw`3   x     \u001b[2J\n\u009b`,
+      "",
+    ]);
+    for (const format of ["json", "jsonl", "csv"])
+      expect(await covey(`query words 3 --output ${format}`, { isTTY: true })).toMatch(/^[\n -~]+$/);
+  });
+
+  it.each([
+    ["get words x a", 'id must be a number, not "x"; the key of table "words" is id:N,word:S'],
+    ["get words 1", "give two key values; the key"],
+    ["get words 1 a", "has no item with the key 1 a"],
+    ["get missing 1", 'there is no table "missing"'],
+    [`put words '{"id": "1", "word": "a"}'`, "id must be a number; the key"],
+    [`put words '{"id": 1}'`, "the item lacks word; the key"],
+    [`put words '{"id": 1'`, "not valid JSON"],
+    ["put words 7", "must be a JSON object"],
+    [`put words '{"id": ${DIGITS}9, "word": "a"}'`, "ValidationException"],
+    [`put words --dynamodb-json '{"v": {"L": [{"B": "!"}]}}'`, '"v[0]" is not DynamoDB JSON'],
+    ["query words 1 --sort '<> a'", "--sort must be one of"],
+    ["scan words --index nope", 'has no index "nope"'],
+    ["table create bad --key id", "is not a key"],
+    ["table create bad --key id:S --index by_id=id:N", "same type"],
+    ["table update words", "nothing to change"],
+    ["table update words --ttl id", "canceled"],
+    ["table empty words", "canceled"],
+    ["table delete words", "canceled"],
+    ["delete words -1 a", "canceled"],
+    ["table list --endpoint ftp://a", "is not a URL"],
+    ["table list --endpoint 127.0.0.1:1", "cannot reach http://127.0.0.1:1 "],
+  ])("refuses %s and changes nothing", async (line, message) => {
+    const before = await covey("scan words");
+    const error = await covey(line).catch((thrown: unknown) => thrown);
+    expect(error).toBeInstanceOf(CommandError);
+    expect((error as Error).message).toContain(message);
+    expect(await covey("scan words")).toBe(before);
+  });
+});
+
+it("reads and empties a table of several pages", async () => {
+  await covey("table create big --key p:B,n:N --deletion-protection");
+  for (let n = 0; n < 30; n++) {
+    const item = {
+      p: { B: "AA==" },
+      n: { N: `${n}` },
+      [n < 29 ? "text" : "late"]: { S: "x".repeat(50_000) },
+    };
+    await covey("put big --dynamodb-json", { input: JSON.stringify(item) });
+  }
+  expect(JSON.parse(await covey("scan big --output json"))).toHaveLength(30);
+  expect(JSON.parse(await covey("query big AA== --limit 28 --output json"))).toHaveLength(28);
+  await expect(covey("scan big --output csv")).rejects.toThrow('the attribute "late"');
+  // A closed pipe ends the scan after the first page. Other write errors are reported.
+  expect((await covey("scan big", { failure: "EPIPE" })).split("\n").length).toBeLessThan(30);
+  await expect(covey("scan big", { failure: "ENOSPC" })).rejects.toThrow("cannot write the output");
+
+  await expect(covey("table empty big --yes")).rejects.toThrow("is protected");
+  await covey("table update big --no-deletion-protection");
+  await covey("table empty big --yes");
+  expect(await covey("scan big --output json")).toBe("[]\n");
+});
+
+it("says what is wrong with an endpoint of the wrong kind", async () => {
+  await expect(covey(`table list --endpoint ${db.adminEndpoint}`)).rejects.toThrow(
+    "is not a DynamoDB endpoint",
+  );
+  await expect(covey(`table list --endpoint ${db.endpoint.replace("http", "https")}`)).rejects.toThrow(
+    "cannot start TLS",
+  );
+});
+
+it("fails rather than print an item without an attribute that the SDK has lost", async () => {
+  await covey("table create odd --key id:N");
+  await covey(`put odd '{"id": 1, "__proto__": 2, "m": {"__proto__": 3}}'`);
+  await expect(covey("scan odd")).rejects.toThrow('cannot read an attribute named "__proto__"');
+  expect(await covey("scan odd --attributes m")).toBe('{"m":{"__proto__":3}}\n');
+});
+
+it("applies each change of a table", async () => {
+  await covey("table create changed --key a:S,b:N --local-index near=a:S,c:S --index old=c:S");
+  await covey(
+    "table update changed --remove-index old --add-index new=d:N --stream keys-only --ttl until --yes",
+  );
+  const description = await covey("table describe changed --output csv");
+  expect(description).toContain('index new,d:N (ACTIVE)\nlocal index near,"a:S,c:S"\n');
+  expect(description).toContain("stream,KEYS_ONLY\nTTL attribute,until\n");
+  expect(description).not.toContain("old");
+  await covey("table update changed --no-ttl --stream off --yes");
+  expect(await covey("table describe changed --output csv")).toContain("stream,off\nTTL attribute,none\n");
+});
+
+describe("the bundled program", () => {
+  function listTables(
+    variables: NodeJS.ProcessEnv,
+    awsConfig = "",
+  ): { status: number | null; stderr: string } {
+    const HOME = mkdtempSync(join(tmpdir(), "covey-data-"));
+    onTestFinished(() => rmSync(HOME, { recursive: true }));
+    const env = { HOME, AWS_CONFIG_FILE: join(HOME, "config"), ...variables };
+    writeFileSync(env.AWS_CONFIG_FILE, awsConfig);
+    const { status, stderr } = spawnSync(process.execPath, [MAIN, "table", "list"], {
+      env,
+      encoding: "utf8",
+    });
+    return { status, stderr };
+  }
+
+  it("reaches the node on this machine without any AWS settings", () => {
+    expect(listTables({ COVEY_HTTP_PORT: new URL(db.endpoint).port })).toEqual({ status: 0, stderr: "" });
+  });
+
+  it("takes the endpoint and credentials from a profile", () => {
+    const key = JSON.stringify({ Version: 1, AccessKeyId: "a", SecretAccessKey: "b" });
+    const config = `[profile p]\nendpoint_url = ${db.endpoint}\ncredential_process = echo '${key}'\n`;
+    expect(listTables({ AWS_PROFILE: "p" }, config)).toEqual({ status: 0, stderr: "" });
+    expect(listTables({ AWS_PROFILE: "q" }, config).stderr).toMatch(/^covey: .*profile "q".*\n$/);
+  });
+
+  it("does not go to AWS when only a region and credentials are set", () => {
+    const aws = { AWS_REGION: "eu-west-1", AWS_ACCESS_KEY_ID: "a", AWS_SECRET_ACCESS_KEY: "b" };
+    expect(listTables({ ...aws, COVEY_HTTP_PORT: "1" })).toEqual({
+      status: 1,
+      stderr:
+        'covey: cannot reach http://127.0.0.1:1 (ECONNREFUSED); start "covey dev", or pass --endpoint\n',
+    });
+  });
+});
