@@ -22,7 +22,7 @@ import { isGlobalIndex, type TableDefinition, type TableIndex } from "./tables/t
 export interface IndexWaitCounters {
   /** Requests that waited for their index rows. */
   waits: number;
-  /** Those among them that succeeded although their rows may not have arrived. */
+  /** Waits that timed out. Those requests succeeded, although their index rows may not have arrived. */
   timeouts: number;
 }
 

@@ -24,7 +24,7 @@ const BATCH_ITEMS = 25;
 const BATCHES_IN_FLIGHT = 8;
 
 export interface TableOptions extends DataOptions {
-  /** In milliseconds, for each change. */
+  /** How long to wait for each change to complete, in milliseconds. */
   readonly timeout: number;
   readonly key?: string;
   readonly index?: readonly string[];

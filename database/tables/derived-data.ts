@@ -40,7 +40,7 @@ export interface GlobalIndex {
   /** The throughput before the last UpdateTable; see `TableDefinition`. */
   readonly replacedThroughput?: Throughput & { readonly atRevision: number };
   readonly onDemandThroughput?: OnDemandThroughput | undefined;
-  /** Read it with `warmThroughputOf`. */
+  /** The recorded value, if any. `warmThroughputOf` returns the value that DescribeTable shows. */
   readonly warmThroughput?: WarmThroughput;
 }
 

@@ -66,7 +66,7 @@ export interface TableDefinition {
    */
   readonly replacedThroughput?: Throughput & { readonly atRevision: number };
   readonly onDemandThroughput?: OnDemandThroughput;
-  /** Read it with `warmThroughputOf`. */
+  /** The recorded value, if any. `warmThroughputOf` returns the value that DescribeTable shows. */
   readonly warmThroughput?: WarmThroughput;
   /** Absent until a client sets it. */
   readonly tableClass?: string;

@@ -13,7 +13,7 @@ import { decodeOutcome, encodeChanges, readAll, readRecord } from "./system-mach
 
 /** How long a caller waits for this node's copy to catch up. */
 const FOLLOW_MS = 10_000;
-/** How long a caller waits for the other members' copies. */
+/** How long a caller waits for the other members to apply a change. */
 const PEERS_FOLLOW_MS = 500;
 
 /** Changed records by key. Undefined marks a deleted record. */

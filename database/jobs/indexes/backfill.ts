@@ -15,7 +15,7 @@ import { BackfillPace } from "./backfill-pace.js";
 import { untilDelivered } from "./partition-steps.js";
 import { readKeys } from "../../tables/read-keys.js";
 
-/** The most items of one partition whose delivery is asked for by key. */
+/** A backfill of up to this many items per partition keeps their keys, so that it can wait for just their index rows. */
 const ITEM_KEYS_MAX = 200;
 
 export interface Backfilled {
