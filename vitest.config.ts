@@ -1,6 +1,6 @@
 import { defineConfig } from "vitest/config";
 import { IS_LONG } from "./test/harness/mode.js";
-import { SkipReporter } from "./test/harness/skip-reporter.js";
+import { SummaryReporter } from "./test/harness/summary-reporter.js";
 import { HEAP_FLAGS } from "./test/simulator/seeds/heap-flags.js";
 
 /** CPU-bound tests without real timers or sockets, which can safely run at low priority (test/harness/run.ts). */
@@ -43,7 +43,7 @@ export default defineConfig({
     // state.
     isolate: false,
     setupFiles: ["test/harness/setup.ts"],
-    reporters: ["default", new SkipReporter()],
+    reporters: ["default", new SummaryReporter()],
     coverage: {
       include: [
         "{access,cli,client,cluster,core,database,gossip,node,replication,ring,sinks,storage}/**/*.ts",

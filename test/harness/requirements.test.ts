@@ -1,6 +1,6 @@
 /** Runs vitest on a small project, with a PATH that has no programs. */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -9,8 +9,8 @@ const MODULES = join(import.meta.dirname, "../../node_modules");
 const source = (name: string): string => JSON.stringify(join(import.meta.dirname, name));
 
 const CONFIG = `
-import { SkipReporter } from ${source("skip-reporter.ts")};
-export default { cacheDir: "cache", test: { reporters: ["default", new SkipReporter()] } };`;
+import { SummaryReporter } from ${source("summary-reporter.ts")};
+export default { cacheDir: "cache", test: { reporters: ["default", new SummaryReporter()] } };`;
 
 const TESTS = `
 import { beforeAll, describe, it } from "vitest";
@@ -51,8 +51,12 @@ it("skips tests whose programs are missing, and says why and how to run them", (
 To run them, install`);
 });
 
-it("fails instead when skips are forbidden", () => {
-  const { status, stderr } = vitest({ TEST_SKIPS: "fail" });
+it("fails instead when skips are forbidden, and repeats the failure in the summary", () => {
+  const summary = join(directory, "summary");
+  const { status, stderr } = vitest({ TEST_SKIPS: "fail", TEST_SUMMARY_FILE: summary });
   expect(status).toBe(1);
   expect(stderr).toContain("this test needs chromium, openssl");
+  expect(readFileSync(summary, "utf8")).toMatch(
+    /^Failures \(1\):\n {2}a\.test\.js\n {4}this test needs chromium, openssl.*\n {4}at /,
+  );
 });

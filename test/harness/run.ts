@@ -33,10 +33,10 @@ const background = spawn("nice", ["-n", `${NICENESS}`, "sh", "-c", BACKGROUND], 
 // Kill the background session on exit, because Ctrl-C does not reach other sessions.
 const guard = new Guard('kill -TERM "-$1" 2> /dev/null', `${background.pid}`);
 const directory = new TemporaryDirectory("covey-test-");
-const skipSummaryFile = join(directory.path, "skipped");
+const summaryFile = join(directory.path, "summary");
 const foreground = spawn("vitest", ["run", "--project", "!simulations"], {
   stdio: "inherit",
-  env: { ...process.env, TEST_SKIP_SUMMARY_FILE: skipSummaryFile },
+  env: { ...process.env, TEST_SUMMARY_FILE: summaryFile },
 });
 
 const [[foregroundCode], [backgroundCode], output] = await Promise.all([
@@ -46,7 +46,7 @@ const [[foregroundCode], [backgroundCode], output] = await Promise.all([
 ]);
 console.log(output);
 // The file is missing if vitest crashed.
-if (existsSync(skipSummaryFile)) console.log(readFileSync(skipSummaryFile, "utf8"));
+if (existsSync(summaryFile)) console.log(readFileSync(summaryFile, "utf8"));
 await directory.remove();
 console.log(`unit, integration and end-to-end: ${foregroundCode === 0 ? "passed" : "FAILED"}`);
 console.log(`types, lint and simulations: ${backgroundCode === 0 ? "passed" : "FAILED"}`);
