@@ -51,12 +51,13 @@ const packageHomes = {
   "@opentelemetry/api": ["node"],
   pino: ["node"],
   commander: ["cli"],
-  "@aws-sdk/client-dynamodb": ["cli/data"],
+  "@aws-sdk/client-dynamodb": ["cli/data", "client/dynamodb"],
   aws4fetch: ["sinks"],
 };
 
-/** The admin API's route table, which must also load in a browser. */
-const browserCode = ["^node/admin/api/", "^ring/replication-factor[.]ts$"];
+/** Code that must also load in a browser, and the packages that it may load. */
+const browserCode = ["^node/admin/api/", "^ring/replication-factor[.]ts$", "^client/dynamodb/"];
+const browserPackages = ["zod", "lossless-json"].map((name) => `node_modules/${name}`);
 
 const inside = (...folders) => `^(${folders.join("|")})/`;
 
@@ -92,7 +93,13 @@ export default {
       name: "browser-code-imports-only-browser-code",
       severity: "error",
       from: { path: browserCode },
-      to: { pathNot: [...browserCode, inside("node_modules/zod")] },
+      to: { pathNot: [...browserCode, inside(...browserPackages, "node_modules/@aws-sdk")] },
+    },
+    {
+      name: "browser-code-imports-only-types-of-the-aws-sdk",
+      severity: "error",
+      from: { path: browserCode },
+      to: { path: inside("node_modules/@aws-sdk"), dependencyTypesNot: ["type-only"] },
     },
     {
       name: "clock-and-randomness-are-injected",

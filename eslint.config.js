@@ -83,6 +83,11 @@ export default tseslint.config(
     rules: { "no-restricted-syntax": ["error", ...noWorld, ...noWaiting] },
   },
   {
+    // This folder also runs in a browser. .dependency-cruiser.js restricts its imports.
+    files: ["client/dynamodb/**/*.ts"],
+    rules: { "no-restricted-globals": ["error", "Buffer", "process", "global", "setImmediate"] },
+  },
+  {
     files: ["test/**/*.ts"],
     // These spread ports and retries across processes, which must not share a seed.
     ignores: ["test/support/free-placement.ts", "test/chaos/load/clients.ts"],
