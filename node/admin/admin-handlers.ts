@@ -19,6 +19,11 @@ export type AdminHandlers = {
   readonly [Name in RouteName]: (input: ParsedInput<Name>) => Result<Name> | Promise<Result<Name>>;
 };
 
+type ClusterRoutes = Pick<
+  AdminHandlers,
+  "nodes" | "history" | "partitions" | "tables" | "events" | "hot" | "heat" | "locate"
+>;
+
 /** The parts of a node that the admin port exposes. */
 export interface AdminServices {
   /** Returns a one-line reason to restart the process, or "" if it is healthy. */
@@ -40,6 +45,8 @@ export interface AdminServices {
   readonly topology: () => TopologyAdmin | undefined;
   /** Returns undefined until the node belongs to a cluster. */
   readonly keys: () => Pick<KeyRotation, "rotate" | "reseal"> | undefined;
+  /** Returns undefined until the node belongs to a cluster. */
+  readonly monitor?: () => ClusterRoutes | undefined;
   /** Present only in `covey dev`. */
   readonly dev?: Pick<DevMode, "reset" | "advanceTime"> | undefined;
 }
@@ -47,6 +54,7 @@ export interface AdminServices {
 export function createAdminHandlers(services: AdminServices): AdminHandlers {
   const topology = () => requireCluster(services.topology());
   const keys = () => requireCluster(services.keys());
+  const monitor = () => requireCluster(services.monitor?.());
   const secrets = () => {
     if (services.secrets === undefined)
       throw new CoveyError("ResourceNotFoundException", "this node has no cluster secret");
@@ -69,6 +77,14 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     metrics: () => services.metrics(),
     status: () => services.status(),
     load: async () => ({ waitingFor: services.notReadyReason(), ...(await services.load()) }),
+    nodes: (input) => monitor().nodes(input),
+    history: (input) => monitor().history(input),
+    partitions: (input) => monitor().partitions(input),
+    tables: (input) => monitor().tables(input),
+    events: (input) => monitor().events(input),
+    hot: (input) => monitor().hot(input),
+    heat: (input) => monitor().heat(input),
+    locate: (input) => monitor().locate(input),
     drain: ({ timeoutMs }) => services.drain.begin(timeoutMs),
     undrain: () => services.drain.end(),
     topology: () => topology().view(),

@@ -4,6 +4,7 @@
  * imports.
  */
 import { z } from "zod";
+import * as cluster from "./cluster-schemas.js";
 import * as node from "./node-schemas.js";
 import * as topology from "./topology-schemas.js";
 
@@ -106,6 +107,71 @@ export const ADMIN_ROUTES = {
     permission: "covey:Read",
     description: "Returns this node's CPU, disk and request totals, for the autoscaler.",
     output: node.load,
+  },
+  nodes: {
+    method: "GET",
+    path: "/cluster/nodes",
+    permission: "covey:Read",
+    description: "Returns the state and current load of every node.",
+    output: cluster.nodes,
+  },
+  history: {
+    method: "POST",
+    path: "/cluster/history",
+    permission: "covey:Read",
+    description: "Returns the load of the last hour.",
+    input: cluster.historyInput,
+    output: cluster.history,
+    audit: "nothing",
+  },
+  partitions: {
+    method: "GET",
+    path: "/cluster/partitions",
+    permission: "covey:Read",
+    description: "Returns each partition's leader, and the replicas that are behind.",
+    output: cluster.partitions,
+  },
+  tables: {
+    method: "GET",
+    path: "/cluster/tables",
+    permission: "covey:Read",
+    description: "Returns each table's size, and its requests and capacity units of the last hour.",
+    output: cluster.tables,
+  },
+  events: {
+    method: "POST",
+    path: "/cluster/events",
+    permission: "covey:Read",
+    description: "Returns the latest 200 events, such as a node's death or a new table.",
+    input: cluster.newerInput,
+    output: cluster.events,
+    audit: "nothing",
+  },
+  hot: {
+    method: "GET",
+    path: "/cluster/hot",
+    permission: "covey:Read",
+    description:
+      "Returns the busiest tables, partitions and keys of the last 5 to 10 seconds, estimated from a sample.",
+    output: cluster.hot,
+  },
+  heat: {
+    method: "POST",
+    path: "/cluster/heat",
+    permission: "covey:Read",
+    description: "Returns the load of the partitions over the last hour, for a heat map.",
+    input: cluster.newerInput,
+    output: cluster.heat,
+    audit: "nothing",
+  },
+  locate: {
+    method: "POST",
+    path: "/cluster/locate",
+    permission: "covey:Read",
+    description: "Returns the token, partition, replicas and leader of a key, whether or not an item has it.",
+    input: cluster.locateInput,
+    output: cluster.location,
+    audit: "nothing",
   },
   drain: {
     method: "POST",

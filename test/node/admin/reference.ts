@@ -96,6 +96,7 @@ function unionLines(variants: readonly Schema[]): string[] {
 
 function typeOf(schema: Schema): string {
   if (schema.enum !== undefined) return schema.enum.map((value) => `\`${value}\``).join(" or ");
+  if (schema.anyOf !== undefined) return [...new Set(schema.anyOf.map(typeOf))].join(" or ");
   if (schema.type === "array") return `list of ${typeOf(schema.items as Schema)}s`;
   const { type, minimum, maximum = Infinity } = schema;
   return maximum < Number.MAX_SAFE_INTEGER ? `${type} from ${minimum} to ${maximum}` : String(type);

@@ -1,0 +1,219 @@
+/** Bodies of the admin routes under `/cluster`. The descriptions go into docs/admin-api.md. */
+import { z } from "zod";
+
+const count = z.number().min(0);
+const atMs = count.describe("Unix time.");
+const latencyMs = count.optional().describe("Estimated from a histogram; absent if there was no request.");
+
+export const load = z.object({
+  requestsPerSecond: count.describe("Over HTTP and gRPC, including those that failed."),
+  errorsPerSecond: count.describe(
+    "Requests that failed through the cluster's fault (HTTP status 500 or 503).",
+  ),
+  clientErrorsPerSecond: count.describe("Requests that were invalid, not allowed, or failed a condition."),
+  throttlesPerSecond: count.describe("Requests rejected for lack of memory or other resources."),
+  p50Ms: latencyMs,
+  p99Ms: latencyMs,
+  cpu: count.describe(
+    "From 0 to 1: the use of the allowed cores or of the JavaScript thread, whichever is higher. The mean for a cluster.",
+  ),
+  memoryBytes: count.describe("Resident memory."),
+  diskBytesUsed: count.describe("Used space of the file system that holds the data."),
+});
+
+export const nodeDetails = z.object({
+  version: z.string(),
+  uptimeMs: count,
+  waitingFor: z.string().describe("Why the node is not ready; empty if it is."),
+  leaders: count.describe("Partitions that it leads."),
+  replicasWithoutVote: count.describe("Replicas that cannot vote until they are rebuilt."),
+  cpuCores: count.describe("Cores that the process may use."),
+  memoryBytesMax: count.describe("Memory of the machine, or the limit of the container."),
+  diskBytes: count.describe("Size of the file system that holds the data; 0 if it is not known yet."),
+  diskProblem: z.string().describe("Says that the disk is stalled or full; empty if it is neither."),
+  openFilesMax: count.optional().describe("The process's limit, if it has one."),
+  security: z.object({
+    verifiesSignatures: z.boolean(),
+    usesTls: z.boolean(),
+    encryptsAtRest: z.boolean(),
+    isExposed: z.boolean().describe("Other machines can reach one of its ports."),
+  }),
+});
+
+const node = z.object({
+  nodeId: z.string(),
+  name: z.string(),
+  zone: z.string(),
+  state: z.enum(["alive", "suspect", "dead", "left"]).describe("According to gossip."),
+  membership: z.enum(["joining", "active", "leaving"]),
+  draining: z.boolean(),
+  adminAddress: z.string().describe("Empty if gossip does not know the node."),
+  replicas: count.describe("Partitions that it holds."),
+  reachable: z.boolean().describe("Whether it replied within a second. If not, the fields below are absent."),
+  clockOffsetMs: z.number().optional().describe("How far its clock is ahead of the responding node's."),
+  details: nodeDetails.optional(),
+  load: load.optional().describe("Over the last 2 to 10 seconds."),
+});
+
+export const nodes = z.object({
+  nodeId: z.string().describe("The node that responded."),
+  atMs,
+  nodes: z.array(node).describe("The members of the topology, by name."),
+  total: load.describe("Of the reachable nodes. The percentiles come from the sum of their histograms."),
+});
+
+export const partitions = z.object({
+  partitions: z
+    .array(
+      z.object({
+        leader: z
+          .string()
+          .optional()
+          .describe("Node id. Absent if no reachable node leads; the next request then elects one."),
+        hints: z
+          .array(z.object({ nodeId: z.string(), entries: count, bytes: count }))
+          .describe("Committed log entries that the leader keeps for replicas that have not applied them."),
+      }),
+    )
+    .describe("Indexed by partition number. `/topology` has the replicas, moves and lost majorities."),
+});
+
+export const newerInput = z.strictObject({
+  afterMs: count.default(0).describe("Return only what is newer than this: the last `atMs` that you have."),
+});
+
+export const historyInput = newerInput.extend({
+  perNode: z.boolean().default(false).describe("Include each node's load."),
+});
+
+const stepMs = count.describe("Time between two points.");
+
+export const history = z.object({
+  stepMs,
+  points: z
+    .array(
+      z.object({
+        atMs,
+        total: load,
+        nodes: z
+          .array(load.extend({ name: z.string() }))
+          .optional()
+          .describe("With `perNode`: the nodes that were reachable."),
+      }),
+    )
+    .describe("Oldest first. A point covers the step before its time, and never changes."),
+});
+
+export const heat = z.object({
+  stepMs,
+  partitionsPerRow: count.describe("1, unless the cluster has more than 128 partitions."),
+  points: z
+    .array(
+      z.object({
+        atMs,
+        rows: z
+          .array(count)
+          .describe("Reads and writes per second. Row r starts at partition r × `partitionsPerRow`."),
+      }),
+    )
+    .describe("Oldest first."),
+});
+
+export const tableUsage = z.object({
+  requests: count,
+  throttles: count,
+  readUnits: count.describe("Capacity units as DynamoDB counts them, indexes included."),
+  writeUnits: count,
+});
+
+export const tables = z.object({
+  windowMs: count.describe("The time that the usage covers: an hour, or less in a young cluster."),
+  tables: z
+    .array(
+      tableUsage.extend({
+        name: z.string(),
+        items: count.describe("Like `bytes`, up to a minute old."),
+        bytes: count.describe("Size of one copy of the items and their indexes, as DescribeTable counts it."),
+      }),
+    )
+    .describe("The tables that exist, by name."),
+});
+
+export const event = z.object({
+  atMs: count.describe("Unix time at which the responding node noticed it. No two events have the same."),
+  kind: z.enum([
+    "nodeUp",
+    "nodeSuspect",
+    "nodeDead",
+    "nodeLeft",
+    "nodeJoined",
+    "nodeRemoved",
+    "nodeDraining",
+    "nodeUndrained",
+    "movesBegun",
+    "movesFinished",
+    "majorityLost",
+    "majorityRegained",
+    "tableCreated",
+    "tableDeleted",
+    "diskProblem",
+    "diskRecovered",
+  ]),
+  severity: z.enum(["info", "warning", "error"]),
+  subject: z.string().describe("Name of the node or table; empty if the event is about the cluster."),
+  message: z.string().describe("One sentence."),
+});
+
+export const events = z.object({ events: z.array(event).describe("Oldest first.") });
+
+const traffic = z.object({
+  readsPerSecond: count,
+  writesPerSecond: count,
+  share: count.describe("Of all reads and writes, from 0 to 1."),
+});
+
+/** A key attribute's value in DynamoDB JSON. */
+export const keyValue = z.union([
+  z.strictObject({ S: z.string() }),
+  z.strictObject({ N: z.string() }),
+  z.strictObject({ B: z.string() }),
+]);
+
+export const hot = z.object({
+  perSecond: count.describe("All reads and writes. Each item of a batch or transaction counts as one."),
+  unreachable: z.array(z.string()).describe("Names of the nodes whose requests are missing."),
+  tables: z
+    .array(traffic.extend({ table: z.string() }))
+    .describe("Up to 20, busiest first, like the next two."),
+  partitions: z.array(traffic.extend({ partition: count })),
+  keys: z.array(
+    traffic.extend({
+      table: z.string(),
+      index: z.string().optional().describe("The global index, if the key is one of its keys."),
+      partition: count,
+      key: z
+        .array(z.object({ name: z.string(), value: keyValue }))
+        .optional()
+        .describe(
+          "The partition key; only an index's can have several attributes. Absent unless the caller may read it with `dynamodb:GetItem` or `dynamodb:Query`.",
+        ),
+    }),
+  ),
+});
+
+export const locateInput = z.strictObject({
+  table: z.string().min(1).max(255),
+  key: z
+    .union([z.string(), keyValue])
+    .describe(
+      "The partition key: DynamoDB JSON, or text that is read as the key's type (base64 for binary).",
+    ),
+});
+
+export const location = z.object({
+  key: z.object({ name: z.string(), value: keyValue }),
+  token: count.describe("The 32-bit hash of the key."),
+  partition: count,
+  replicas: z.array(z.object({ nodeId: z.string(), name: z.string(), zone: z.string() })),
+  leader: z.string().optional().describe("Node id; absent if no reachable node leads."),
+});

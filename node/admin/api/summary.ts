@@ -1,0 +1,71 @@
+/** What the console and the commands both derive from the routes under `/cluster`. */
+import type { RouteOutput } from "./routes.js";
+
+type ClusterNode = RouteOutput<"nodes">["nodes"][number];
+type Topology = Pick<RouteOutput<"topology">, "lostMajority" | "progress" | "partitions">;
+
+/** How much history the nodes keep. */
+export const HISTORY_MS = 3_600_000;
+/** A sentence names at most this many nodes. */
+const NAMED_MAX = 3;
+
+export interface Health {
+  /** `degraded`: all data is available, but a node is not. `unavailable`: some requests fail. */
+  readonly level: "healthy" | "degraded" | "unavailable";
+  readonly sentence: string;
+}
+
+/** One word for a node's state; the worst one that applies. */
+export function conditionOf({ state, reachable, draining, details, membership }: ClusterNode) {
+  if (!reachable) return state === "alive" ? "unreachable" : state;
+  if (draining) return "draining";
+  if (details?.waitingFor !== "") return "not ready";
+  return membership === "active" ? "up" : membership;
+}
+
+/** Sums up the responses of `/cluster/nodes` and `/topology` in one sentence. */
+export function healthOf({ nodes }: Pick<RouteOutput<"nodes">, "nodes">, topology: Topology): Health {
+  const { lostMajority, progress, partitions } = topology;
+  const problems = [
+    clause(nodes, ({ reachable }) => !reachable, "unreachable"),
+    clause(nodes, (node) => conditionOf(node) === "not ready", "not ready"),
+    clause(nodes, (node) => conditionOf(node) === "draining", "draining"),
+  ].flat();
+  const lost = lostMajority.partitions.length;
+  if (lost > 0 || lostMajority.systemGroup) {
+    const effect =
+      lost > 0
+        ? `Writes and strong reads fail in ${lost} of ${partitions.length} partitions`
+        : "Tables, users and the topology cannot be changed";
+    return { level: "unavailable", sentence: `${effect}: ${problems.join("; ") || "the majority is lost"}.` };
+  }
+  const left = progress.partitionsLeft;
+  const moves = left === 0 ? "" : `; ${left} ${left === 1 ? "partition is" : "partitions are"} moving`;
+  if (problems.length > 0)
+    return { level: "degraded", sentence: `All data is available, but ${problems.join(" and ")}${moves}.` };
+  const up = nodes.length === 1 ? "The node is up" : `All ${nodes.length} nodes are up`;
+  return { level: "healthy", sentence: `${up} and all data is available${moves}.` };
+}
+
+/** Returns, for example, ["n1, n2 are draining"], or nothing if no node matches. */
+function clause(
+  nodes: readonly ClusterNode[],
+  matches: (node: ClusterNode) => boolean,
+  what: string,
+): string[] {
+  const names = nodes.filter(matches).map(({ name }) => name);
+  if (names.length === 0) return [];
+  const subject = names.length > NAMED_MAX ? `${names.length} nodes` : names.join(", ");
+  return [`${subject} ${names.length === 1 ? "is" : "are"} ${what}`];
+}
+
+/** Appends the points of a response to those of earlier responses, and drops those older than an hour. */
+export function appendPoints<Point extends { readonly atMs: number }>(
+  known: readonly Point[],
+  added: readonly Point[],
+): Point[] {
+  const lastMs = known.at(-1)?.atMs ?? 0;
+  const points = [...known, ...added.filter(({ atMs }) => atMs > lastMs)];
+  const oldestMs = (points.at(-1)?.atMs ?? 0) - HISTORY_MS;
+  return points.filter(({ atMs }) => atMs > oldestMs);
+}
