@@ -12,7 +12,6 @@ export interface CommandContext {
   readonly httpAddress: string;
   /** Writes to standard output. */
   readonly print: (text: string) => void;
-  readonly createLog: (name: string) => Log;
   /** Prompts the user. Throws CommandError if there is no terminal. */
   readonly confirm: (question: string) => Promise<boolean>;
 }

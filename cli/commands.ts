@@ -1,19 +1,15 @@
 /** Commands for a running cluster. They call the admin port of any node, as an operator would with curl. */
 import { InvalidArgumentError, type Command } from "commander";
-import { AdminError } from "./admin/admin-client.js";
-import { printPage } from "./admin/page.js";
 import { addAutoscaleCommand } from "./autoscale/command.js";
-import { withConnectionOptions } from "./connection.js";
-import { drain, undrain, type DrainOptions } from "./drain.js";
+import { CommandError, type CommandContext } from "./command-context.js";
+import { withConnectionOptions } from "./connection-flags.js";
+import type { DrainOptions } from "./drain.js";
 import { durationOption } from "./duration.js";
+import type * as handlers from "./handlers.js";
 import { addIdentityCommands } from "./identities/commands.js";
-import { addKeysCommands } from "./keys.js";
-import { changeMembers, type ChangeOptions } from "./member-change.js";
-import { addSecretCommands } from "./secret.js";
-import { addPolicyCommand } from "./policy-check.js";
+import type { ChangeOptions } from "./member-change.js";
 import { addProvisionCommands } from "./provision/command.js";
-import { showStatus } from "./status.js";
-import { CommandError, EXIT_FAILED, type CommandContext } from "./command-context.js";
+import { addKeysCommands, addPolicyCommand, addSecretCommands } from "./security-commands.js";
 
 const DAY_MS = 24 * 3_600_000;
 
@@ -26,22 +22,24 @@ export function addClusterCommands(program: Command, context: CommandContext): v
   program.commandsGroup("Operate a cluster:");
   add("status", "show the members of the cluster, its partitions and the moves in progress")
     .option("--json", "print JSON")
-    .action((options: { admin: string; json?: true }) => report(showStatus(options, context)));
+    .action((options: { admin: string; json?: true }) =>
+      run(({ showStatus }) => showStatus(options, context)),
+    );
 
   add("drain", "prepare a node to stop: other nodes take over as leaders, and it reports not ready")
     .addOption(durationOption("--timeout", "how long to wait for the handover", { defaultMs: 60_000 }))
     .addOption(
       durationOption("--linger", "wait at least this long, for load balancers to notice", { defaultMs: 0 }),
     )
-    .action((options: DrainOptions) => report(drain(options, context)));
+    .action((options: DrainOptions) => run(({ drain }) => drain(options, context)));
 
   add("undrain", "return a drained node to service").action((options: { admin: string }) =>
-    report(undrain(options, context)),
+    run(({ undrain }) => undrain(options, context)),
   );
 
   add("admin <path> [json]", "print a page of the admin port, such as /topology, or post JSON to it").action(
     (path: string, json: string | undefined, options: { admin: string }) =>
-      report(printPage({ path, json }, options, context)),
+      run(({ printPage }) => printPage({ path, json }, options, context)),
   );
 
   const addChange = (usage: string, description: string): Command =>
@@ -52,22 +50,25 @@ export function addClusterCommands(program: Command, context: CommandContext): v
   const changeNode =
     (change: "decommission" | "recommission") =>
     (node: string, options: ChangeOptions): Promise<void> =>
-      report(changeMembers({ change, node }, options, context));
+      run(({ changeMembers }) => changeMembers({ change, node }, options, context));
   addChange(
     "decommission <node>",
     "move all data of a node to others, and remove it from the cluster",
   ).action(changeNode("decommission"));
   addChange("recommission <node>", "cancel the decommission of a node").action(changeNode("recommission"));
   addChange("rebalance", "give every node its share of the partitions").action((options: ChangeOptions) =>
-    report(changeMembers({ change: "rebalance" }, options, context)),
+    run(({ changeMembers }) => changeMembers({ change: "rebalance" }, options, context)),
   );
   addChange("set-replication-factor", "change how many replicas each partition has")
     .argument("<replicas>", "3 survive the loss of one node, 5 the loss of two", parseReplicas)
     .action((replicationFactor: number, options: ChangeOptions) =>
-      report(changeMembers({ change: "setReplicationFactor", replicationFactor }, options, context)),
+      run(({ changeMembers }) =>
+        changeMembers({ change: "setReplicationFactor", replicationFactor }, options, context),
+      ),
     );
   addChange("update-members", "apply the names and zones that the nodes were restarted with").action(
-    (options: ChangeOptions) => report(changeMembers({ change: "updateMembers" }, options, context)),
+    (options: ChangeOptions) =>
+      run(({ changeMembers }) => changeMembers({ change: "updateMembers" }, options, context)),
   );
 
   program.commandsGroup("Security:");
@@ -79,6 +80,11 @@ export function addClusterCommands(program: Command, context: CommandContext): v
   program.commandsGroup("Kubernetes:");
   addProvisionCommands(program, context, report);
   addAutoscaleCommand(program, context, report);
+}
+
+/** Loads the handlers, runs one of them and reports its failure. */
+function run(work: (loaded: typeof handlers) => Promise<void>): Promise<void> {
+  return report(import("./handlers.js").then(work));
 }
 
 /** Parses a replica count. The range is validated later, by the node. */
@@ -94,8 +100,8 @@ export async function report(done: Promise<void>): Promise<void> {
   try {
     await done;
   } catch (error) {
-    if (!(error instanceof AdminError || error instanceof CommandError)) throw error;
+    if (!(error instanceof CommandError)) throw error;
     process.stderr.write(`covey: ${error.message.replaceAll("\n", " ")}\n`);
-    process.exitCode = error instanceof CommandError ? error.exitCode : EXIT_FAILED;
+    process.exitCode = error.exitCode;
   }
 }

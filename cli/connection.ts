@@ -6,7 +6,6 @@ import { readFile } from "node:fs/promises";
 import { request as httpRequest, type IncomingMessage } from "node:http";
 import { request as httpsRequest } from "node:https";
 import { text } from "node:stream/consumers";
-import type { Command } from "commander";
 import { TLS_SETTINGS } from "../core/connections/tls-settings.js";
 import { administratorKey } from "../access/secret/administrator.js";
 import { readSecrets, type SecretSource } from "../access/secret/secret-source.js";
@@ -62,18 +61,6 @@ export interface ConnectionSettings {
 export interface FollowedOptions {
   readonly options: Pick<CoveyClientOptions, "tls" | "credentials">;
   readonly stop: () => void;
-}
-
-export function withConnectionOptions(command: Command): Command {
-  return command
-    .option(
-      "--cluster-secret-file <file>",
-      "act as administrator (COVEY_CLUSTER_SECRET_FILE); default: sign with AWS_ACCESS_KEY_ID",
-    )
-    .option(
-      "--ca-file <file>",
-      'use TLS and trust these authorities, as printed by "covey ca" (COVEY_CA_FILE)',
-    );
 }
 
 /** Returns the secret source from the flag, falling back to the environment variables that a node would read. */

@@ -1,36 +1,20 @@
 /**
  * `covey keys rotate` gives a table a new key, and `covey keys reseal` re-encrypts its older rows with that key (E5).
  */
-import type { Command } from "commander";
 import { AdminClient } from "./admin/admin-client.js";
-import { Connection, withConnectionOptions, type ConnectionOptions } from "./connection.js";
+import { Connection, type ConnectionOptions } from "./connection.js";
 import { CommandError, EXIT_FAILED, type CommandContext } from "./command-context.js";
 
-export function addKeysCommands(
-  program: Command,
-  context: CommandContext,
-  report: (done: Promise<void>) => Promise<void>,
-): void {
-  const keys = program.command("keys").description("change the keys that encrypt a table on disk");
-  const add = (usage: string, description: string, run: typeof rotate): Command =>
-    withConnectionOptions(keys.command(usage))
-      .description(description)
-      .option("--admin <host:port>", "admin port of any node", context.adminAddress)
-      .action((table: string, options: KeysOptions) => report(run(table, options, context)));
-  add("rotate <table>", "encrypt new writes with a new key; every member must be up", rotate);
-  add("reseal <table>", "encrypt all items and index rows with the newest key", reseal);
-}
-
-interface KeysOptions extends ConnectionOptions {
+export interface KeysOptions extends ConnectionOptions {
   readonly admin: string;
 }
 
-async function rotate(table: string, options: KeysOptions, { print }: CommandContext): Promise<void> {
+export async function rotate(table: string, options: KeysOptions, { print }: CommandContext): Promise<void> {
   const { keyId } = await new AdminClient(options.admin, Connection.of(options)).call("rotateKey", { table });
   print(`new writes to ${table} use key ${keyId}; "covey keys reseal ${table}" rewrites the older rows\n`);
 }
 
-async function reseal(table: string, options: KeysOptions, { print }: CommandContext): Promise<void> {
+export async function reseal(table: string, options: KeysOptions, { print }: CommandContext): Promise<void> {
   const admin = new AdminClient(options.admin, Connection.of(options));
   let step = await admin.call("reseal", { table });
   let { resealed, unreadable } = step;

@@ -1,47 +1,17 @@
 /** `covey policy check` validates a policy document offline. */
 import { readFile } from "node:fs/promises";
-import { Option, type Command } from "commander";
-import { DEFAULT_ARN_SCOPE, type ArnScope } from "../core/ids.js";
+import type { ArnScope } from "../core/ids.js";
 import { unmatchableArnProblem } from "../access/policies/unmatchable-arns.js";
 import { compilePolicy, type PolicyKind } from "../access/policies/policy.js";
 import { policyWarnings } from "../access/policies/warnings.js";
 import { CommandError, type CommandContext } from "./command-context.js";
 
-interface CheckOptions extends ArnScope {
+export interface CheckOptions extends ArnScope {
   readonly kind: PolicyKind;
   readonly strict?: true;
 }
 
-export function addPolicyCommand(
-  program: Command,
-  { print }: Pick<CommandContext, "print">,
-  report: (done: Promise<void>) => Promise<void>,
-): void {
-  program
-    .command("policy")
-    .description("work with policy documents")
-    .command("check <file>")
-    .description("validate a policy, and warn of conditions that restrict less than they seem to")
-    .addOption(
-      new Option("--kind <kind>", "where the policy is attached")
-        .choices(["identity", "resource", "trust"])
-        .default("identity"),
-    )
-    .addOption(
-      new Option("--region <name>", "the cluster's region")
-        .env("COVEY_REGION")
-        .default(DEFAULT_ARN_SCOPE.region),
-    )
-    .addOption(
-      new Option("--account-id <digits>", "the cluster's account id")
-        .env("COVEY_ACCOUNT_ID")
-        .default(DEFAULT_ARN_SCOPE.accountId),
-    )
-    .option("--strict", "fail on warnings, too")
-    .action((file: string, options: CheckOptions) => report(check(file, options, print)));
-}
-
-async function check(
+export async function checkPolicy(
   file: string,
   { kind, strict, region, accountId }: CheckOptions,
   print: CommandContext["print"],

@@ -1,49 +1,26 @@
-/** The `covey` command line. */
+/**
+ * The `covey` command line. Every run loads this file and all that it imports, so definitions import only commander and
+ * small modules, and load their handlers with `import()`. test/end-to-end/operations/help.test.ts checks this.
+ */
 import { Command } from "commander";
 import { SystemClock } from "../core/system.js";
-import { localAddressOf } from "../node/config/exposure.js";
-import { variableOf } from "../node/config/names.js";
-import { configurationReference } from "../node/config/reference.js";
-import { settings } from "../node/config/settings.js";
-import { createLogger } from "../node/logging.js";
-import { EXIT_CANNOT_START, type StartNode } from "../node/node-process.js";
+import { DEFAULT_LISTENERS, localAddressOf } from "../node/config/exposure.js";
+import type { StartNode } from "../node/node-process.js";
 import { VERSION } from "../node/version.js";
-import { StartError } from "../core/start-error.js";
 import { addClusterCommands, report } from "./commands.js";
-import { confirm } from "./confirm.js";
 import { addDataCommands } from "./data/commands.js";
-import { addDevCommand } from "./dev/command.js";
+import { defineNow } from "./late-definitions.js";
+import { addNodeCommands } from "./node-commands.js";
 import { addSinkCommand } from "./sink.js";
-import { addStartCommand } from "./start.js";
 
 export function createProgram(startNode: StartNode): Command {
   const program = new Command("covey")
     .description("A masterless key-value cluster that speaks the DynamoDB API")
     .version(VERSION, "--version", "print the version")
-    .configureOutput({ outputError: (message, write) => write(oneLine(message)) });
-  program.commandsGroup("Run a node:");
-  addDevCommand(program, startNode);
-  addStartCommand(program, startNode);
-  program
-    .command("settings")
-    .description("print all settings with their defaults and costs as Markdown")
-    .action(() => void process.stdout.write(configurationReference()));
-  program
-    .command("accept-loss")
-    .description(
-      "let the store of a stopped node vote again, although it may lack acknowledged writes that no other node has",
-    )
-    .requiredOption("--data <directory>", "data directory of the node (required)")
-    .action(async ({ data }: { data: string }) =>
-      (await import("./accept-loss.js")).acceptLoss(data).then(
-        (line) => void process.stdout.write(`${line}\n`),
-        (error: unknown) => {
-          if (!(error instanceof StartError)) throw error;
-          process.stderr.write(`covey: ${error.message}\n`);
-          process.exitCode = EXIT_CANNOT_START;
-        },
-      ),
-    );
+    .configureOutput({ outputError: (message, write) => write(oneLine(message)) })
+    .hook("preSubcommand", (_, command) => defineNow(command));
+  addNodeCommands(program, startNode);
+  const confirm = async (question: string) => (await import("./confirm.js")).confirm(question);
   const shared = { clock: new SystemClock(), httpAddress: localAddress("http", process.env), confirm };
   const streams = {
     stdin: () => process.stdin,
@@ -55,15 +32,18 @@ export function createProgram(startNode: StartNode): Command {
     ...shared,
     adminAddress: localAddress("admin", process.env),
     print: (text) => void process.stdout.write(text),
-    createLog: (name) => {
-      const logger = createLogger({ level: "info", node: name });
-      return (what, message) => logger.info(what, message);
-    },
   });
   program.commandsGroup("Other commands:");
   addSinkCommand(program);
+  // Commander's own help command would skip the hook above.
+  program
+    .command("help [command...]")
+    .description("display help for command")
+    .action(
+      async (names: string[]) => void (await program.parseAsync([...names, "--help"], { from: "user" })),
+    );
   // List only the names. With their arguments, the descriptions would not fit into 80 columns.
-  return program.helpCommand(true).configureHelp({ subcommandTerm: (command) => command.name() });
+  return program.configureHelp({ subcommandTerm: (command) => command.name() });
 }
 
 /**
@@ -71,12 +51,9 @@ export function createProgram(startNode: StartNode): Command {
  * same container.
  */
 function localAddress(listener: "admin" | "http", environment: NodeJS.ProcessEnv): string {
-  const host =
-    environment[variableOf(`${listener}Host`)] ||
-    environment[variableOf("host")] ||
-    settings.shape.host.parse(undefined);
-  const port =
-    environment[variableOf(`${listener}Port`)] || settings.shape[`${listener}Port`].parse(undefined);
+  const prefix = `COVEY_${listener.toUpperCase()}`;
+  const host = environment[`${prefix}_HOST`] || environment["COVEY_HOST"] || DEFAULT_LISTENERS.host;
+  const port = environment[`${prefix}_PORT`] || DEFAULT_LISTENERS[`${listener}Port`];
   return localAddressOf(host, port);
 }
 

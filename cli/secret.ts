@@ -1,16 +1,15 @@
 /** Commands that derive certificates and credentials from the cluster secret (C4, U2) and rotate it (K2). */
-import type { Command } from "commander";
 import { administratorProfile } from "../access/secret/administrator.js";
 import { ClusterSecret } from "../access/secret/cluster-secret.js";
 import { readSecrets } from "../access/secret/secret-source.js";
 import { authorityCertificates } from "../access/tls/authority.js";
 import { AdminClient, AdminError } from "./admin/admin-client.js";
 import type { RouteOutput } from "../node/admin/api/routes.js";
-import { Connection, secretSourceOf, withConnectionOptions, type ConnectionOptions } from "./connection.js";
+import { Connection, secretSourceOf, type ConnectionOptions } from "./connection.js";
 import { counted, table } from "./format.js";
 import { CommandError, type CommandContext } from "./command-context.js";
 
-interface ClusterOptions extends ConnectionOptions {
+export interface ClusterOptions extends ConnectionOptions {
   readonly admin: string;
 }
 
@@ -20,41 +19,20 @@ interface MemberSecrets {
   readonly view: RouteOutput<"secret"> | string;
 }
 
-export function addSecretCommands(
-  program: Command,
-  context: CommandContext,
-  report: (done: Promise<void>) => Promise<void>,
-): void {
-  const { print, adminAddress } = context;
-  const addDerived = (
-    name: string,
-    description: string,
-    derive: (secrets: ClusterSecret[]) => string,
-  ): Command =>
-    program
-      .command(name)
-      .description(description)
-      .option("--cluster-secret-file <file>", "file with the cluster secret (COVEY_CLUSTER_SECRET_FILE)")
-      .action((options: ConnectionOptions) => report(secretsOf(options).then(derive).then(print)));
-  addDerived("ca", "print the certificates that clients must trust, as PEM", authorityCertificates);
-  addDerived(
-    "admin-credentials",
-    "print the administrator's access key, as an AWS credentials file",
-    ([first]) => administratorProfile(first!),
-  );
+export async function printAuthorities(options: ConnectionOptions, { print }: CommandContext): Promise<void> {
+  print(authorityCertificates(await secretsOf(options)));
+}
 
-  const secret = program.command("secret").description("create and rotate the cluster secret");
-  secret
-    .command("new")
-    .description("print a new random secret")
-    .action(() => print(new ClusterSecret().toLine()));
-  const add = (name: string, description: string, run: typeof showSecrets): Command =>
-    withConnectionOptions(secret.command(name))
-      .description(description)
-      .option("--admin <host:port>", "admin port of any node", adminAddress)
-      .action((options: ClusterOptions) => report(run(options, context)));
-  add("status", "show the fingerprints of each node's secrets; fails if they differ", showSecrets);
-  add("rewrap", "encrypt all stored keys with the first secret, so that the others can be dropped", rewrap);
+export async function printAdministrator(
+  options: ConnectionOptions,
+  { print }: CommandContext,
+): Promise<void> {
+  const [first] = await secretsOf(options);
+  print(administratorProfile(first!));
+}
+
+export function printNew({ print }: CommandContext): void {
+  print(new ClusterSecret().toLine());
 }
 
 async function secretsOf(options: ConnectionOptions): Promise<ClusterSecret[]> {
@@ -67,7 +45,7 @@ async function secretsOf(options: ConnectionOptions): Promise<ClusterSecret[]> {
   );
 }
 
-async function showSecrets(options: ClusterOptions, { print }: CommandContext): Promise<void> {
+export async function showSecrets(options: ClusterOptions, { print }: CommandContext): Promise<void> {
   const members = await askMembers(options);
   const rows = members.map(({ name, view }) =>
     typeof view === "string" ? [name, "?", "?"] : [name, view.fingerprints.join(" "), view.inUse.join(" ")],
@@ -81,7 +59,7 @@ async function showSecrets(options: ClusterOptions, { print }: CommandContext): 
  * without that secret could not read the keys afterwards, and a node with a different first secret would keep using it
  * for new keys.
  */
-async function rewrap(options: ClusterOptions, { print }: CommandContext): Promise<void> {
+export async function rewrap(options: ClusterOptions, { print }: CommandContext): Promise<void> {
   const [first] = await agreedFingerprints(await askMembers(options), options);
   const { rewrapped } = await new AdminClient(options.admin, Connection.of(options)).call("rewrap", {});
   print(`${counted(rewrapped, "key")} rewrapped; all stored keys now use the secret ${first}\n`);

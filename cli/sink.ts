@@ -3,7 +3,7 @@
  * command-line arguments are visible to other users of the machine.
  */
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { withConnectionOptions } from "./connection.js";
+import { withConnectionOptions } from "./connection-flags.js";
 import { durationOption } from "./duration.js";
 import type { SinkOptions } from "./sink-worker.js";
 

@@ -19,8 +19,7 @@ import { EXIT_CANNOT_START, runNodeProcess, type StartNode } from "../node/node-
 /** A command's options as commander parses them. */
 export type ParsedOptions = Readonly<Record<string, string | boolean | undefined>>;
 
-export function addStartCommand(program: Command, startNode: StartNode): void {
-  const command = program.command("start").description("run a node");
+export function defineStart(command: Command, startNode: StartNode): void {
   for (const [title, names] of Object.entries(settingGroups)) {
     command.optionsGroup(`${title}:`);
     for (const name of names) command.addOption(settingOption(name));

@@ -15,12 +15,13 @@ import { CommandError } from "../command-context.js";
 export const DEFAULT_TIMEOUT_MS = 10_000;
 
 /** The node rejected a request, sent an invalid response, or did not respond. */
-export class AdminError extends Error {
+export class AdminError extends CommandError {
   /** The node's error code, such as "stale"; "" if there was no valid response. */
   readonly code: string;
 
   constructor(message: string, options?: { readonly code?: string; readonly cause?: unknown }) {
-    super(message, options);
+    super(message);
+    this.cause = options?.cause;
     this.name = "AdminError";
     this.code = options?.code ?? "";
   }

@@ -1,6 +1,6 @@
 /** The arguments, options and examples of the data commands (docs/cli.md). */
 import { InvalidArgumentError, Option, type Command } from "commander";
-import { withConnectionOptions } from "../connection.js";
+import { withConnectionOptions } from "../connection-flags.js";
 import { durationOption } from "../duration.js";
 import { FORMATS, type DataContext, type DataOptions } from "./context.js";
 import type * as handlers from "./handlers.js";

@@ -28,10 +28,8 @@ const DEFAULTS = {
   shutdownGraceMs: "1s",
 } satisfies ConfigSources["defaults"];
 
-export function addDevCommand(program: Command, startNode: StartNode): void {
-  const command = program
-    .command("dev")
-    .description("run one node for development and tests, without any setup")
+export function defineDev(command: Command, startNode: StartNode): void {
+  command
     .option("--port, --http-port <port>", "port of the DynamoDB endpoint; 0 picks a free one (default: 8000)")
     .option(
       "--host <host>",

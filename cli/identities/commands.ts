@@ -1,6 +1,7 @@
 /** `covey user` and `covey role`. They use the IAM and STS API on a node's DynamoDB endpoint, as the AWS CLI does (U5). */
 import type { Command } from "commander";
-import { Connection, withConnectionOptions, type ConnectionOptions } from "../connection.js";
+import { withConnectionOptions } from "../connection-flags.js";
+import type { ConnectionOptions } from "../connection.js";
 import { durationOption } from "../duration.js";
 import { CommandError, type CommandContext } from "../command-context.js";
 import { credentialLines, list, readDocument, type Kind } from "./holders.js";
@@ -33,7 +34,8 @@ export function addIdentityCommands(
         .command(usage)
         .description(description)
         .option("--endpoint <host:port>", "DynamoDB endpoint of any node, or its URL", context.httpAddress);
-      return withConnectionOptions(command).action((...given) => {
+      return withConnectionOptions(command).action(async (...given) => {
+        const { Connection } = await import("../handlers.js");
         const options = command.opts<ConnectionOptions & { endpoint: string }>();
         const iam = new IamClient(options.endpoint, Connection.of(options));
         return report(run(iam, ...(given as never)).then(context.print));

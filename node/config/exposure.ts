@@ -1,6 +1,9 @@
 /** Detects whether a node listens beyond loopback (D1). */
 import { BlockList, isIP } from "node:net";
 
+/** Where a node listens by default, and so where commands look for one. */
+export const DEFAULT_LISTENERS = { host: "127.0.0.1", httpPort: 8000, adminPort: 8080 } as const;
+
 const LISTENER_HOSTS = ["httpHost", "grpcHost", "gossipHost", "adminHost"] as const;
 export type ListenerHost = (typeof LISTENER_HOSTS)[number];
 

@@ -7,7 +7,7 @@ import { ACCOUNT_ID_PATTERN, DEFAULT_ARN_SCOPE, REGION_PATTERN, type ArnScope } 
 import { INDEX_MODES } from "../../database/tables/indexes-tag.js";
 import { HOST_PATTERN } from "../known-hosts.js";
 import { isOrigin } from "../page-guard.js";
-import { exposedHost, type ListenerHost } from "./exposure.js";
+import { DEFAULT_LISTENERS, exposedHost, type ListenerHost } from "./exposure.js";
 import { securitySettings } from "./security-settings.js";
 import {
   choice,
@@ -136,7 +136,7 @@ const cluster = {
 const listenerHost = (summary: string) => optionalHost({ summary, defaultText: "`host`" });
 
 const network = {
-  host: host("127.0.0.1", {
+  host: host(DEFAULT_LISTENERS.host, {
     summary: "Host on which the node listens: for gossip, gRPC, the DynamoDB endpoint and the admin port",
     cost: "In a cluster of several machines, set it to the address at which the others reach this one, or to `0.0.0.0` together with `advertiseHost`. If any port is beyond loopback, the node needs a cluster secret, uses TLS and verifies signatures.",
   }),
@@ -150,9 +150,11 @@ const network = {
   grpcHost: listenerHost("Host on which gRPC listens for other nodes and Covey's own clients"),
   grpcPort: port(7000, { summary: "Port for gRPC" }),
   httpHost: listenerHost("Host on which the DynamoDB endpoint listens"),
-  httpPort: port(8000, { summary: "Port of the DynamoDB endpoint" }),
+  httpPort: port(DEFAULT_LISTENERS.httpPort, { summary: "Port of the DynamoDB endpoint" }),
   adminHost: listenerHost("Host on which the admin port listens"),
-  adminPort: port(8080, { summary: "Port of the admin pages: health, metrics, status and topology" }),
+  adminPort: port(DEFAULT_LISTENERS.adminPort, {
+    summary: "Port of the admin pages: health, metrics, status and topology",
+  }),
   allowedHosts: setting(z.array(z.string().regex(HOST_PATTERN)).max(ALLOWED_MAX).readonly().default([]), {
     kind: "list",
     placeholder: "host,…",

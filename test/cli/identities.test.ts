@@ -47,7 +47,6 @@ async function covey(line: string): Promise<string> {
     adminAddress: "",
     httpAddress: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     print: (printed: string) => void (output += printed),
-    createLog: () => () => undefined,
     confirm: () => Promise.resolve(false),
   };
   addIdentityCommands(program, context, (done) => done);

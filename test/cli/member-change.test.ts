@@ -35,7 +35,6 @@ function decommission(): Promise<void> {
     adminAddress: "",
     httpAddress: "",
     print: (text) => void (output += text),
-    createLog: () => () => undefined,
     confirm: () => Promise.resolve(true),
   };
   const options = { admin: node.address("node-1"), timeout: 60_000 };

@@ -33,6 +33,10 @@ describe("covey start", () => {
     }
   });
 
+  it("shows the same help through the help command", async () => {
+    expect(await output("help", "start")).toEqual(await output("start", "--help"));
+  });
+
   it("groups its help by topic, with the essential settings first and defaults in units", async () => {
     const { printed } = await output("start", "--help");
     const headings = printed.match(/^[A-Z][a-z ]+(?=:$)/gm);

@@ -1,0 +1,14 @@
+/**
+ * What the commands for a running cluster do. Their definitions load this module with `import()` when one of them runs,
+ * so that `covey --help` and `covey start` do not pay for it.
+ */
+export { printPage } from "./admin/page.js";
+export { autoscale } from "./autoscale/main-loop.js";
+export { Connection } from "./connection.js";
+export { drain, undrain } from "./drain.js";
+export * as keys from "./keys.js";
+export { changeMembers } from "./member-change.js";
+export { checkPolicy } from "./policy-check.js";
+export * as provision from "./provision/jobs.js";
+export * as secret from "./secret.js";
+export { showStatus } from "./status.js";

@@ -1,0 +1,91 @@
+/** The arguments and options of the commands for secrets, policies and encryption keys. */
+import { Option, type Command } from "commander";
+import { DEFAULT_ARN_SCOPE } from "../core/ids.js";
+import type { CommandContext } from "./command-context.js";
+import { withConnectionOptions } from "./connection-flags.js";
+import type { ConnectionOptions } from "./connection.js";
+import type { KeysOptions } from "./keys.js";
+import type { CheckOptions } from "./policy-check.js";
+import type { ClusterOptions } from "./secret.js";
+
+type Report = (done: Promise<void>) => Promise<void>;
+
+export function addSecretCommands(program: Command, context: CommandContext, report: Report): void {
+  const addDerived = (
+    name: string,
+    description: string,
+    run: "printAuthorities" | "printAdministrator",
+  ): Command =>
+    program
+      .command(name)
+      .description(description)
+      .option("--cluster-secret-file <file>", "file with the cluster secret (COVEY_CLUSTER_SECRET_FILE)")
+      .action((options: ConnectionOptions) =>
+        report(import("./handlers.js").then(({ secret }) => secret[run](options, context))),
+      );
+  addDerived("ca", "print the certificates that clients must trust, as PEM", "printAuthorities");
+  addDerived(
+    "admin-credentials",
+    "print the administrator's access key, as an AWS credentials file",
+    "printAdministrator",
+  );
+
+  const parent = program.command("secret").description("create and rotate the cluster secret");
+  parent
+    .command("new")
+    .description("print a new random secret")
+    .action(async () => (await import("./handlers.js")).secret.printNew(context));
+  const add = (name: string, description: string, run: "showSecrets" | "rewrap"): Command =>
+    withConnectionOptions(parent.command(name))
+      .description(description)
+      .option("--admin <host:port>", "admin port of any node", context.adminAddress)
+      .action((options: ClusterOptions) =>
+        report(import("./handlers.js").then(({ secret }) => secret[run](options, context))),
+      );
+  add("status", "show the fingerprints of each node's secrets; fails if they differ", "showSecrets");
+  add("rewrap", "encrypt all stored keys with the first secret, so that the others can be dropped", "rewrap");
+}
+
+export function addPolicyCommand(
+  program: Command,
+  { print }: Pick<CommandContext, "print">,
+  report: Report,
+): void {
+  program
+    .command("policy")
+    .description("work with policy documents")
+    .command("check <file>")
+    .description("validate a policy, and warn of conditions that restrict less than they seem to")
+    .addOption(
+      new Option("--kind <kind>", "where the policy is attached")
+        .choices(["identity", "resource", "trust"])
+        .default("identity"),
+    )
+    .addOption(
+      new Option("--region <name>", "the cluster's region")
+        .env("COVEY_REGION")
+        .default(DEFAULT_ARN_SCOPE.region),
+    )
+    .addOption(
+      new Option("--account-id <digits>", "the cluster's account id")
+        .env("COVEY_ACCOUNT_ID")
+        .default(DEFAULT_ARN_SCOPE.accountId),
+    )
+    .option("--strict", "fail on warnings, too")
+    .action((file: string, options: CheckOptions) =>
+      report(import("./handlers.js").then(({ checkPolicy }) => checkPolicy(file, options, print))),
+    );
+}
+
+export function addKeysCommands(program: Command, context: CommandContext, report: Report): void {
+  const parent = program.command("keys").description("change the keys that encrypt a table on disk");
+  const add = (name: "rotate" | "reseal", description: string): Command =>
+    withConnectionOptions(parent.command(`${name} <table>`))
+      .description(description)
+      .option("--admin <host:port>", "admin port of any node", context.adminAddress)
+      .action((table: string, options: KeysOptions) =>
+        report(import("./handlers.js").then(({ keys }) => keys[name](table, options, context))),
+      );
+  add("rotate", "encrypt new writes with a new key; every member must be up");
+  add("reseal", "encrypt all items and index rows with the newest key");
+}
