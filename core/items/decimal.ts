@@ -254,3 +254,11 @@ function scaled(decimal: Decimal, scale: number): bigint {
   const magnitude = BigInt(decimal.digits + "0".repeat(lastPlace(decimal) - scale));
   return decimal.negative ? -magnitude : magnitude;
 }
+
+/** DynamoDB reads the exponent of a number into 32 bits. */
+export const INT32_EXPONENT_MAX = 2 ** 31 - 1;
+
+/** Whether a number is written with an exponent that does not fit in 32 bits. */
+export function hasHugeExponent(number: string): boolean {
+  return Number(/e[+-]?(\d+)$/i.exec(number)?.[1]) > INT32_EXPONENT_MAX;
+}

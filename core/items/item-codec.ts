@@ -23,11 +23,10 @@ import { sortSet } from "./canonical-set.js";
 import { normalizeNumber, numberSize } from "./decimal.js";
 import { CoveyError, validationError } from "../errors.js";
 import { DOCUMENT_OVERHEAD, ELEMENT_OVERHEAD, utf8Size } from "./item-size.js";
+import { NESTING_LEVELS_MAX, TOO_DEEP } from "./nesting.js";
 
 export { checkItemShape } from "./attribute-shape.js";
 
-/** The value of a top-level attribute is at level 1. */
-export const NESTING_LEVELS_MAX = 32;
 export const ATTRIBUTE_NAME_BYTES_MAX = 65_535;
 export const EMPTY_NAME = "Empty attribute name";
 export const NAME_TOO_LARGE = `Attribute name is too large, must be less than ${ATTRIBUTE_NAME_BYTES_MAX + 1} bytes`;
@@ -37,8 +36,6 @@ export const NO_TYPE =
   "Supplied AttributeValue is empty, must contain exactly one of the supported datatypes";
 export const TWO_TYPES =
   "Supplied AttributeValue has more than one datatypes set, must contain exactly one of the supported datatypes";
-export const TOO_DEEP =
-  "Nesting Levels have exceeded supported limits: Attributes in the item have nested levels beyond supported limit";
 
 export interface CanonicalItem {
   readonly item: Item;

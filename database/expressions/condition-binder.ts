@@ -7,17 +7,18 @@ import type { AttributeType, AttributeValue } from "../../core/items/attribute-v
 import { typeOf } from "../../core/items/attribute-value.js";
 import { compareValues } from "../../core/items/value-comparison.js";
 import type { BoundCondition, BoundOperand, Condition, Predicate } from "./condition.js";
-import { bindPath, formatPath, samePath, type Path } from "./path.js";
+import { bindPath, formatPath, type Path } from "./path.js";
 import { Problems } from "./problems.js";
 import type { Substitutions } from "./substitutions.js";
-import type {
-  CallNode,
-  ConditionExpression,
-  ConditionKind,
-  ConditionNode,
-  OperandNode,
-  PredicateNode,
-} from "./syntax.js";
+import {
+  samePath,
+  type CallNode,
+  type ConditionExpression,
+  type ConditionKind,
+  type ConditionNode,
+  type OperandNode,
+  type PredicateNode,
+} from "../../core/expressions/syntax.js";
 
 const SORTS = ["arity", "distinct", "type"] as const;
 

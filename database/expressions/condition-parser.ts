@@ -9,28 +9,19 @@
  * the parser cannot tell which until it reaches the closing one. A single rule therefore parses both, and callers that
  * need a condition check the result.
  */
+import { parseJoined, type Node, type PredicateGrammar } from "../../core/expressions/joined.js";
 import { Parser } from "./parser.js";
-import type { ConditionExpression, ConditionKind, ConditionNode, OperandNode } from "./syntax.js";
-import { COMPARATORS, type Comparator } from "./tokens.js";
+import type {
+  ConditionExpression,
+  ConditionKind,
+  ConditionNode,
+  OperandNode,
+} from "../../core/expressions/syntax.js";
+import { COMPARATORS, type Comparator } from "../../core/expressions/tokens.js";
 
 /** Maximum number of candidates in an IN list. */
 const IN_OPERANDS_MAX = 100;
 const KEYWORDS = new Set(["AND", "OR", "NOT", "BETWEEN", "IN"]);
-const OR_POWER = 1;
-const AND_POWER = 2;
-
-export type Node = ConditionNode | OperandNode;
-
-/** The hooks needed to parse AND, OR and NOT. PartiQL supplies its own, because its predicates differ. */
-export interface PredicateGrammar {
-  isKeyword(word: string): boolean;
-  advance(): unknown;
-  countOperator(): void;
-  /** Parses a predicate, a parenthesized group, or a bare operand. */
-  predicate(): Node;
-  /** Returns `node` as a condition. Throws ValidationException if it is not one. */
-  condition(node: Node): ConditionNode;
-}
 
 /** Parses a condition, filter or key condition expression. Throws ValidationException. */
 export function parseConditionText(text: string, kind: ConditionKind): ConditionExpression {
@@ -45,34 +36,6 @@ export function parseConditionText(text: string, kind: ConditionKind): Condition
   const root = requireCondition(parser, parseJoined(grammar));
   parser.finish();
   return { kind, root };
-}
-
-/** Parses predicates joined by operators whose precedence is at least `power`. */
-export function parseJoined(grammar: PredicateGrammar, power = OR_POWER): Node {
-  let left = parseNegation(grammar);
-  for (;;) {
-    const kind = grammar.isKeyword("OR") ? "or" : grammar.isKeyword("AND") ? "and" : undefined;
-    if (kind === undefined) return left;
-    const own = kind === "or" ? OR_POWER : AND_POWER;
-    if (own < power) return left;
-    const condition = grammar.condition(left);
-    grammar.advance();
-    grammar.countOperator();
-    const right = grammar.condition(parseJoined(grammar, own + 1));
-    left = { kind, left: condition, right };
-  }
-}
-
-function parseNegation(grammar: PredicateGrammar): Node {
-  let negations = 0;
-  while (grammar.isKeyword("NOT")) {
-    grammar.advance();
-    grammar.countOperator();
-    negations++;
-  }
-  let node = grammar.predicate();
-  for (; negations > 0; negations--) node = { kind: "not", condition: grammar.condition(node) };
-  return node;
 }
 
 /** Parses a predicate, a parenthesized group, or a bare operand. */

@@ -9,8 +9,8 @@ import { hasSubstring } from "../../core/items/substring.js";
 import { compareValues, sameText, sameValue } from "../../core/items/value-comparison.js";
 import { Cost, WorkBudget } from "../../core/items/work-budget.js";
 import { valueAt, type Path } from "./path.js";
-import type { Comparison, ConditionKind, Joined } from "./syntax.js";
-import type { Comparator } from "./tokens.js";
+import type { Comparison, ConditionKind, Joined } from "../../core/expressions/syntax.js";
+import type { Comparator } from "../../core/expressions/tokens.js";
 
 export type BoundOperand =
   | { readonly kind: "path"; readonly path: Path }

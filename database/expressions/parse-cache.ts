@@ -5,7 +5,12 @@
 import { BoundedMap } from "../../core/bounded-map.js";
 import { parseConditionText } from "./condition-parser.js";
 import { parseProjectionText } from "./projection-parser.js";
-import type { ConditionExpression, ConditionKind, ProjectionExpression, UpdateExpression } from "./syntax.js";
+import type {
+  ConditionExpression,
+  ConditionKind,
+  ProjectionExpression,
+  UpdateExpression,
+} from "../../core/expressions/syntax.js";
 import { parseUpdateText } from "./update-parser.js";
 
 /** Maximum entries per cache. An expression is at most 4 KB, and its syntax tree is only a few times larger. */

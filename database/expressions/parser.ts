@@ -7,16 +7,22 @@
  *     operand  =  path | ":value" | NAME "(" operand { "," operand } ")" | "(" operand ")"
  */
 import type { CoveyError } from "../../core/errors.js";
-import { NESTING_LEVELS_MAX } from "../../core/items/item-codec.js";
+import { NESTING_LEVELS_MAX } from "../../core/items/nesting.js";
 import { invalidExpression, Problems } from "./problems.js";
 import { isReservedWord } from "./reserved-words.js";
-import type { CallNode, ExpressionKind, OperandNode, PathElement, PathNode, ValueNode } from "./syntax.js";
-import { tokenize, type Token } from "./tokens.js";
+import {
+  OPERATORS_MAX,
+  type CallNode,
+  type ExpressionKind,
+  type OperandNode,
+  type PathElement,
+  type PathNode,
+  type ValueNode,
+} from "../../core/expressions/syntax.js";
+import { tokenize, type Token } from "../../core/expressions/tokens.js";
 
 /** Maximum size of the expression text as sent, in UTF-8 bytes. */
 export const EXPRESSION_BYTES_MAX = 4096;
-/** Maximum number of comparators, logical keywords, arithmetic operators and function calls. */
-export const OPERATORS_MAX = 300;
 /**
  * Maximum depth of nested parentheses. Every non-redundant pair needs an operator, so no valid expression reaches this
  * limit. The limit only keeps invalid expressions from overflowing the stack.

@@ -11,7 +11,7 @@ import {
 } from "../../core/items/attribute-value.js";
 import { formatPath, type Path } from "./path.js";
 import { Problems } from "./problems.js";
-import type { ExpressionKind } from "./syntax.js";
+import type { ExpressionKind } from "../../core/expressions/syntax.js";
 
 export interface PathTree<T> {
   readonly children: Map<string | number, PathTree<T>>;

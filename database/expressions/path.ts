@@ -3,7 +3,7 @@
  * top-level attribute name.
  */
 import { attributeOf, type AttributeValue, type Item } from "../../core/items/attribute-value.js";
-import type { ExpressionKind, PathNode } from "./syntax.js";
+import type { ExpressionKind, PathNode } from "../../core/expressions/syntax.js";
 import type { Substitutions } from "./substitutions.js";
 
 export type Path = readonly (string | number)[];
@@ -21,10 +21,6 @@ export function valueAt(item: Item, path: Path): AttributeValue | undefined {
   let value = attributeOf(item, path[0] as string);
   for (let i = 1; i < path.length && value !== undefined; i++) value = childOf(value, path[i]!);
   return value;
-}
-
-export function samePath(a: Path, b: Path): boolean {
-  return a.length === b.length && a.every((element, index) => element === b[index]);
 }
 
 /** Formats a path the way DynamoDB's error messages do, such as `[a, [0], b]`. */

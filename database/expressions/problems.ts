@@ -5,7 +5,7 @@
  */
 import { validationError } from "../../core/errors.js";
 import type { CoveyError } from "../../core/errors.js";
-import type { ExpressionKind } from "./syntax.js";
+import type { ExpressionKind } from "../../core/expressions/syntax.js";
 
 export class Problems<Sort extends string> {
   readonly #kind: ExpressionKind;

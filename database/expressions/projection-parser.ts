@@ -1,6 +1,6 @@
 /** The grammar of projections: `path { "," path }`. */
 import { Parser } from "./parser.js";
-import type { PathNode, ProjectionExpression } from "./syntax.js";
+import type { PathNode, ProjectionExpression } from "../../core/expressions/syntax.js";
 
 const NO_KEYWORDS: ReadonlySet<string> = new Set();
 

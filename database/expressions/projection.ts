@@ -3,7 +3,7 @@ import type { Item } from "../../core/items/attribute-value.js";
 import { bindPath, type Path } from "./path.js";
 import { addPath, pathTree, refuseOverlaps, select, type PathTree } from "./path-tree.js";
 import type { Substitutions } from "./substitutions.js";
-import type { ProjectionExpression } from "./syntax.js";
+import type { ProjectionExpression } from "../../core/expressions/syntax.js";
 
 export interface BoundProjection {
   readonly paths: readonly Path[];

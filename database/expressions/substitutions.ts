@@ -14,7 +14,7 @@ import {
 } from "../../core/items/item-codec.js";
 import { utf8Size, valueSize } from "../../core/items/item-size.js";
 import { invalidExpression } from "./problems.js";
-import type { ExpressionKind } from "./syntax.js";
+import type { ExpressionKind } from "../../core/expressions/syntax.js";
 
 /** Maximum length of a `#name` or `:value` alias, including the prefix. */
 const ALIAS_BYTES_MAX = 255;

@@ -15,7 +15,7 @@ import type {
   OperandNode,
   UpdateExpression,
   ValueNode,
-} from "./syntax.js";
+} from "../../core/expressions/syntax.js";
 import { INCORRECT_OPERAND, type BoundUpdate, type UpdateAction, type UpdateValue } from "./update.js";
 
 const KIND = "UpdateExpression";

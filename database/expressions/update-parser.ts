@@ -7,7 +7,12 @@
  *     value    =  operand | operand "+" operand | operand "-" operand | "(" value ")"
  */
 import { Parser } from "./parser.js";
-import type { ActionNode, ArithmeticNode, OperandNode, UpdateExpression } from "./syntax.js";
+import type {
+  ActionNode,
+  ArithmeticNode,
+  OperandNode,
+  UpdateExpression,
+} from "../../core/expressions/syntax.js";
 
 type Section = "SET" | "REMOVE" | "ADD" | "DELETE";
 

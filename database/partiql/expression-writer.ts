@@ -3,7 +3,13 @@
  * an alias, so reserved words and dots need no escaping, and statements that differ only in names share a parse cache
  * entry.
  */
-import type { Comparison, ActionNode, ConditionNode, OperandNode, PathNode } from "../expressions/syntax.js";
+import type {
+  Comparison,
+  ActionNode,
+  ConditionNode,
+  OperandNode,
+  PathNode,
+} from "../../core/expressions/syntax.js";
 import type { StatementValues } from "./statement-values.js";
 
 export interface Substituted {

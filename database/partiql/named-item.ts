@@ -6,8 +6,9 @@ import {
   type MutableItem,
 } from "../../core/items/attribute-value.js";
 import { validationError, type CoveyError } from "../../core/errors.js";
+import { conjunctsOf } from "../../core/expressions/joined.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
-import type { ConditionNode, OperandNode } from "../expressions/syntax.js";
+import type { ConditionNode, OperandNode } from "../../core/expressions/syntax.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { UnfitItemError } from "../tables/unfit-item.js";
 import type { StatementValues } from "./statement-values.js";
@@ -59,12 +60,6 @@ export function mistypedKey({ name }: KeyAttribute): CoveyError {
   return new UnfitItemError(
     `Key attribute's data type should match its data type in table's schema: Key ${name}`,
   );
-}
-
-/** Flattens a tree of ANDs into a new list of conditions. */
-export function conjunctsOf(node: ConditionNode | undefined): ConditionNode[] {
-  if (node === undefined) return [];
-  return node.kind === "and" ? [...conjunctsOf(node.left), ...conjunctsOf(node.right)] : [node];
 }
 
 /** The inverse of `conjunctsOf`. */

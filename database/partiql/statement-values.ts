@@ -8,7 +8,7 @@ import {
 import { validationError } from "../../core/errors.js";
 import { normalizeNumber, NumberRangeError } from "../../core/items/decimal.js";
 import { Substitutions } from "../expressions/expressions.js";
-import type { ParsedStatement, ValueTemplate } from "./statement.js";
+import type { ParsedStatement, ValueTemplate } from "../../core/partiql/statement.js";
 
 /**
  * Values keyed by their aliases in the syntax tree (`:0`, `:1`, …). They are validated and canonical, except for an

@@ -7,12 +7,12 @@
 import { attributeOf, type AttributeValue, type Item } from "../../core/items/attribute-value.js";
 import { validationError } from "../../core/errors.js";
 import { canonicalAttributes } from "../../core/items/item-codec.js";
-import type { ActionNode, ConditionNode } from "../expressions/syntax.js";
+import type { ActionNode, ConditionNode } from "../../core/expressions/syntax.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { UnfitItemError } from "../tables/unfit-item.js";
 import { ExpressionWriter, type Substituted } from "./expression-writer.js";
 import { joinedByAnd, mistypedKey, namedItem, refuseRepeatedKeys, type NamedItem } from "./named-item.js";
-import type { ExistsStatement, ParsedStatement, WriteStatement } from "./statement.js";
+import type { ExistsStatement, ParsedStatement, WriteStatement } from "../../core/partiql/statement.js";
 import { valuesOf, type StatementValues } from "./statement-values.js";
 
 interface Action extends Substituted {

@@ -1,13 +1,12 @@
 /** Converts errors about invalid values to DynamoDB's older wording, which BatchWriteItem and PartiQL still use. */
 import { CoveyError, validationError } from "../../core/errors.js";
-import { NOT_NUMERIC, UNDERFLOW, type NumberRangeError } from "../../core/items/decimal.js";
-
-const EXPONENT_MAX = 2 ** 31 - 1;
-
-/** Whether a number is written with an exponent that does not fit in 32 bits. */
-export function hasHugeExponent(number: string): boolean {
-  return Number(/e[+-]?(\d+)$/i.exec(number)?.[1]) > EXPONENT_MAX;
-}
+import {
+  hasHugeExponent,
+  NOT_NUMERIC,
+  UNDERFLOW,
+  INT32_EXPONENT_MAX,
+  type NumberRangeError,
+} from "../../core/items/decimal.js";
 
 /**
  * Returns the error for an out-of-range PartiQL parameter. DynamoDB stores the exponent in 32 bits, so the maximum
@@ -15,7 +14,7 @@ export function hasHugeExponent(number: string): boolean {
  */
 export function parameterRangeError(error: NumberRangeError): CoveyError {
   if (hasHugeExponent(error.text)) return validationError(`${NOT_NUMERIC}: ${error.text}`);
-  return error.exponent >= EXPONENT_MAX ? validationError(UNDERFLOW) : error;
+  return error.exponent >= INT32_EXPONENT_MAX ? validationError(UNDERFLOW) : error;
 }
 
 export function olderMessage(message: string): string {

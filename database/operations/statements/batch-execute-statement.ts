@@ -8,8 +8,8 @@ import {
 } from "../../responses/capacity.js";
 import { jsonList, jsonText, splicedResponse } from "../../responses/json-bytes.js";
 import type { RequestContext } from "../../database.js";
-import { parseStatement } from "../../partiql/parser.js";
-import type { ParsedStatement, SelectStatement } from "../../partiql/statement.js";
+import { cachedStatement } from "../../partiql/statement-cache.js";
+import type { ParsedStatement, SelectStatement } from "../../../core/partiql/statement.js";
 import { keyNames } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
@@ -148,7 +148,7 @@ async function plan(
 ): Promise<Planned> {
   const { Statement: text, ConsistentRead, ReturnValuesOnConditionCheckFailure: onFailure } = request;
   const planned = await outcomeOf(async (): Promise<Planned> => {
-    const parsed = parseStatement(text);
+    const parsed = cachedStatement(text);
     const parameters = canonicalParameters(request.Parameters);
     const table = tableNameOf(parsed.statement.table);
     if (isWrite(parsed)) {

@@ -1,7 +1,7 @@
 import type { ReturnConsumedCapacity } from "../../responses/capacity.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
-import { parseStatement } from "../../partiql/parser.js";
-import type { ParsedStatement, SelectStatement } from "../../partiql/statement.js";
+import { cachedStatement } from "../../partiql/statement-cache.js";
+import type { ParsedStatement, SelectStatement } from "../../../core/partiql/statement.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { statementPermissions } from "./statement-permissions.js";
@@ -53,7 +53,7 @@ export const executeStatement: Operation<ExecuteStatementRequest> = {
   async run(request, context, services) {
     return await withPartiqlMessages(async () => {
       const { Statement: text, ConsistentRead, ReturnConsumedCapacity } = request;
-      const parsed = parseStatement(text);
+      const parsed = cachedStatement(text);
       const parameters = canonicalParameters(request.Parameters);
       if (isWrite(parsed)) {
         const onFailure = request.ReturnValuesOnConditionCheckFailure;

@@ -2,13 +2,13 @@ import { CoveyError, validationError } from "../../../core/errors.js";
 import type { ReturnConsumedCapacity } from "../../responses/capacity.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import type { RequestContext } from "../../database.js";
-import { parseStatement } from "../../partiql/parser.js";
+import { cachedStatement } from "../../partiql/statement-cache.js";
 import type {
   ExistsStatement,
   ParsedStatement,
   SelectStatement,
   WriteStatement,
-} from "../../partiql/statement.js";
+} from "../../../core/partiql/statement.js";
 import { writeActionOf } from "../../partiql/write-action.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
@@ -100,7 +100,7 @@ export const executeTransaction: Operation<ExecuteTransactionRequest> = {
  * transaction.
  */
 function resolve(statements: readonly TransactStatement[], services: Services): readonly Resolved[] {
-  const parsed = statements.map(({ Statement: text }, i) => atStatement(i, () => parseStatement(text)));
+  const parsed = statements.map(({ Statement: text }, i) => atStatement(i, () => cachedStatement(text)));
   const tables = parsed.map((one) => tableOf(one, services));
   if (tables.includes(undefined)) throw canceled(tables.map((table) => (table ? NO_REASON : NO_TABLE)));
   return statements.map((one, i) => ({ ...one, parsed: parsed[i]!, table: tables[i]! }));

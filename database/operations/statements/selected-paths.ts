@@ -9,7 +9,7 @@ import { setAttribute, type Item, type MutableItem } from "../../../core/items/a
 import { validationError } from "../../../core/errors.js";
 import { refuseOverlaps } from "../../expressions/path-tree.js";
 import { valueAt, type Path } from "../../expressions/path.js";
-import type { PathNode } from "../../expressions/syntax.js";
+import type { PathNode } from "../../../core/expressions/syntax.js";
 
 export interface SelectedPaths {
   /** Non-overlapping paths for the replica to project. */

@@ -3,8 +3,8 @@ import type { AttributeValue } from "../../../core/items/attribute-value.js";
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { NumberRangeError } from "../../../core/items/decimal.js";
 import { canonicalValue } from "../../../core/items/item-codec.js";
-import { parseStatement } from "../../partiql/parser.js";
-import type { Statement } from "../../partiql/statement.js";
+import { cachedStatement } from "../../partiql/statement-cache.js";
+import type { Statement } from "../../../core/partiql/statement.js";
 import { parameterRangeError } from "../../validation/older-messages.js";
 import type { Shape } from "../../validation/shape.js";
 import { itemsResultBytes, type RawInput } from "../traits.js";
@@ -33,7 +33,7 @@ export function canonicalParameters(parameters: readonly unknown[] = []): readon
 function validStatement(text: unknown): Statement | undefined {
   if (typeof text !== "string" || text.length > STATEMENT_LENGTH_MAX) return undefined;
   try {
-    return parseStatement(text).statement;
+    return cachedStatement(text).statement;
   } catch (error) {
     if (error instanceof CoveyError) return undefined;
     throw error;

@@ -1,14 +1,14 @@
 /** The permissions that a PartiQL statement requires, whether it runs alone, in a batch or in a transaction. */
 import { CoveyError } from "../../../core/errors.js";
 import { keyRangesOf } from "../../partiql/key-ranges.js";
-import { parseStatement } from "../../partiql/parser.js";
+import { cachedStatement } from "../../partiql/statement-cache.js";
 import type {
   ExistsStatement,
   ParsedStatement,
   SelectStatement,
   Statement,
   WriteStatement,
-} from "../../partiql/statement.js";
+} from "../../../core/partiql/statement.js";
 import { writeActionOf } from "../../partiql/write-action.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import type { OperationPermission, Services } from "../operation.js";
@@ -47,7 +47,7 @@ export function statementPermissions(
   return requests.flatMap((request) => {
     let parsed: ParsedStatement;
     try {
-      parsed = parseStatement(request.Statement);
+      parsed = cachedStatement(request.Statement);
     } catch (error) {
       // An unparsable statement needs no permissions. It cannot run, and the operation will report the parse error.
       if (error instanceof CoveyError) return [];

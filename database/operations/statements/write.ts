@@ -4,7 +4,7 @@ import { CoveyError } from "../../../core/errors.js";
 import type { ConsumedCapacity, ReturnConsumedCapacity } from "../../responses/capacity.js";
 import type { Returns } from "../../commands/item-command.js";
 import type { RequestContext } from "../../database.js";
-import type { ParsedStatement, Statement, WriteStatement } from "../../partiql/statement.js";
+import type { ParsedStatement, Statement, WriteStatement } from "../../../core/partiql/statement.js";
 import { writeActionOf, type WriteAction } from "../../partiql/write-action.js";
 import { tableNameOf } from "../../validation/table-name.js";
 import { deleteItem } from "../items/delete-item.js";

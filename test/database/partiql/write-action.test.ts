@@ -1,8 +1,8 @@
 /** Tests how ExecuteTransaction converts each write statement to a TransactWriteItems action. */
 import { describe, expect, it } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
-import { parseStatement } from "../../../database/partiql/parser.js";
-import type { ParsedStatement, WriteStatement } from "../../../database/partiql/statement.js";
+import { parseStatement } from "../../../core/partiql/parser.js";
+import type { ParsedStatement, WriteStatement } from "../../../core/partiql/statement.js";
 import { writeActionOf, type WriteAction } from "../../../database/partiql/write-action.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";

@@ -5,8 +5,7 @@
  *     assignment  =  path "=" ( operand [ ( "+" | "-" ) operand ] | SET_ADD "(" path "," value ")" | SET_DELETE … )
  *     operand     =  path | value | ( LIST_APPEND | IF_NOT_EXISTS ) "(" operand, … ")"
  */
-import { samePath, type Path } from "../expressions/path.js";
-import type { ActionNode, OperandNode, PathNode } from "../expressions/syntax.js";
+import { samePath, type ActionNode, type OperandNode, type PathNode } from "../expressions/syntax.js";
 import type { StatementReader } from "./statement-reader.js";
 
 const FUNCTIONS: ReadonlySet<string> = new Set(["list_append", "if_not_exists"]);
@@ -49,7 +48,7 @@ function parseSetChange(reader: StatementReader, path: PathNode, kind: "add" | "
   if (target === undefined || value === undefined || operands.length !== 2) {
     throw reader.errorAt(`${name} must have exactly two arguments`, token);
   }
-  if (target.kind !== "path" || !samePath(target.elements as Path, path.elements as Path)) {
+  if (target.kind !== "path" || !samePath(target.elements, path.elements)) {
     throw reader.errorAt(`The first argument to ${name} must equal the assignment value`, token);
   }
   const template = value.kind === "value" ? reader.values[Number(value.alias.slice(1))]! : undefined;

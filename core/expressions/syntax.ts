@@ -4,6 +4,9 @@
  */
 import type { Comparator } from "./tokens.js";
 
+/** Maximum number of comparators, logical keywords, arithmetic operators and function calls. */
+export const OPERATORS_MAX = 300;
+
 export type ConditionKind = "ConditionExpression" | "FilterExpression" | "KeyConditionExpression";
 export type ExpressionKind = ConditionKind | "UpdateExpression" | "ProjectionExpression";
 
@@ -82,4 +85,9 @@ export interface UpdateExpression {
 export interface ProjectionExpression {
   readonly kind: "ProjectionExpression";
   readonly paths: readonly PathNode[];
+}
+
+/** Compares paths that contain no aliases. */
+export function samePath(a: readonly PathElement[], b: readonly PathElement[]): boolean {
+  return a.length === b.length && a.every((element, index) => element === b[index]);
 }

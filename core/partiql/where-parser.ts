@@ -7,8 +7,7 @@
  *                |  function "(" operand, … ")" [ = TRUE | = FALSE ] | "(" condition ")"
  *     operand    =  path | value | SIZE "(" path ")"
  */
-import { validationError } from "../../core/errors.js";
-import { parseJoined, type Node, type PredicateGrammar } from "../expressions/condition-parser.js";
+import { parseJoined, type Node, type PredicateGrammar } from "../expressions/joined.js";
 import type { CallNode, ConditionNode, OperandNode, ValueNode } from "../expressions/syntax.js";
 import { COMPARATORS, type Comparator } from "../expressions/tokens.js";
 import type { StatementReader } from "./statement-reader.js";
@@ -69,7 +68,7 @@ class WhereParser implements PredicateGrammar {
 
   condition(node: Node): ConditionNode {
     if (node.kind === "path" || node.kind === "value") throw this.#reader.syntaxError("Expected a condition");
-    if (node.kind === "call" && node.name === "size") throw misused(node);
+    if (node.kind === "call" && node.name === "size") throw this.#misused(node);
     return node;
   }
 
@@ -185,18 +184,18 @@ class WhereParser implements PredicateGrammar {
    * whose result can be compared.
    */
   #comparable(node: Node): OperandNode {
-    if (node.kind === "call" && node.name !== "size") throw misused(node);
+    if (node.kind === "call" && node.name !== "size") throw this.#misused(node);
     if (node.kind === "path" || node.kind === "value" || node.kind === "call") return node;
     throw this.#reader.syntaxError("Expected an operand");
+  }
+
+  #misused({ name }: CallNode): Error {
+    return this.#reader.error(
+      `The function is not allowed to be used this way in an expression; function: ${name}`,
+    );
   }
 }
 
 function call(name: string, operands: readonly OperandNode[]): CallNode {
   return { kind: "call", name, operands };
-}
-
-function misused({ name }: CallNode): Error {
-  return validationError(
-    `The function is not allowed to be used this way in an expression; function: ${name}`,
-  );
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
-import { parseStatement } from "../../../database/partiql/parser.js";
+import { parseStatement } from "../../../core/partiql/parser.js";
 
 function problem(text: string): string {
   try {
@@ -46,11 +46,6 @@ describe("the parser of PartiQL", () => {
     });
     expect(values).toEqual([{ kind: "parameter", index: 0 }]);
     expect(parameterCount).toBe(1);
-  });
-
-  it("parses each text once", () => {
-    const text = "SELECT * FROM users";
-    expect(parseStatement(text)).toBe(parseStatement(text));
   });
 
   const malformed = "Statement wasn't well formed, can't be processed: ";
@@ -109,6 +104,26 @@ describe("the parser of PartiQL", () => {
     ],
   ])("says what is wrong with %s, and where", (text, message) => {
     expect(problem(text)).toBe(message);
+  });
+
+  it.each([
+    "«SELCT» * FROM t",
+    "SELECT * FROM«»",
+    "SELECT *\nFROM t\n  WHERE a = 1 «foo»",
+    "SELECT * FROM t WHERE a = «'x»",
+    "SELECT * FROM t WHERE a = '😀' «#» c",
+    "SELECT * FROM t «x»",
+    "SELECT * FROM t WHERE «foo»(a)",
+    "SELECT * FROM t WHERE a[«x»] = 1",
+    "SELECT * FROM t WHERE a = -«b»",
+    'SELECT * FROM t WHERE «""» = 1',
+    "INSERT INTO t VALUE {«a»: 1}",
+    "INSERT INTO t VALUE {'a': «<<»>>}",
+    "UPDATE «t».i SET a = 1",
+    "DELETE FROM t WHERE a = 1 «RETURNING» ALL NEW *",
+  ])("points at the marked token of %s", (marked) => {
+    const span = { start: marked.indexOf("«"), end: marked.indexOf("»") - 1 };
+    expect(() => parseStatement(marked.replace(/[«»]/g, ""))).toThrow(expect.objectContaining({ span }));
   });
 
   it("bounds what can nest, and the number of operators", () => {

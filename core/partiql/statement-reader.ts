@@ -1,19 +1,18 @@
 /**
  * Steps through the tokens of a PartiQL statement and parses the elements common to all clauses: names, paths and
- * values. Some errors include a location, as 1-based `line:column:length`.
+ * values. Every error is a StatementError that names a token.
  *
  *     path   =  name { "." name | "[" integer "]" | "[" string "]" }
  *     value  =  string | number | TRUE | FALSE | NULL | "?" | "[" value, … "]" | "{" string ":" value, … "}"
  *            |  "<<" value, … ">>"
  */
-import type { AttributeValue } from "../../core/items/attribute-value.js";
-import { validationError, type CoveyError } from "../../core/errors.js";
-import { NESTING_LEVELS_MAX, TOO_DEEP } from "../../core/items/item-codec.js";
-import { hasHugeExponent } from "../validation/older-messages.js";
+import type { AttributeValue } from "../items/attribute-value.js";
+import { NESTING_LEVELS_MAX, TOO_DEEP } from "../items/nesting.js";
+import { hasHugeExponent } from "../items/decimal.js";
 import { KEYWORDS } from "./keywords.js";
-import { OPERATORS_MAX } from "../expressions/parser.js";
-import type { PathElement, PathNode, ValueNode } from "../expressions/syntax.js";
+import { OPERATORS_MAX, type PathElement, type PathNode, type ValueNode } from "../expressions/syntax.js";
 import { tokenizer, type TokenOf } from "../expressions/tokens.js";
+import { StatementError, positionOf } from "./statement-error.js";
 import type { ValueTemplate } from "./statement.js";
 
 const KINDS = ["name", "quotedName", "string", "number", "parameter", "symbol", "unknown"] as const;
@@ -36,12 +35,13 @@ const WORDS = new RegExp(
     .join("|"),
   "gu",
 );
-const tokenize = tokenizer(KINDS, WORDS);
+/** Returns the tokens of a statement, followed by an `end` token. Accepts any text. */
+export const tokenize = tokenizer(KINDS, WORDS);
 
-type Token = TokenOf<(typeof KINDS)[number]>;
+export type Token = TokenOf<(typeof KINDS)[number]>;
 
 /** Words that can be used as names only in double quotes. */
-const RESERVED: ReadonlySet<string> = new Set([
+export const RESERVED: ReadonlySet<string> = new Set([
   ...["SELECT", "FROM", "WHERE", "ORDER", "SET", "REMOVE", "RETURNING"],
   ...["AND", "OR", "NOT", "IN", "BETWEEN", "LIKE", "IS", "MISSING", "NULL", "TRUE", "FALSE"],
 ]);
@@ -62,7 +62,8 @@ export class StatementReader {
     this.#tokens = tokenize(text);
     const isUnreadable = (token: Token): boolean =>
       token.kind === "unknown" || (token.kind === "number" && hasHugeExponent(token.text));
-    if (this.#tokens.some(isUnreadable)) throw this.syntaxError("");
+    const unreadable = this.#tokens.find(isUnreadable);
+    if (unreadable !== undefined) throw this.syntaxError("", unreadable);
   }
 
   /** The next unread token. */
@@ -107,8 +108,13 @@ export class StatementReader {
     if (!this.takeKeyword(word)) throw this.syntaxError(`Expected ${word}`);
   }
 
-  syntaxError(what: string): CoveyError {
-    return validationError(`Statement wasn't well formed, can't be processed: ${what}`);
+  /** Returns an error about a token, by default the next unread one. */
+  error(message: string, token = this.token): StatementError {
+    return new StatementError(message, this.#text, token);
+  }
+
+  syntaxError(what: string, token = this.token): StatementError {
+    return this.error(`Statement wasn't well formed, can't be processed: ${what}`, token);
   }
 
   /** Returns the error text for a token that cannot start an operand or table name. */
@@ -120,17 +126,16 @@ export class StatementReader {
     return RESERVED.has(text.toUpperCase()) ? "Unexpected keyword" : "Unexpected term";
   }
 
-  errorAt(message: string, { start, end }: Token): CoveyError {
-    const before = this.#text.slice(0, start);
-    const line = before.split("\n").length;
-    const column = start - (before.lastIndexOf("\n") + 1) + 1;
-    return validationError(`${message} at ${line}:${column}:${Math.max(1, end - start)}`);
+  /** Like `error`, for the few messages that DynamoDB ends with the position. */
+  errorAt(message: string, token: Token): StatementError {
+    const { line, column, length } = positionOf(this.#text, token);
+    return this.error(`${message} at ${line}:${column}:${length}`, token);
   }
 
   /** Counts an operator. Throws ValidationException if there are too many. */
   countOperator(): void {
     if (++this.#operators <= OPERATORS_MAX) return;
-    throw validationError(`The expression contains too many operators; operator count: ${this.#operators}`);
+    throw this.error(`The expression contains too many operators; operator count: ${this.#operators}`);
   }
 
   isName(): boolean {
@@ -140,8 +145,8 @@ export class StatementReader {
 
   name(problem?: string): string {
     if (!this.isName()) throw this.syntaxError(problem ?? this.#unexpected());
-    const { kind, text } = this.advance();
-    return kind === "name" ? text : nonEmpty(unquoted(text));
+    const token = this.advance();
+    return token.kind === "name" ? token.text : this.#nonEmpty(token);
   }
 
   path(): PathNode {
@@ -189,17 +194,17 @@ export class StatementReader {
     const token = this.advance();
     if (token.kind === "string") {
       this.expectSymbol("]");
-      return nonEmpty(unquoted(token.text));
+      return this.#nonEmpty(token);
     }
     if (token.kind !== "number" || !LIST_INDEX.test(token.text)) {
-      throw this.syntaxError("Invalid path component");
+      throw this.syntaxError("Invalid path component", token);
     }
     this.expectSymbol("]");
     return Number(token.text);
   }
 
   #template(level: number): ValueTemplate {
-    if (level > NESTING_LEVELS_MAX) throw validationError(TOO_DEEP);
+    if (level > NESTING_LEVELS_MAX) throw this.error(TOO_DEEP);
     const token = this.advance();
     switch (token.kind) {
       case "string":
@@ -215,7 +220,7 @@ export class StatementReader {
       case "symbol":
         return this.#composite(token, level);
       default:
-        throw this.syntaxError("Unexpected term");
+        throw this.syntaxError("Unexpected term", token);
     }
   }
 
@@ -228,7 +233,7 @@ export class StatementReader {
       case "NULL":
         return { NULL: true };
       default:
-        throw this.syntaxError("Unexpected term");
+        throw this.syntaxError("Unexpected term", token);
     }
   }
 
@@ -237,7 +242,7 @@ export class StatementReader {
       case "-":
       case "+": {
         const number = this.advance();
-        if (number.kind !== "number") throw this.syntaxError("Unexpected term");
+        if (number.kind !== "number") throw this.syntaxError("Unexpected term", number);
         const sign = token.text === "-" ? "-" : "";
         return { kind: "scalar", value: { N: sign + number.text } };
       }
@@ -247,29 +252,30 @@ export class StatementReader {
         return { kind: "map", entries: this.listUntil("}", () => this.#entry(level + 1)) };
       case "<<": {
         const members = this.listUntil(">>", () => this.#template(level + 1));
-        if (members.length === 0) throw validationError("Empty bags are not supported");
+        if (members.length === 0) throw this.error("Empty bags are not supported", token);
         return { kind: "set", members };
       }
       default:
-        throw this.syntaxError("Unexpected term");
+        throw this.syntaxError("Unexpected term", token);
     }
+  }
+
+  #nonEmpty(token: Token): string {
+    const name = unquoted(token.text);
+    if (name === "") throw this.error("Path component cannot be an empty string", token);
+    return name;
   }
 
   #entry(level: number): readonly [string, ValueTemplate] {
     const token = this.advance();
-    if (token.kind !== "string") throw this.syntaxError("Expected an attribute name in single quotes");
+    if (token.kind !== "string") throw this.syntaxError("Expected an attribute name in single quotes", token);
     this.expectSymbol(":");
     return [unquoted(token.text), this.#template(level)];
   }
 }
 
 /** Strips the outer quotes and unescapes doubled quotes. */
-function unquoted(text: string): string {
+export function unquoted(text: string): string {
   const quote = text[0]!;
   return text.slice(1, -1).replaceAll(quote + quote, quote);
-}
-
-function nonEmpty(name: string): string {
-  if (name === "") throw validationError("Path component cannot be an empty string");
-  return name;
 }

@@ -11,15 +11,13 @@
  *     change     =  SET path = operand [ ( + | - ) operand ], … | REMOVE path, …
  *     RETURNING    ( ALL | MODIFIED ) ( OLD | NEW ) *
  */
-import { validationError } from "../../core/errors.js";
-import type { Returns } from "../commands/item-command.js";
-import { ParseCache } from "../expressions/parse-cache.js";
 import type { ConditionNode, PathNode } from "../expressions/syntax.js";
 import { parseSetAction } from "./set-parser.js";
 import type {
   ExistsStatement,
   OrderTerm,
   ParsedStatement,
+  Returns,
   SelectStatement,
   Statement,
   UpdateStatement,
@@ -27,22 +25,10 @@ import type {
 import { StatementReader } from "./statement-reader.js";
 import { parseWhere } from "./where-parser.js";
 
-/**
- * Size of the statement cache. Kept small because a statement can be 8 KB, and applications that inline their values
- * fill the cache without ever getting a hit.
- */
-const CACHED_STATEMENTS = 200;
-
 const NO_TABLE = "Expected identifier for simple path";
 
-const statements = new ParseCache<ParsedStatement>(parse, CACHED_STATEMENTS);
-
-/** Parses a statement, with caching. Throws ValidationException if it is invalid. */
+/** Parses a statement. Throws StatementError if it is invalid. */
 export function parseStatement(text: string): ParsedStatement {
-  return statements.get(text);
-}
-
-function parse(text: string): ParsedStatement {
   const reader = new StatementReader(text);
   const statement = parseAny(reader);
   reader.takeSymbol(";");
@@ -57,7 +43,7 @@ function parseAny(reader: StatementReader): Statement {
   if (reader.takeKeyword("FROM")) return parseUpdateFrom(reader);
   if (reader.takeKeyword("DELETE")) return parseDelete(reader);
   if (reader.isKeyword("EXISTS") && reader.isSymbol("(", 1)) return parseExists(reader);
-  if (reader.isKeyword("IS", 1)) throw validationError("Unsupported operation: IsType");
+  if (reader.isKeyword("IS", 1)) throw reader.error("Unsupported operation: IsType");
   throw reader.syntaxError("Expected data manipulation");
 }
 
@@ -65,8 +51,10 @@ function parseSelect(reader: StatementReader): SelectStatement {
   reader.expectKeyword("SELECT");
   const paths = reader.takeSymbol("*") ? undefined : parsePaths(reader);
   reader.expectKeyword("FROM");
+  const source = reader.token;
   const [table, index, more] = parseSource(reader);
-  if (more !== undefined) throw validationError("A path may contain at most 2 components in the FROM clause");
+  if (more !== undefined)
+    throw reader.error("A path may contain at most 2 components in the FROM clause", source);
   const where = parseOptionalWhere(reader);
   const order = reader.takeKeyword("ORDER") ? parseOrder(reader) : [];
   if (reader.isKeyword("LIMIT")) throw reader.errorAt("Unsupported clause: LIMIT", reader.token);
@@ -94,7 +82,7 @@ function parseSource(reader: StatementReader, noTable?: string): readonly string
 }
 
 function refuseAlias(reader: StatementReader): void {
-  if (reader.isKeyword("AS") || reader.isName()) throw validationError("Aliasing is not supported");
+  if (reader.isKeyword("AS") || reader.isName()) throw reader.error("Aliasing is not supported");
 }
 
 function parseOrder(reader: StatementReader): readonly OrderTerm[] {
@@ -113,12 +101,12 @@ function parseInsert(reader: StatementReader): Statement {
   reader.expectKeyword("INTO");
   const table = reader.name(NO_TABLE);
   if (reader.isSymbol("."))
-    throw validationError("FROM clause may only contain a single table name in data manipulation statements");
+    throw reader.error("FROM clause may only contain a single table name in data manipulation statements");
   if (reader.isName() && reader.isKeyword("VALUE", 1))
     throw reader.syntaxError("Unexpected token after expression");
   reader.expectKeyword("VALUE");
   const item = reader.value(0);
-  if (reader.isKeyword("RETURNING")) throw validationError("RETURNING is not supported in INSERT");
+  if (reader.isKeyword("RETURNING")) throw reader.error("RETURNING is not supported in INSERT");
   return { kind: "insert", table, item };
 }
 
@@ -141,11 +129,13 @@ function parseDelete(reader: StatementReader): Statement {
   reader.expectKeyword("FROM");
   const table = parseTable(reader);
   const where = parseOptionalWhere(reader);
+  const returning = reader.token;
   const returns = parseReturning(reader);
   if (returns !== "NONE" && returns !== "ALL_OLD") {
     const clause = RETURNING.find(([, value]) => value === returns)![0];
-    throw validationError(
+    throw reader.error(
       `Invalid returning clause: RETURNING ${clause} *. Only RETURNING ALL OLD * is allowed in DELETE statements.`,
+      returning,
     );
   }
   return { kind: "delete", table, where, returns };
@@ -161,9 +151,10 @@ function parseExists(reader: StatementReader): ExistsStatement {
 
 /** Parses the target of a write, which cannot be an index. */
 function parseTable(reader: StatementReader): string {
+  const source = reader.token;
   const [table, index] = parseSource(reader, NO_TABLE);
   if (index === undefined) return table!;
-  throw validationError("This operation is not supported on an index");
+  throw reader.error("This operation is not supported on an index", source);
 }
 
 function parseChanges(reader: StatementReader): UpdateStatement["actions"] {
@@ -198,7 +189,7 @@ function parseReturning(reader: StatementReader): Returns {
   const clause = `${which.text} ${when.text}`.toUpperCase();
   const found = RETURNING.find(([text]) => text === clause);
   if (found === undefined || !reader.takeSymbol("*")) {
-    throw reader.syntaxError("Expected ( MODIFIED | ALL ) ( NEW | OLD ) * in the returning clause");
+    throw reader.syntaxError("Expected ( MODIFIED | ALL ) ( NEW | OLD ) * in the returning clause", which);
   }
   return found[1];
 }

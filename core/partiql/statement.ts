@@ -1,10 +1,9 @@
 /**
- * Syntax trees of parsed statements. Conditions, paths and updates use the node types of `database/expressions`, so
+ * Syntax trees of parsed statements. Conditions, paths and updates use the node types of expressions, so
  * everything after parsing is shared. Values are kept in a list and referenced by position (`:0`, `:1`, …). One tree
  * serves every request with the same text, regardless of its parameters, and must not be modified.
  */
-import type { AttributeValue } from "../../core/items/attribute-value.js";
-import type { Returns } from "../commands/item-command.js";
+import type { AttributeValue } from "../items/attribute-value.js";
 import type { ActionNode, ConditionNode, PathNode, ValueNode } from "../expressions/syntax.js";
 
 /** A value as written in the statement, before parameters are substituted. */
@@ -15,6 +14,9 @@ export type ValueTemplate =
   | { readonly kind: "list"; readonly elements: readonly ValueTemplate[] }
   | { readonly kind: "map"; readonly entries: readonly (readonly [name: string, value: ValueTemplate])[] }
   | { readonly kind: "set"; readonly members: readonly ValueTemplate[] };
+
+/** A RETURNING clause, as the `ReturnValues` of other operations. */
+export type Returns = "NONE" | "ALL_OLD" | "UPDATED_OLD" | "ALL_NEW" | "UPDATED_NEW";
 
 export interface OrderTerm {
   readonly path: PathNode;
