@@ -56,7 +56,13 @@ const packageHomes = {
 };
 
 /** Code that must also load in a browser, and the packages that it may load. */
-const browserCode = ["^node/admin/api/", "^ring/replication-factor[.]ts$", "^client/dynamodb/"];
+const browserCode = [
+  "^node/admin/api/",
+  "^ring/replication-factor[.]ts$",
+  "^client/dynamodb/",
+  "^core/(expressions|partiql)/",
+  "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",
+];
 const browserPackages = ["zod", "lossless-json"].map((name) => `node_modules/${name}`);
 
 const inside = (...folders) => `^(${folders.join("|")})/`;

@@ -1,0 +1,112 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import type { TableDescription } from "../../../client/dynamodb/api.js";
+import { completionsAt, planOf, readStatement, tableIn } from "../../../client/dynamodb/statements.js";
+import { parseStatement } from "../../../core/partiql/parser.js";
+import type { ParsedStatement, SelectStatement } from "../../../core/partiql/statement.js";
+import { checkedSelect } from "../../../database/operations/statements/select.js";
+import { keyRangesOf } from "../../../database/partiql/key-ranges.js";
+import { errorResponse } from "../../../node/http/error-body.js";
+import type { CoveyError } from "../../../core/errors.js";
+import { SingleNode } from "../../support/single-node.js";
+import { createTable } from "../../support/tables.js";
+
+const node = new SingleNode();
+await createTable(node, "chat", "p:S s:N", { globalIndexes: ["by-user user:S - ALL"] });
+const table = (await node.run("DescribeTable", { TableName: "chat" }))["Table"] as TableDescription;
+const plan = (text: string): string => planOf(parseStatement(text).statement, table);
+
+describe("the plan of a statement", () => {
+  it.each([
+    ["SELECT * FROM chat WHERE p = 'a' AND s = 1", "get"],
+    ["SELECT * FROM chat WHERE s IN [?] AND 'a' = p", "get"],
+    ["SELECT * FROM chat WHERE p = 'a' AND s = 1 AND x = 2", "query"],
+    ["SELECT * FROM chat WHERE p IN ['a', 'b'] AND s = 1", "query"],
+    ["SELECT * FROM chat WHERE p = 'a' OR p = 'b' AND s > 1", "query"],
+    [`SELECT * FROM chat."by-user" WHERE user = 'a'`, "query"],
+    [`SELECT * FROM chat."by-user" WHERE p = 'a' AND s = 1`, "scan"],
+    ["SELECT * FROM chat WHERE p = 'a' OR s = 1", "scan"],
+    ["SELECT * FROM chat", "scan"],
+    ["DELETE FROM chat WHERE p = 'a' AND s = 1", "write"],
+  ])("%s is a %s", (text, expected) => {
+    expect(plan(text)).toBe(expected);
+  });
+
+  it("is a scan exactly when the server scans", () => {
+    const { condition } = fc.letrec<{ condition: string }>((tie) => ({
+      condition: fc.oneof(
+        { maxDepth: 3 },
+        fc.constantFrom(
+          "p = 'a'",
+          "'b' = p",
+          "p IN ['c', 'd']",
+          "p IN ['e', x]",
+          "p > 'a'",
+          "p = x",
+          "p.x = 'a'",
+          "s = 1",
+        ),
+        fc
+          .tuple(tie("condition"), fc.constantFrom("AND", "OR"), tie("condition"))
+          .map((all) => `(${all.join(" ")})`),
+        tie("condition").map((inner) => `(NOT ${inner})`),
+      ),
+    }));
+    const serverScans = (text: string): boolean => {
+      const { conditions } = checkedSelect(parseStatement(text) as ParsedStatement<SelectStatement>, []);
+      try {
+        return keyRangesOf(node.tables.usable("chat"), undefined, conditions) === undefined;
+      } catch (error) {
+        // Only the branches of a query can overlap.
+        expect((error as Error).message).toContain("Overlapping");
+        return false;
+      }
+    };
+    const statement = condition.map((where) => `SELECT * FROM chat WHERE ${where}`);
+    fc.assert(
+      fc.property(statement, (text) => (plan(text) === "scan") === serverScans(text)),
+      { numRuns: 500 },
+    );
+  });
+});
+
+describe("an error", () => {
+  const text = "SELECT *\nFROM chat WHERE p = 2 zz";
+
+  it("is found without a request", () => {
+    expect(readStatement(text)).toMatchObject({ span: { start: 31, end: 33 } });
+  });
+
+  it("has its position beside the message in the server's response", async () => {
+    const error = await node.run("ExecuteStatement", { Statement: text }).catch((thrown: unknown) => thrown);
+    expect(JSON.parse(errorResponse(error as CoveyError).body.toString())).toEqual({
+      __type: "com.amazon.coral.validate#ValidationException",
+      message: "Statement wasn't well formed, can't be processed: Unexpected token after expression",
+      position: { line: 2, column: 23, length: 2 },
+    });
+  });
+});
+
+describe("completion", () => {
+  it.each([
+    ["se|", ["SELECT"]],
+    ["SELECT * FROM |", ["chat", '"my-carts"', '"order"']],
+    ["UPDATE m|", ['"my-carts"']],
+    ['INSERT INTO "c|', ['"chat"']],
+    ["SELECT * FROM chat.|", ['"by-user"']],
+    ["SELECT u| FROM chat", ['"user"']],
+    ["SELECT * FROM chat WHERE be|", ['"be ""x"""', "BETWEEN", "begins_with"]],
+    ["SELECT * FROM chat WHERE m.|", []],
+    ["SELECT * FROM chat WHERE p = 'be|", []],
+    ["SELECT * FROM chat -- be|", []],
+  ])("at %s offers %j", (marked, expected) => {
+    const known = { tableNames: ["chat", "my-carts", "order"], table, attributes: ['be "x"'] };
+    const { candidates } = completionsAt(marked.replace("|", ""), marked.indexOf("|"), known);
+    expect(candidates.map(({ text }) => text)).toEqual(expected);
+  });
+
+  it("finds the table of an unfinished statement", () => {
+    const texts = ['select a, from "my-carts".i where', "UPDATE chat SET", "SELECT 'from x' FROM"];
+    expect(texts.map(tableIn)).toEqual(["my-carts", "chat", undefined]);
+  });
+});
