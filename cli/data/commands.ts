@@ -157,6 +157,7 @@ function add(parent: Command, usage: string, description: string, examples: read
       "--endpoint <url>",
       "DynamoDB endpoint (AWS_ENDPOINT_URL, or the profile's endpoint_url); default: the node on this machine",
     )
+    .option("--profile <name>", "AWS profile with the endpoint, region and credentials (AWS_PROFILE)")
     .option("--region <name>", "region to sign for (AWS_REGION, or the profile's); default: us-east-1");
   return withConnectionOptions(command)
     .optionsGroup("Options:")

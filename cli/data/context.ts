@@ -15,6 +15,7 @@ export interface DataContext extends Pick<CommandContext, "clock" | "httpAddress
 
 export interface DataOptions extends ConnectionOptions {
   readonly endpoint?: string;
+  readonly profile?: string;
   readonly region?: string;
   readonly output?: Format;
   readonly dynamodbJson?: true;

@@ -1,13 +1,14 @@
 /** `covey get`, `put`, `delete`, `query` and `scan`. */
 import { buffer } from "node:stream/consumers";
 import { isUtf8 } from "node:buffer";
-import type { ScanInput, ScanOutput, TableDescription } from "@aws-sdk/client-dynamodb";
+import type { Input, Item, Output, TableDescription } from "../../client/dynamodb/api.js";
+import { checkKey, keyCondition, keySchemaOf, parseKey } from "../../client/dynamodb/keys.js";
+import { parseItem, rowOf, type Row } from "../../client/dynamodb/values.js";
 import { CommandError } from "../command-context.js";
 import type { DataOptions } from "./context.js";
-import { checkKey, keyCondition, keySchemaOf, parseKey } from "./keys.js";
 import { printRow, printRows } from "./output.js";
 import { confirmOrStop, describeTable, type Session } from "./session.js";
-import { parseItem, rowOf, type Item, type Row } from "./values.js";
+import { parseSort } from "./sort-condition.js";
 
 export interface ReadOptions extends DataOptions {
   readonly index?: string;
@@ -18,7 +19,7 @@ export interface ReadOptions extends DataOptions {
   readonly attributes?: readonly string[];
 }
 
-type Page = Pick<ScanInput, "ExclusiveStartKey" | "Limit">;
+type Page = Pick<Input<"Scan">, "ExclusiveStartKey" | "Limit">;
 
 export async function get(
   session: Session,
@@ -27,7 +28,7 @@ export async function get(
   options: ReadOptions,
 ): Promise<void> {
   const table = await describeTable(session, name);
-  const { Item } = await session.db.getItem({
+  const { Item } = await session.api.call("GetItem", {
     TableName: name,
     Key: parseKey(keySchemaOf(table), key),
     ConsistentRead: true,
@@ -46,7 +47,7 @@ export async function put(
 ): Promise<void> {
   const item = parseItem(json ?? (await readInput(session)), options.dynamodbJson === true);
   checkKey(keySchemaOf(await describeTable(session, name)), item);
-  await session.db.putItem({ TableName: name, Item: item });
+  await session.api.call("PutItem", { TableName: name, Item: item });
 }
 
 export async function remove(
@@ -57,7 +58,11 @@ export async function remove(
 ): Promise<void> {
   const Key = parseKey(keySchemaOf(await describeTable(session, name)), key);
   await confirmOrStop(session, options, `Delete the item ${key.join(" ")} from table "${name}"?`);
-  const { Attributes } = await session.db.deleteItem({ TableName: name, Key, ReturnValues: "ALL_OLD" });
+  const { Attributes } = await session.api.call("DeleteItem", {
+    TableName: name,
+    Key,
+    ReturnValues: "ALL_OLD",
+  });
   if (Attributes === undefined) session.note(noItem(name, key).message);
 }
 
@@ -68,7 +73,8 @@ export async function query(
   options: ReadOptions,
 ): Promise<void> {
   const table = await describeTable(session, name);
-  const condition = keyCondition(keySchemaOf(table, options.index), partition, options.sort);
+  const sort = options.sort === undefined ? undefined : parseSort(options.sort);
+  const condition = keyCondition(keySchemaOf(table, options.index), partition, sort);
   const read = readParameters(name, options);
   const input = {
     ...read,
@@ -76,19 +82,19 @@ export async function query(
     ExpressionAttributeNames: { ...read.ExpressionAttributeNames, ...condition.ExpressionAttributeNames },
     ScanIndexForward: !options.reverse,
   };
-  await printItems(session, table, options, (page) => session.db.query({ ...input, ...page }));
+  await printItems(session, table, options, (page) => session.api.call("Query", { ...input, ...page }));
 }
 
 export async function scan(session: Session, name: string, options: ReadOptions): Promise<void> {
   const table = await describeTable(session, name);
   await printItems(session, table, options, (page) =>
-    session.db.scan({ ...readParameters(name, options), ...page }),
+    session.api.call("Scan", { ...readParameters(name, options), ...page }),
   );
 }
 
 /** Yields the pages of a query or scan, up to `limit` items in total. */
 export async function* pagesOf(
-  read: (page: Page) => Promise<ScanOutput>,
+  read: (page: Page) => Promise<Output<"Scan">>,
   limit?: number,
 ): AsyncIterable<Item[]> {
   let start: Item | undefined;
@@ -104,13 +110,13 @@ export async function* pagesOf(
 /** Returns the parameters that make a read return only these top-level attributes. */
 export function projection(
   attributes: readonly string[] | undefined,
-): Pick<ScanInput, "ProjectionExpression" | "ExpressionAttributeNames"> {
+): Pick<Input<"Scan">, "ProjectionExpression" | "ExpressionAttributeNames"> {
   if (attributes === undefined) return {};
   const names = Object.fromEntries(attributes.map((name, i) => [`#a${i}`, name]));
   return { ProjectionExpression: Object.keys(names).join(", "), ExpressionAttributeNames: names };
 }
 
-function readParameters(name: string, { index, consistent, attributes }: ReadOptions): ScanInput {
+function readParameters(name: string, { index, consistent, attributes }: ReadOptions): Input<"Scan"> {
   return { TableName: name, IndexName: index, ConsistentRead: consistent, ...projection(attributes) };
 }
 
@@ -118,7 +124,7 @@ async function printItems(
   session: Session,
   table: TableDescription,
   options: ReadOptions,
-  read: (page: Page) => Promise<ScanOutput>,
+  read: (page: Page) => Promise<Output<"Scan">>,
 ): Promise<void> {
   async function* rows(): AsyncIterable<Row[]> {
     for await (const items of pagesOf(read, options.limit))

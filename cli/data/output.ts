@@ -1,10 +1,9 @@
 /** Prints rows as a table, JSON, JSON lines or CSV, one page at a time. */
 import { stringify as toCsv } from "csv-stringify/sync";
-import { stringify } from "lossless-json";
+import { toJson as stringify, type Row } from "../../client/dynamodb/values.js";
 import { CommandError } from "../command-context.js";
 import { table } from "../format.js";
 import type { DataContext, Format } from "./context.js";
-import type { Row } from "./values.js";
 
 const CELL_LENGTH_MAX = 60;
 /** Characters that a terminal would act on, including those that reverse the direction of text. */
@@ -119,5 +118,5 @@ function cellsOf(row: Row, columns: readonly string[]): string[] {
 
 function toJson(value: unknown, indent?: number): string {
   // JSON escapes only the ASCII control characters. The line breaks that remain are indentation.
-  return stringify(value, undefined, indent)!.split("\n").map(escapeControls).join("\n");
+  return stringify(value, indent).split("\n").map(escapeControls).join("\n");
 }

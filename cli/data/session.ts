@@ -1,24 +1,29 @@
-/** Connects the AWS SDK to an endpoint, and turns its errors into one line each. */
-import { DynamoDB, DynamoDBServiceException, type TableDescription } from "@aws-sdk/client-dynamodb";
+/** Finds the endpoint, region and credentials as the AWS CLI does, and turns errors into one line each. */
+import http from "node:http";
+import https from "node:https";
+import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
+import { ApiError, hasCode, type DynamoApi, type TableDescription } from "../../client/dynamodb/api.js";
+import { InputError } from "../../client/dynamodb/values.js";
 import { TLS_SETTINGS } from "../../core/connections/tls-settings.js";
-import { CommandError, EXIT_TIMEOUT } from "../command-context.js";
+import type { Credentials } from "../../core/signature.js";
+import { CommandError, EXIT_FAILED, EXIT_TIMEOUT } from "../command-context.js";
 import { Connection, LOOPBACK } from "../connection.js";
 import type { DataContext, DataOptions } from "./context.js";
+import { HttpApi, NOT_CONNECTED, UncertainWrite, UNTRUSTED, type Patience } from "./http-api.js";
 import { escapeControls } from "./output.js";
 
 const PLACEHOLDER = { accessKeyId: "covey", secretAccessKey: "covey" };
-const TIMEOUTS = { connectionTimeout: 5_000, socketTimeout: 60_000 };
-/** Socket errors that occur before a request is sent. */
-const NOT_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|EHOSTUNREACH|ENETUNREACH)$/;
-const UNCERTAIN = "a write may or may not have been applied";
-
-type Key = typeof PLACEHOLDER;
 
 export interface Session extends DataContext {
-  readonly db: DynamoDB;
+  /** The URL that requests go to. */
+  readonly endpoint: string;
+  /** Makes three attempts at each call. */
+  readonly api: DynamoApi;
+  /** Returns an API for long work, whose calls outlast the restart of a node. */
+  readonly patientApi: (patience: Patience) => DynamoApi;
 }
 
-/** Runs `work` with a client, and closes the client. Rejects with CommandError if a request fails. */
+/** Runs `work` with a session, and closes its connections. Rejects with the result of `explain`. */
 export async function withSession(
   options: DataOptions,
   context: DataContext,
@@ -26,51 +31,63 @@ export async function withSession(
 ): Promise<void> {
   // The SDK is bundled, so its notice about the Node.js versions that later releases need does not concern the user.
   process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
-  // This client sends nothing. It only reads the AWS environment variables and configuration files.
-  const { config } = new DynamoDB({});
+  // Some parts of the SDK take the profile only from the environment.
+  if (options.profile !== undefined) process.env["AWS_PROFILE"] = options.profile;
+  // This client sends nothing. It only reads the AWS environment variables and configuration files. Its logger drops the
+  // warning that a profile overrides AWS_ACCESS_KEY_ID.
+  const drop = (): void => undefined;
+  const { config } = new DynamoDBClient({ logger: { debug: drop, info: drop, warn: drop, error: drop } });
   const configured = async (): Promise<string | undefined> =>
     await config.serviceConfiguredEndpoint?.().catch((error: Error) => {
       throw new CommandError(error.message);
     });
-  // Always pass an endpoint. Without one, the SDK would go to AWS.
   const address = options.endpoint ?? (await configured()) ?? context.httpAddress;
-  const url = address.includes("://") ? address : `http://${address}`;
-  if (!/^https?:/.test(url) || !URL.canParse(url))
+  const given = address.includes("://") ? address : `http://${address}`;
+  if (!/^https?:/.test(given) || !URL.canParse(given))
     throw new CommandError(`the endpoint "${address}" is not a URL such as http://127.0.0.1:8000`);
   // Asking for an EC2 instance's credentials takes seconds on any other machine.
-  if (LOOPBACK.test(new URL(url).host)) process.env["AWS_EC2_METADATA_DISABLED"] ??= "true";
+  if (LOOPBACK.test(new URL(given).host)) process.env["AWS_EC2_METADATA_DISABLED"] ??= "true";
 
   const connection = Connection.of(options);
   const { ca, serverName, credentials } = await connection.settings();
   const endpoint = await connection.originOf(address).catch((error: Error) => {
     throw new CommandError(`cannot reach ${address}: ${error.message}`);
   });
-  const db = new DynamoDB({
-    endpoint,
+  // A flag wins over credentials in the environment.
+  const prefersProfile = options.profile !== undefined && options.clusterSecretFile === undefined;
+  const url = new URL(endpoint);
+  const trust = { ...TLS_SETTINGS, ca, ...(serverName !== undefined && { servername: serverName }) };
+  const target = {
+    url,
+    clock: context.clock,
     region: options.region ?? (await config.region().catch(() => "us-east-1")),
-    credentials: (credentials as Key | undefined) ?? (() => config.credentials().catch(placeholder)),
-    requestHandler: {
-      ...TIMEOUTS,
-      httpsAgent: { ...TLS_SETTINGS, ca, ...(serverName !== undefined && { servername: serverName }) },
-    },
-  });
+    credentials:
+      credentials === undefined || prefersProfile
+        ? await awsCredentials(() => config.credentials())
+        : async () => (await connection.settings()).credentials!,
+    agent:
+      url.protocol === "https:"
+        ? new https.Agent({ keepAlive: true, ...trust })
+        : new http.Agent({ keepAlive: true }),
+  };
+  const patientApi = (patience: Patience): DynamoApi => new HttpApi(target, patience);
   try {
-    await work({ ...context, db });
+    await work({ ...context, endpoint, api: new HttpApi(target), patientApi });
   } catch (error) {
     throw explain(error, endpoint);
   } finally {
-    db.destroy();
+    target.agent.destroy();
   }
 }
 
 /** Rejects with CommandError if there is no such table. */
-export async function describeTable({ db }: Session, name: string): Promise<TableDescription> {
+export async function describeTable({ api }: Session, name: string): Promise<TableDescription> {
   try {
-    const { Table } = await db.describeTable({ TableName: name });
+    const { Table } = await api.call("DescribeTable", { TableName: name });
     if (Table === undefined) throw new CommandError("the endpoint does not serve the DynamoDB API");
     return Table;
   } catch (error) {
-    if ((error as Error).name !== "ResourceNotFoundException") throw error;
+    if (!hasCode(error, "ResourceNotFoundException")) throw error;
     throw new CommandError(`there is no table "${name}"; "covey table list" shows the tables`);
   }
 }
@@ -80,39 +97,48 @@ export async function confirmOrStop(session: Session, { yes }: DataOptions, ques
   if (!yes && !(await session.confirm(question))) throw new CommandError("canceled; nothing was changed");
 }
 
-/** Falls back to placeholder credentials if none are configured. Credentials that are broken stay an error. */
-function placeholder(error: Error): Key {
-  const profile = process.env["AWS_PROFILE"];
-  if (!profile && error.message.includes("from any providers")) return PLACEHOLDER;
-  throw new CommandError(
-    `cannot load AWS credentials${profile ? ` of profile "${profile}"` : ""}: ${error.message}`,
-  );
+/** Returns a CommandError for bad input or a failed request, and any other error unchanged. */
+export function explain(error: unknown, endpoint: string): unknown {
+  if (error instanceof InputError) return new CommandError(escapeControls(error.message));
+  if (!(error instanceof ApiError)) return error;
+  const doubt = error instanceof UncertainWrite ? "; a write may or may not have been applied" : "";
+  const exitCode = error.code === "Timeout" ? EXIT_TIMEOUT : EXIT_FAILED;
+  return new CommandError(escapeControls(describe(error, endpoint)) + doubt, exitCode);
 }
 
-/** Returns a CommandError for a failed request, and any other error unchanged. */
-function explain(error: unknown, endpoint: string): unknown {
-  if (!(error instanceof Error && "$metadata" in error)) return error;
-  const { name, code = "" } = error as NodeJS.ErrnoException;
-  const message = escapeControls(error.message.split("\n")[0]!.replace(/\.$/, "") || code);
-  if (error instanceof DynamoDBServiceException) {
-    if ((error.$metadata.httpStatusCode ?? 0) >= 500)
-      return new CommandError(`${name}: ${message}; ${UNCERTAIN}`);
-    if (name === "Unknown")
-      return new CommandError(
-        `${endpoint} is not a DynamoDB endpoint (HTTP ${error.$metadata.httpStatusCode}); check the port`,
-      );
-    const isUnknown = /^(UnrecognizedClient|InvalidSignature)/.test(name);
-    const remedy = isUnknown ? "; check AWS_PROFILE or AWS_ACCESS_KEY_ID, or pass --cluster-secret-file" : "";
-    return new CommandError(`${escapeControls(name)}: ${message}${remedy}`);
-  }
+function describe({ code, status, message: full }: ApiError, endpoint: string): string {
+  const message = full.split("\n")[0]!.replace(/\.$/, "") || code;
+  if (code === "Unknown")
+    return status >= 500
+      ? `${endpoint} answered with HTTP ${status}`
+      : `${endpoint} is not a DynamoDB endpoint (HTTP ${status}); check the port`;
+  if (/^(UnrecognizedClient|InvalidSignature)/.test(code))
+    return `${code}: ${message}; check --profile or AWS_ACCESS_KEY_ID, or pass --cluster-secret-file`;
+  if (status !== 0) return `${code}: ${message}`;
   if (NOT_CONNECTED.test(code))
-    return new CommandError(`cannot reach ${endpoint} (${code}); start "covey dev", or pass --endpoint`);
-  if (code === "EPROTO")
-    return new CommandError(`cannot start TLS with ${endpoint}; if the port has none, use http://`);
-  if (/CERT|UNABLE_TO_VERIFY/.test(code))
-    return new CommandError(
-      `cannot trust ${endpoint} (${message}); pass the output of "covey ca" as --ca-file`,
+    return `cannot reach ${endpoint} (${code}); start "covey dev", or pass --endpoint`;
+  if (code === "EPROTO") return `cannot start TLS with ${endpoint}; if the port has none, use http://`;
+  if (UNTRUSTED.test(code))
+    return `cannot trust ${endpoint} (${message}); pass the output of "covey ca" as --ca-file`;
+  return `no valid response from ${endpoint} (${message})`;
+}
+
+/**
+ * Returns the AWS credential chain, which renews credentials before they expire, or placeholders if it has none.
+ * Credentials that are broken stay an error.
+ */
+async function awsCredentials(chain: () => Promise<Credentials>): Promise<() => Promise<Credentials>> {
+  const profile = process.env["AWS_PROFILE"];
+  const refuse = ({ message }: Error): never => {
+    throw new CommandError(
+      `cannot load AWS credentials${profile ? ` of profile "${profile}"` : ""}: ${message}`,
     );
-  const exitCode = name === "TimeoutError" && code !== "ECONNRESET" ? EXIT_TIMEOUT : undefined;
-  return new CommandError(`no valid reply from ${endpoint} (${message}); ${UNCERTAIN}`, exitCode);
+  };
+  try {
+    await chain();
+    return () => chain().catch(refuse);
+  } catch (error) {
+    if (profile || !(error as Error).message.includes("from any providers")) refuse(error as Error);
+    return () => Promise.resolve(PLACEHOLDER);
+  }
 }

@@ -1,23 +1,25 @@
 /** `covey table …`. Commands that change a table return when the change is complete. */
 import { setTimeout as sleep } from "node:timers/promises";
-import {
-  paginateListTables,
-  type AttributeDefinition,
-  type GlobalSecondaryIndex,
-  type KeySchemaElement,
-  type StreamViewType,
-  type TableDescription,
-  type UpdateTableInput,
-  type WriteRequest,
+import type {
+  AttributeDefinition,
+  GlobalSecondaryIndex,
+  KeySchemaElement,
+  StreamViewType,
 } from "@aws-sdk/client-dynamodb";
+import { hasCode, type Input, type Item, type TableDescription } from "../../client/dynamodb/api.js";
+import {
+  formatKeySchema,
+  keySchemaOf,
+  parseKeyAttributes,
+  type KeyAttribute,
+} from "../../client/dynamodb/keys.js";
+import type { Row } from "../../client/dynamodb/values.js";
 import { CommandError, EXIT_TIMEOUT } from "../command-context.js";
 import { counted, formatBytes } from "../format.js";
 import type { DataOptions } from "./context.js";
 import { pagesOf, projection } from "./items.js";
-import { formatKeySchema, keySchemaOf, parseKeyAttributes, type KeyAttribute } from "./keys.js";
 import { printRow, printRows } from "./output.js";
 import { confirmOrStop, describeTable, type Session } from "./session.js";
-import type { Item, Row } from "./values.js";
 
 /** The most items that BatchWriteItem takes. */
 const BATCH_ITEMS = 25;
@@ -45,8 +47,12 @@ interface Index {
 
 export async function list(session: Session, { output }: DataOptions): Promise<void> {
   const rows: Row[] = [];
-  for await (const { TableNames = [] } of paginateListTables({ client: session.db }, {}))
-    rows.push(...TableNames.map((name) => ({ name })));
+  let start: string | undefined;
+  do {
+    const page = await session.api.call("ListTables", { ExclusiveStartTableName: start });
+    rows.push(...(page.TableNames ?? []).map((name) => ({ name })));
+    start = page.LastEvaluatedTableName;
+  } while (start !== undefined);
   await printRows(session, [rows], { output, columns: ["name"] });
 }
 
@@ -54,7 +60,7 @@ export async function create(session: Session, name: string, options: TableOptio
   const key = parseKeyAttributes(options.key!);
   const [globals, locals] = [options.index?.map(parseIndex), options.localIndex?.map(parseIndex)];
   const indexes = [...(globals ?? []), ...(locals ?? [])];
-  await session.db.createTable({
+  await session.api.call("CreateTable", {
     TableName: name,
     BillingMode: "PAY_PER_REQUEST",
     KeySchema: keyElements(key),
@@ -71,7 +77,7 @@ export async function create(session: Session, name: string, options: TableOptio
 
 export async function describe(session: Session, name: string, options: DataOptions): Promise<void> {
   const table = await describeTable(session, name);
-  const { TimeToLiveDescription } = await session.db.describeTimeToLive({ TableName: name });
+  const { TimeToLiveDescription } = await session.api.call("DescribeTimeToLive", { TableName: name });
   const output = options.output ?? (session.stdout().isTTY ? "table" : "jsonl");
   if (output.startsWith("json"))
     return await printRow(session, { ...table, TimeToLiveDescription }, { output });
@@ -108,7 +114,7 @@ export async function update(session: Session, name: string, options: TableOptio
     ? { ProvisionedThroughput: { ReadCapacityUnits, WriteCapacityUnits } }
     : {};
 
-  const changes: [done: string, input: Partial<UpdateTableInput>][] = [];
+  const changes: [done: string, input: Partial<Input<"UpdateTable">>][] = [];
   for (const IndexName of removeIndex)
     changes.push([
       `removed index "${IndexName}"`,
@@ -136,13 +142,14 @@ export async function update(session: Session, name: string, options: TableOptio
   if (losses.length > 0)
     await confirmOrStop(session, options, `For table "${name}", ${losses.join(" and ")}?`);
   for (const [done, input] of changes) {
-    await session.db.updateTable({ ...input, TableName: name });
+    await session.api.call("UpdateTable", { ...input, TableName: name });
     await untilActive(session, name, options);
     session.note(done);
   }
   if (ttl === undefined) return;
   const attribute =
-    ttl || (await session.db.describeTimeToLive({ TableName: name })).TimeToLiveDescription?.AttributeName;
+    ttl ||
+    (await session.api.call("DescribeTimeToLive", { TableName: name })).TimeToLiveDescription?.AttributeName;
   if (attribute !== undefined) await setTtl(session, name, attribute, ttl !== false);
   session.note(ttl ? `items now expire at the time in "${ttl}"` : "items do not expire");
 }
@@ -154,7 +161,7 @@ export async function empty(session: Session, name: string, options: TableOption
   const keyNames = keySchemaOf(table).attributes.map((attribute) => attribute.name);
   const input = { TableName: name, ConsistentRead: true, ...projection(keyNames) };
   let count = 0;
-  for await (const keys of pagesOf((page) => session.db.scan({ ...input, ...page }))) {
+  for await (const keys of pagesOf((page) => session.api.call("Scan", { ...input, ...page }))) {
     count += keys.length;
     const deleteRest = async (): Promise<void> => {
       while (keys.length > 0) await deleteBatch(session, name, keys.splice(-BATCH_ITEMS), options);
@@ -168,11 +175,11 @@ export async function empty(session: Session, name: string, options: TableOption
 export async function remove(session: Session, name: string, options: TableOptions): Promise<void> {
   const { TableId } = await unprotectedTable(session, name);
   await confirmOrStop(session, options, `Delete table "${name}" and all its items?`);
-  await session.db.deleteTable({ TableName: name });
+  await session.api.call("DeleteTable", { TableName: name });
   await until(session, options, `table "${name}" to be deleted`, () =>
-    session.db.describeTable({ TableName: name }).then(
+    session.api.call("DescribeTable", { TableName: name }).then(
       ({ Table }) => Table?.TableId !== TableId,
-      (error: Error) => error.name === "ResourceNotFoundException" || Promise.reject(error),
+      (error: Error) => hasCode(error, "ResourceNotFoundException") || Promise.reject(error),
     ),
   );
   session.note(`deleted table "${name}"`);
@@ -192,11 +199,11 @@ async function deleteBatch(
   keys: readonly Item[],
   options: TableOptions,
 ): Promise<void> {
-  let RequestItems: Record<string, WriteRequest[]> = {
+  let RequestItems: NonNullable<Input<"BatchWriteItem">["RequestItems"]> = {
     [name]: keys.map((Key) => ({ DeleteRequest: { Key } })),
   };
   await until(session, options, `table "${name}" to accept more deletes`, async () => {
-    RequestItems = (await session.db.batchWriteItem({ RequestItems })).UnprocessedItems ?? {};
+    RequestItems = (await session.api.call("BatchWriteItem", { RequestItems })).UnprocessedItems ?? {};
     return Object.keys(RequestItems).length === 0;
   });
 }
@@ -230,12 +237,12 @@ async function until(
 }
 
 async function setTtl(
-  { db }: Session,
+  { api }: Session,
   TableName: string,
   AttributeName: string,
   Enabled: boolean,
 ): Promise<void> {
-  await db.updateTimeToLive({ TableName, TimeToLiveSpecification: { AttributeName, Enabled } });
+  await api.call("UpdateTimeToLive", { TableName, TimeToLiveSpecification: { AttributeName, Enabled } });
 }
 
 function parseIndex(text: string): Index {
@@ -260,7 +267,7 @@ function definitions(attributes: readonly KeyAttribute[]): AttributeDefinition[]
   return [...types].map(([AttributeName, AttributeType]) => ({ AttributeName, AttributeType }));
 }
 
-function streamInput(view: string): Pick<UpdateTableInput, "StreamSpecification"> {
+function streamInput(view: string): Pick<Input<"UpdateTable">, "StreamSpecification"> {
   if (view === "off") return { StreamSpecification: { StreamEnabled: false } };
   const StreamViewType = view.toUpperCase().replaceAll("-", "_") as StreamViewType;
   return { StreamSpecification: { StreamEnabled: true, StreamViewType } };

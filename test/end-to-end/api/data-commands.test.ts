@@ -197,10 +197,10 @@ it("says what is wrong with an endpoint of the wrong kind", async () => {
   );
 });
 
-it("fails rather than print an item without an attribute that the SDK has lost", async () => {
+it("keeps an attribute named __proto__", async () => {
   await covey("table create odd --key id:N");
   await covey(`put odd '{"id": 1, "__proto__": 2, "m": {"__proto__": 3}}'`);
-  await expect(covey("scan odd")).rejects.toThrow('cannot read an attribute named "__proto__"');
+  expect(await covey("scan odd")).toContain('"__proto__":2');
   expect(await covey("scan odd --attributes m")).toBe('{"m":{"__proto__":3}}\n');
 });
 
@@ -221,12 +221,13 @@ describe("the bundled program", () => {
   function listTables(
     variables: NodeJS.ProcessEnv,
     awsConfig = "",
+    flags: readonly string[] = [],
   ): { status: number | null; stderr: string } {
     const HOME = mkdtempSync(join(tmpdir(), "covey-data-"));
     onTestFinished(() => rmSync(HOME, { recursive: true }));
     const env = { HOME, AWS_CONFIG_FILE: join(HOME, "config"), ...variables };
     writeFileSync(env.AWS_CONFIG_FILE, awsConfig);
-    const { status, stderr } = spawnSync(process.execPath, [MAIN, "table", "list"], {
+    const { status, stderr } = spawnSync(process.execPath, [MAIN, "table", "list", ...flags], {
       env,
       encoding: "utf8",
     });
@@ -242,6 +243,13 @@ describe("the bundled program", () => {
     const config = `[profile p]\nendpoint_url = ${db.endpoint}\ncredential_process = echo '${key}'\n`;
     expect(listTables({ AWS_PROFILE: "p" }, config)).toEqual({ status: 0, stderr: "" });
     expect(listTables({ AWS_PROFILE: "q" }, config).stderr).toMatch(/^covey: .*profile "q".*\n$/);
+  });
+
+  it("prefers --profile to the environment", () => {
+    const config = `[profile p]\nendpoint_url = ${db.endpoint}\naws_access_key_id = a\naws_secret_access_key = b\n`;
+    const variables = { AWS_PROFILE: "other", AWS_ACCESS_KEY_ID: "c", AWS_SECRET_ACCESS_KEY: "d" };
+    expect(listTables(variables, config, ["--profile", "p"])).toEqual({ status: 0, stderr: "" });
+    expect(listTables(variables, config, ["--profile", "q"]).stderr).toMatch(/^covey: .*profile "q".*\n$/);
   });
 
   it("does not go to AWS when only a region and credentials are set", () => {

@@ -1,0 +1,140 @@
+/**
+ * `DynamoApi` over HTTP. It sends the JSON itself, because the AWS SDK's serializer is slow and drops an attribute named
+ * `__proto__`.
+ */
+import { randomUUID } from "node:crypto";
+import http from "node:http";
+import https from "node:https";
+import {
+  ApiError,
+  parseResponse,
+  requestHeaders,
+  type DynamoApi,
+  type Input,
+  type OperationName,
+  type Output,
+} from "../../client/dynamodb/api.js";
+import type { Clock } from "../../core/clock.js";
+import { pause } from "../../core/pause.js";
+import { signRequest, type Credentials } from "../../core/signature.js";
+
+const CONNECT_TIMEOUT_MS = 5_000;
+const RESPONSE_TIMEOUT_MS = 60_000;
+const ATTEMPTS_MIN = 3;
+const PAUSE_MS_MAX = 2_000;
+const READS = /^((Batch|Transact)?Get|Query|Scan|List|Describe)/;
+/** Socket errors that occur before a request is sent. */
+export const NOT_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|EHOSTUNREACH|ENETUNREACH|ConnectTimeout)$/;
+export const UNTRUSTED = /CERT|UNABLE_TO_VERIFY/;
+
+export interface Endpoint {
+  readonly url: URL;
+  readonly region: string;
+  readonly credentials: () => Promise<Credentials>;
+  readonly agent: http.Agent;
+  readonly clock: Clock;
+}
+
+/** How long a call keeps trying. Without it, a call makes three attempts, as the AWS SDK does. */
+export interface Patience {
+  /** At most five minutes, because Covey recognizes a repeated write only for ten. */
+  readonly forMs: number;
+  /** Called before each attempt after the third. */
+  readonly onRetry: (error: ApiError) => void;
+}
+
+/** The last error of a call that may have changed something. */
+export class UncertainWrite extends ApiError {}
+
+export class HttpApi implements DynamoApi {
+  readonly #endpoint: Endpoint;
+  readonly #patience: Patience | undefined;
+
+  constructor(endpoint: Endpoint, patience?: Patience) {
+    this.#endpoint = endpoint;
+    this.#patience = patience;
+  }
+
+  async call<Name extends OperationName>(
+    name: Name,
+    input: Input<Name>,
+    signal?: AbortSignal,
+  ): Promise<Output<Name>> {
+    const { clock } = this.#endpoint;
+    const callId = randomUUID();
+    const hasToken = name === "TransactWriteItems" || name === "ExecuteTransaction";
+    const body = Buffer.from(
+      JSON.stringify(hasToken ? { ClientRequestToken: callId, ...(input as object) } : input),
+    );
+    const deadlineMs = clock.monotonicMs() + (this.#patience?.forMs ?? 0);
+    let isUncertain = false;
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.#send<Name>(requestHeaders(name, callId, attempt), body, signal);
+      } catch (error) {
+        signal?.throwIfAborted();
+        if (!(error instanceof ApiError)) throw error;
+        isUncertain ||= !READS.test(name) && mayHaveRun(error);
+        const isLast = attempt >= ATTEMPTS_MIN && clock.monotonicMs() >= deadlineMs;
+        if (isLast || !error.isTransient)
+          // A later attempt that was refused says nothing about an earlier one.
+          throw isUncertain ? new UncertainWrite(error.code, error.message, error) : error;
+        if (attempt >= ATTEMPTS_MIN) this.#patience?.onRetry(error);
+        await pause(clock, Math.min(25 * 2 ** attempt, PAUSE_MS_MAX) * (0.5 + Math.random() / 2), signal);
+      }
+    }
+  }
+
+  async #send<Name extends OperationName>(
+    unsigned: Record<string, string>,
+    body: Buffer,
+    signal: AbortSignal | undefined,
+  ): Promise<Output<Name>> {
+    const { region, agent, clock } = this.#endpoint;
+    const url = unsigned["x-amz-target"]!.startsWith("DynamoDBStreams")
+      ? streamsUrl(this.#endpoint.url)
+      : this.#endpoint.url;
+    const credentials = await this.#endpoint.credentials();
+    const headers = signRequest(
+      { method: "POST", path: url.pathname + url.search, headers: { ...unsigned, host: url.host }, body },
+      { credentials, region, service: "dynamodb", nowMs: clock.wallMs() },
+    );
+    signal?.throwIfAborted();
+    const { response, text } = await post(url, { headers, agent, ...(signal && { signal }) }, body);
+    const get = (name: string): string | undefined => response.headers[name.toLowerCase()]?.toString();
+    return parseResponse<Name>(response.statusCode!, { get }, text);
+  }
+}
+
+function post(
+  url: URL,
+  options: http.RequestOptions,
+  body: Buffer,
+): Promise<{ response: http.IncomingMessage; text: string }> {
+  return new Promise((resolve, reject) => {
+    const fail = ({ code = "NetworkError", message }: NodeJS.ErrnoException): void =>
+      reject(new ApiError(code, message));
+    const send = url.protocol === "https:" ? https.request : http.request;
+    const request = send(url, { ...options, method: "POST", timeout: CONNECT_TIMEOUT_MS }, (response) => {
+      const chunks: Buffer[] = [];
+      response.on("data", (chunk: Buffer) => chunks.push(chunk)).on("error", fail);
+      response.on("end", () => resolve({ response, text: Buffer.concat(chunks).toString() }));
+    });
+    // This timeout replaces the first one when the socket has connected.
+    request.setTimeout(RESPONSE_TIMEOUT_MS, () => {
+      reject(new ApiError(request.socket?.connecting ? "ConnectTimeout" : "Timeout", "timed out"));
+      request.destroy();
+    });
+    request.on("error", fail).end(body);
+  });
+}
+
+/** AWS serves the Streams API on a host of its own. */
+function streamsUrl(url: URL): URL {
+  return new URL(url.href.replace(/^https:\/\/(dynamodb\.[\w-]+\.amazonaws\.com)/, "https://streams.$1"));
+}
+
+function mayHaveRun({ status, code }: ApiError): boolean {
+  if (status === 0) return !NOT_CONNECTED.test(code) && !UNTRUSTED.test(code) && code !== "EPROTO";
+  return status >= 500 && code !== "ServiceUnavailable";
+}
