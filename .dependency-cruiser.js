@@ -16,6 +16,8 @@ const below = {
   client: ["core", "proto"],
   sinks: ["core", "client"],
   cli: ["core", "proto", "storage", "access", "node", "client", "sinks"],
+  // Only their browser code, as listed below.
+  console: ["node", "client", "cli"],
 };
 
 /** Folders below `node` that are given a clock and randomness. */
@@ -52,7 +54,7 @@ const packageHomes = {
   pino: ["node"],
   commander: ["cli"],
   "@aws-sdk/client-dynamodb": ["cli/data", "client/dynamodb"],
-  aws4fetch: ["sinks"],
+  aws4fetch: ["console/api", "sinks"],
 };
 
 /** Code that must also load in a browser, and the packages that it may load. */
@@ -62,6 +64,7 @@ const browserCode = [
   "^client/dynamodb/",
   "^core/(expressions|partiql)/",
   "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",
+  "^cli/format[.]ts$",
 ];
 const browserPackages = ["zod", "lossless-json"].map((name) => `node_modules/${name}`);
 
@@ -106,6 +109,12 @@ export default {
       severity: "error",
       from: { path: browserCode },
       to: { path: inside("node_modules/@aws-sdk"), dependencyTypesNot: ["type-only"] },
+    },
+    {
+      name: "the-console-imports-only-browser-code",
+      severity: "error",
+      from: { path: inside("console") },
+      to: { pathNot: [...browserCode, inside("console", "node_modules")] },
     },
     {
       name: "clock-and-randomness-are-injected",

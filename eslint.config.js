@@ -88,6 +88,19 @@ export default tseslint.config(
     rules: { "no-restricted-globals": ["error", "Buffer", "process", "global", "setImmediate"] },
   },
   {
+    // Items, names and errors are untrusted, so the console shows them only as text.
+    files: ["console/**/*.{ts,tsx}"],
+    rules: {
+      "no-restricted-syntax": [
+        "error",
+        {
+          selector: "[name=/^(dangerouslySetInnerHTML|innerHTML|outerHTML|insertAdjacentHTML)$/]",
+          message: "Render text, never markup.",
+        },
+      ],
+    },
+  },
+  {
     files: ["test/**/*.ts"],
     // These spread ports and retries across processes, which must not share a seed.
     ignores: ["test/support/free-placement.ts", "test/chaos/load/clients.ts"],

@@ -1,7 +1,8 @@
 /** `covey drain` prepares a node to stop, and `covey undrain` reverses that. */
-import { AdminClient, DEFAULT_TIMEOUT_MS } from "./admin/admin-client.js";
+import { DEFAULT_TIMEOUT_MS } from "../node/admin/api/responses.js";
+import { AdminClient } from "./admin/admin-client.js";
 import { Connection, type ConnectionOptions } from "./connection.js";
-import { formatDuration } from "./duration.js";
+import { formatDuration } from "./format.js";
 import { CommandError, EXIT_TIMEOUT, type CommandContext } from "./command-context.js";
 import { pause } from "../core/pause.js";
 

@@ -22,10 +22,3 @@ export function durationOption(
   });
   return defaultMs === undefined ? option : option.default(defaultMs, formatQuantity(DURATION, defaultMs));
 }
-
-/** Formats a duration for display, rounded to a single unit. */
-export function formatDuration(ms: number): string {
-  if (ms < 1_000) return `${Math.round(ms)} ms`;
-  if (ms < 120_000) return `${Math.round(ms / 1_000)} s`;
-  return ms < 7_200_000 ? `${Math.round(ms / 60_000)} min` : `${Math.round(ms / 3_600_000)} h`;
-}

@@ -1,3 +1,4 @@
+/** Formats figures for people. The console uses this file too. */
 const UNITS = ["B", "kB", "MB", "GB", "TB"];
 
 export function formatBytes(bytes: number): string {
@@ -5,6 +6,13 @@ export function formatBytes(bytes: number): string {
   let unit = 0;
   for (; value >= 1_000 && unit < UNITS.length - 1; unit++) value /= 1_000;
   return `${value < 10 && unit > 0 ? value.toFixed(1) : Math.round(value)} ${UNITS[unit]}`;
+}
+
+/** Formats a duration for display, rounded to a single unit. */
+export function formatDuration(ms: number): string {
+  if (ms < 1_000) return `${Math.round(ms)} ms`;
+  if (ms < 120_000) return `${Math.round(ms / 1_000)} s`;
+  return ms < 7_200_000 ? `${Math.round(ms / 60_000)} min` : `${Math.round(ms / 3_600_000)} h`;
 }
 
 /** Returns, for example, "1 partition" or "2 partitions". */

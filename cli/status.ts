@@ -2,8 +2,7 @@
 import { FailoverClient } from "./admin/failover-client.js";
 import type { RouteOutput } from "../node/admin/api/routes.js";
 import { Connection, type ConnectionOptions } from "./connection.js";
-import { formatDuration } from "./duration.js";
-import { counted, formatBytes, table } from "./format.js";
+import { counted, formatBytes, formatDuration, table } from "./format.js";
 import type { CommandContext } from "./command-context.js";
 
 type TopologyView = RouteOutput<"topology">;

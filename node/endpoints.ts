@@ -1,7 +1,10 @@
 /** A node's three servers: gRPC (which also carries peer streams), the DynamoDB endpoint and the admin port. */
+import { join } from "node:path";
 import { IamApi } from "../access/iam/iam-api.js";
 import { createAdminHandlers } from "./admin/admin-handlers.js";
 import { createAdminServer } from "./admin/admin-server.js";
+import { consoleDataRefusal } from "./admin/console-data.js";
+import { ConsoleFiles } from "./admin/console-files.js";
 import { DevMode } from "./composition/dev-mode.js";
 import type { GatedDatabase } from "./composition/gated-database.js";
 import type { Drain } from "./composition/drain.js";
@@ -15,7 +18,7 @@ import { GrpcIntake } from "./grpc/grpc-intake.js";
 import { createGrpcServer, type GrpcService } from "./grpc/grpc-server.js";
 import { CallRunner } from "./grpc/call-runner.js";
 import { PipelineHandler } from "./grpc/pipeline-service.js";
-import { createDynamoDbServer } from "./http/dynamodb-server.js";
+import { createDynamoDbServer, type DynamoDbServer } from "./http/dynamodb-server.js";
 import { Arrivals } from "../replication/requests/arrivals.js";
 import { hostsOf } from "./known-hosts.js";
 import { BoundedReads } from "./memory/bounded-reads.js";
@@ -53,6 +56,8 @@ const DRAIN_POLL_MS = 20;
 /** How often `drain` checks whether to stop waiting for requests in flight. */
 const ABANDON_POLL_MS = 50;
 const READY_POLL_MS = 100;
+/** In the package, this code runs from the folder `chunks`, which is next to `console`. */
+const CONSOLE_DIRECTORY = join(import.meta.dirname, "../console");
 
 export class Endpoints {
   readonly #options: EndpointsOptions;
@@ -85,8 +90,8 @@ export class Endpoints {
     const { gate, close } = await openGate(this.#options, metrics.registry, accountId);
     this.#cleanups.push(close);
     const grpcPort = await this.#startGrpc(gate);
-    const httpPort = await this.#startHttp(gate);
-    const adminPort = await this.#startAdmin(gate);
+    const { port: httpPort, server } = await this.#startHttp(gate);
+    const adminPort = await this.#startAdmin(gate, server);
     return (this.#ports = { grpcPort, httpPort, adminPort });
   }
 
@@ -179,7 +184,7 @@ export class Endpoints {
     return port;
   }
 
-  async #startHttp(gate: Gate | undefined): Promise<number> {
+  async #startHttp(gate: Gate | undefined): Promise<{ port: number; server: DynamoDbServer }> {
     const { config, clock, logger, tracer, metrics, memory, status, identities } = this.#options;
     const agreedMs = (): number | undefined => this.#options.services()?.replication.agreedMs();
     const server = createDynamoDbServer({
@@ -204,12 +209,13 @@ export class Endpoints {
     const stop = (): Promise<void> => (ended ??= server.stop());
     this.#drains.push(stop);
     this.#cleanups.push(stop);
-    return port;
+    return { port, server };
   }
 
-  async #startAdmin(gate: Gate | undefined): Promise<number> {
+  async #startAdmin(gate: Gate | undefined, dynamoDb: DynamoDbServer): Promise<number> {
     const { config, clock, logger, metrics, livenessError, drain, status, topology, services } =
       this.#options;
+    const isVerified = config.auth === "verify";
     const load = new NodeLoad(config.dataDirectory, () => metrics.requests.totals(), services);
     const handlers = createAdminHandlers({
       livenessError,
@@ -223,16 +229,26 @@ export class Endpoints {
       topology,
       keys: () => services()?.keys,
       dev: this.#dev,
+      verifiesSignatures: isVerified,
     });
+    const hosts = hostsOf(config);
+    // Without signatures, `allowedHosts = *` must not turn a page with a rebound host name into one of this port's own.
+    const ownHosts = isVerified ? hosts : hosts.filter((host) => host !== "*");
     const server = createAdminServer({
       tls: this.#options.tls,
       clock,
       logger,
-      // Allow no origins here. `allowedOrigins` gives web pages access to data, not to admin operations such as
+      // Allow no other origins here. `allowedOrigins` gives web pages access to data, not to admin operations such as
       // removing nodes.
-      pageGuard: new PageGuard({ hosts: hostsOf(config), origins: [] }),
+      pageGuard: new PageGuard({ hosts, origins: [], ownHosts }),
       gate,
       handlers,
+      consoleFiles: new ConsoleFiles(CONSOLE_DIRECTORY),
+      data: {
+        handle: dynamoDb.handle,
+        refusal: (address) => consoleDataRefusal(config.consoleData, address),
+        unverifiedBytesMax: isVerified ? this.#options.memory.requests.bytesMax / 16 : Infinity,
+      },
     });
     const { port } = await server.start(config.adminHost, config.adminPort);
     this.#cleanups.push(() => server.stop());

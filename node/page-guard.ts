@@ -20,22 +20,26 @@ export interface PageGuardOptions {
   readonly hosts: readonly string[];
   /** Allowed origins, exactly as browsers send them. `*` allows all. */
   readonly origins: readonly string[];
+  /** Host names under which the port's own pages are allowed, like `hosts`. Absent if the port serves no pages. */
+  readonly ownHosts?: readonly string[];
 }
 
 export class PageGuard {
   readonly #hosts: KnownHosts;
   readonly #origins: ReadonlySet<string>;
+  readonly #ownHosts: KnownHosts | undefined;
 
-  constructor({ hosts, origins }: PageGuardOptions) {
+  constructor({ hosts, origins, ownHosts }: PageGuardOptions) {
     this.#hosts = new KnownHosts(hosts);
     this.#origins = new Set(origins);
+    this.#ownHosts = ownHosts && new KnownHosts(ownHosts);
   }
 
   /** Returns the reason to refuse the request, or undefined if it is allowed. */
   refusal({ host, origin, fetchSite }: RequestSource): string | undefined {
     if (!this.#hosts.accepts(host))
       return `unknown host name ${quoted(host!.replace(/:\d*$/, ""))}: if clients use it, add it to the setting allowedHosts`;
-    if (origin !== undefined) {
+    if (origin !== undefined && !this.#isOwn(origin, host)) {
       if (this.allowedOrigin(origin) !== undefined) return undefined;
       return `web pages of origin ${quoted(origin)} have no access: to allow them on the DynamoDB endpoint, add the origin to the setting allowedOrigins`;
     }
@@ -49,6 +53,12 @@ export class PageGuard {
   allowedOrigin(origin: string): string | undefined {
     if (this.#origins.has("*")) return "*";
     return this.#origins.has(origin) ? origin : undefined;
+  }
+
+  /** Either scheme is accepted, because a proxy may have ended TLS. `Sec-Fetch-Site` tells the two apart. */
+  #isOwn(origin: string, host: string | undefined): boolean {
+    if (!host || this.#ownHosts?.accepts(host) !== true) return false;
+    return origin === `http://${host}` || origin === `https://${host}`;
   }
 }
 

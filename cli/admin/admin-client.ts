@@ -1,8 +1,7 @@
 /** A typed client for the routes of a node's admin port. */
-import { z } from "zod";
+import { DEFAULT_TIMEOUT_MS, readResponse, ResponseError } from "../../node/admin/api/responses.js";
 import {
   ADMIN_ROUTES,
-  errorBody,
   type AdminRoute,
   type RouteInput,
   type RouteName,
@@ -10,9 +9,6 @@ import {
 } from "../../node/admin/api/routes.js";
 import type { Connection, HttpReply } from "../connection.js";
 import { CommandError } from "../command-context.js";
-
-/** Timeout for routes that do not define one. */
-export const DEFAULT_TIMEOUT_MS = 10_000;
 
 /** The node rejected a request, sent an invalid response, or did not respond. */
 export class AdminError extends CommandError {
@@ -56,18 +52,12 @@ export class AdminClient {
     name: Name,
     ...[input, options]: CallArguments<Name>
   ): Promise<RouteOutput<Name>> {
-    const route: AdminRoute = ADMIN_ROUTES[name];
-    const { status, text } = await this.#send(route, input, options?.timeoutMs);
-    const url = `${this.address}${route.path}`;
-    const isProbe = route.method === "GET" && route.isHealthy !== undefined;
-    if (status >= 300 && !(isProbe && status === 503)) {
-      const failure = errorBody.safeParse(parseJson(text)).data?.error;
-      throw new AdminError(failure?.message ?? `${url} replied ${status}`, { code: failure?.code ?? "" });
+    const response = await this.#send(ADMIN_ROUTES[name], input, options?.timeoutMs);
+    try {
+      return readResponse(name, this.address, response);
+    } catch (error) {
+      throw error instanceof ResponseError ? new AdminError(error.message, { code: error.code }) : error;
     }
-    const isText = route.method === "GET" && route.contentType !== undefined;
-    const output = route.output.safeParse(isText ? text : parseJson(text));
-    if (output.success) return output.data as RouteOutput<Name>;
-    throw new AdminError(`${url} returned an unexpected response: ${z.prettifyError(output.error)}`);
   }
 
   async #send(
@@ -100,15 +90,6 @@ export function noReplyMessage(address: string, error: unknown): string {
     (error as NodeJS.ErrnoException).code === "ECONNREFUSED" && address.startsWith("127.0.0.1:");
   const hint = isLocalRefusal ? "; if the node is running, pass its admin address with --admin" : "";
   return `no reply from the admin port ${address}: ${reasonOf(error)}${hint}`;
-}
-
-/** Parses JSON. Invalid JSON is returned as the original string, which then fails schema validation. */
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text;
-  }
 }
 
 /**

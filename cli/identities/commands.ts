@@ -5,7 +5,8 @@ import type { ConnectionOptions } from "../connection.js";
 import { durationOption } from "../duration.js";
 import { CommandError, type CommandContext } from "../command-context.js";
 import { credentialLines, list, readDocument, type Kind } from "./holders.js";
-import { IamClient, textOf } from "./iam-client.js";
+import { textOf } from "../../client/dynamodb/iam.js";
+import { IamClient } from "./iam-client.js";
 import { assumeRole, createRole, deleteRole, revokeSessions, showRole } from "./roles.js";
 import { deleteUser, showUser } from "./users.js";
 

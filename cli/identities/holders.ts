@@ -4,7 +4,8 @@
 import { readFile } from "node:fs/promises";
 import { table } from "../format.js";
 import { CommandError } from "../command-context.js";
-import { textOf, type IamClient } from "./iam-client.js";
+import { textOf } from "../../client/dynamodb/iam.js";
+import type { IamClient } from "./iam-client.js";
 
 export type Kind = "User" | "Role";
 

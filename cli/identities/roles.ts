@@ -1,7 +1,8 @@
 /** The `covey role` subcommands. They return the text to print, or reject with CommandError. */
 import { CommandError } from "../command-context.js";
 import { credentialLines, deleteWithPolicies, documentOf, readDocument, showPolicies } from "./holders.js";
-import { textOf, type IamClient } from "./iam-client.js";
+import { textOf } from "../../client/dynamodb/iam.js";
+import type { IamClient } from "./iam-client.js";
 
 /** Name of the inline policy that revokes sessions. The AWS console uses the same name. */
 const REVOCATION_POLICY = "AWSRevokeOlderSessions";

@@ -1,6 +1,7 @@
 /** The `covey user` subcommands that make several calls. They return the text to print, or reject with CommandError. */
 import { deleteWithPolicies, showPolicies } from "./holders.js";
-import { textOf, type IamClient } from "./iam-client.js";
+import { textOf } from "../../client/dynamodb/iam.js";
+import type { IamClient } from "./iam-client.js";
 
 export async function showUser(iam: IamClient, UserName: string): Promise<string> {
   let text = `${textOf(await iam.call("GetUser", { UserName }), "Arn")}\n`;

@@ -2,7 +2,8 @@
 import type { AdminClient } from "../admin/admin-client.js";
 import type { StatefulSet } from "../autoscale/kubernetes/stateful-set.js";
 import { decideWithoutCluster } from "../autoscale/rules/decision.js";
-import { textOf, type IamClient } from "../identities/iam-client.js";
+import { textOf } from "../../client/dynamodb/iam.js";
+import type { IamClient } from "../identities/iam-client.js";
 import { CommandError } from "../command-context.js";
 import type { KubernetesObjects } from "./objects.js";
 

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { build, type BuildOptions, type OutputOptions, type Plugin } from "rolldown";
 import { isolatedDeclarationSync } from "rolldown/experimental";
 import { addons } from "./addons.js";
+import { buildConsole } from "./console.js";
 import { thirdPartyNotices } from "./notices.js";
 
 export interface BundleOptions {
@@ -39,7 +40,7 @@ export async function bundle({ root, directory, plugins = [] }: BundleOptions): 
     platform: "node",
     onLog: (level, log, handle) => handle(level === "warn" ? "error" : level, log),
   };
-  const { output } = await build({
+  const program = build({
     ...common,
     input: "node/main.ts",
     // grpc-js loads this only for channelz and ORCA, which Covey does not serve. It would bring a second protobufjs.
@@ -47,7 +48,14 @@ export async function bundle({ root, directory, plugins = [] }: BundleOptions): 
     plugins: [...plugins, addons(root, directory)],
     output: { ...OUTPUT, dir: join(directory, "chunks"), sourcemap: true, sourcemapExcludeSources: true },
   });
-  const modules = output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : []));
+  const [{ output }, consoleModules] = await Promise.all([
+    program,
+    buildConsole(root, join(directory, "console")),
+  ]);
+  const modules = [
+    ...output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : [])),
+    ...consoleModules,
+  ];
   await writeFile(join(directory, "THIRD-PARTY-NOTICES.txt"), await thirdPartyNotices(root, modules));
   // Both `import` and Jest's `require` can load a CommonJS file.
   await build({ ...common, input: TESTING, output: { ...OUTPUT, dir: join(directory, "testing") } });

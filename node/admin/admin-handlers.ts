@@ -47,6 +47,7 @@ export interface AdminServices {
   readonly keys: () => Pick<KeyRotation, "rotate" | "reseal"> | undefined;
   /** Returns undefined until the node belongs to a cluster. */
   readonly monitor?: () => ClusterRoutes | undefined;
+  readonly verifiesSignatures: boolean;
   /** Present only in `covey dev`. */
   readonly dev?: Pick<DevMode, "reset" | "advanceTime"> | undefined;
 }
@@ -75,6 +76,7 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     readiness: () => readinessOf(services.notReadyReason()),
     majorityReadiness: () => readinessOf(services.notReadyReason(), services.cutOffReason()),
     metrics: () => services.metrics(),
+    authentication: () => ({ verifiesSignatures: services.verifiesSignatures }),
     status: () => services.status(),
     load: async () => ({ waitingFor: services.notReadyReason(), ...(await services.load()) }),
     nodes: (input) => monitor().nodes(input),

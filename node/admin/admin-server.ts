@@ -3,11 +3,14 @@
  * and which stays responsive when clients overload the other ports.
  *
  * A request is checked in this order: host and origin, signature, permission, path, method, body.
+ *
+ * The port also serves the console: its files, and `POST /`, which goes to the handler of the DynamoDB port.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Clock } from "../../core/clock.js";
 import { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 import { CoveyError } from "../../core/errors.js";
+import type { OtherPort } from "../http/dynamodb-handler.js";
 import { closeServer, createHttpServer, listen } from "../listener.js";
 import type { Logger } from "../logging.js";
 import { ADMIN_CONNECTIONS_MAX } from "../open-files.js";
@@ -20,6 +23,7 @@ import { HttpError, toHttpError } from "./admin-errors.js";
 import { admit, audit, pathOf } from "./admin-gate.js";
 import type { AdminHandlers } from "./admin-handlers.js";
 import { ADMIN_ROUTES, UNKNOWN_PATH_PERMISSION, type AdminRoute, type RouteName } from "./api/routes.js";
+import { ConsoleFiles } from "./console-files.js";
 import { parseBody } from "./request-body.js";
 
 export interface AdminServerOptions {
@@ -31,6 +35,14 @@ export interface AdminServerOptions {
   readonly pageGuard: PageGuard;
   /** If absent, no route needs a signature. */
   readonly gate?: Gate | undefined;
+  readonly consoleFiles: ConsoleFiles;
+  readonly data: {
+    readonly handle: (request: IncomingMessage, response: ServerResponse, port: OtherPort) => void;
+    /** Returns the reason why a client with this IP address may not send data requests, or undefined. */
+    readonly refusal: (address: string | undefined) => string | undefined;
+    /** The memory limit for bodies whose signature is not yet verified (W6). */
+    readonly unverifiedBytesMax: number;
+  };
 }
 
 export interface AdminServer {
@@ -52,8 +64,15 @@ const STOP_GRACE_MS = 1_000;
 const NO_BODY = Buffer.alloc(0);
 
 export function createAdminServer(options: AdminServerOptions): AdminServer {
-  const { clock, logger, handlers, pageGuard, gate } = options;
-  const unauthenticated = new UnauthenticatedConnections(ADMIN_CONNECTIONS_MAX);
+  const { clock, logger, handlers, pageGuard, gate, consoleFiles, data } = options;
+  const unauthenticated = new UnauthenticatedConnections(
+    ADMIN_CONNECTIONS_MAX,
+    () => data.unverifiedBytesMax,
+  );
+  const dataPort: OtherPort = {
+    unauthenticated,
+    refusal: (headers, { remoteAddress }) => pageGuard.refusal(headers) ?? data.refusal(remoteAddress),
+  };
   const routesByPath = new Map<string, BoundRoute>(
     Object.entries<AdminRoute>(ADMIN_ROUTES).map(([name, route]) => [
       route.path,
@@ -66,6 +85,11 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
     const isProbe = route?.method === "GET" && route.isHealthy !== undefined;
     const denial = isProbe ? undefined : pageGuard.refusal(sourceOf(request));
     if (denial !== undefined) throw new CoveyError("AccessDeniedException", denial);
+    if (isRead(request) && ConsoleFiles.owns(pathOf(request)))
+      return {
+        status: 200,
+        ...(await consoleFiles.get(pathOf(request), request.headers["accept-encoding"])),
+      };
     const permission = route?.permission ?? UNKNOWN_PATH_PERMISSION;
     if (permission === "public") return await dispatch(route, request, NO_BODY);
 
@@ -96,9 +120,9 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
       errorResponse(request, error),
     );
     response.writeHead(status, {
+      "Cache-Control": "no-store",
       ...headers,
       "Content-Length": Buffer.byteLength(body),
-      "Cache-Control": "no-store",
       ...(gate?.mustClose(socket) === true ? { Connection: "close" } : {}),
     });
     response.end(body);
@@ -106,7 +130,11 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
 
   const server = createHttpServer(
     { requestTimeout: REQUEST_TIMEOUT_MS, headersTimeout: REQUEST_TIMEOUT_MS },
-    (request, response) => void respond(request, response),
+    (request, response) => {
+      response.setHeader("X-Content-Type-Options", "nosniff");
+      if (request.method === "POST" && pathOf(request) === "/") data.handle(request, response, dataPort);
+      else void respond(request, response);
+    },
   );
   const acceptor = options.tls && new TlsAcceptor(server, options.tls, "http/1.1", unauthenticated);
   unauthenticated.watch(server);
@@ -153,6 +181,10 @@ function sourceOf({ method, headers }: IncomingMessage): RequestSource {
   const { host, origin } = headers;
   const isLink = method === "GET" && headers["sec-fetch-mode"] === "navigate";
   return { host, origin, fetchSite: isLink ? undefined : headers["sec-fetch-site"] };
+}
+
+function isRead({ method }: IncomingMessage): boolean {
+  return method === "GET" || method === "HEAD";
 }
 
 function json(status: number, value: unknown, headers: AdminResponse["headers"] = {}): AdminResponse {

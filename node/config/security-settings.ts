@@ -55,6 +55,14 @@ export const securitySettings = {
     defaultText: "`verify` if a port is beyond loopback and `insecure` is not set, otherwise `any`",
     cost: "`verify`: signatures are verified and policies enforced. `any`: requests to the DynamoDB endpoint need a signature, but it is not verified. `none`: they need none, which helps with tools such as curl.",
   }),
+  consoleData: setting(z.enum(["all", "local", "none"]).optional(), {
+    kind: "text",
+    placeholder: "all|local|none",
+    expected: '"all" or "local" or "none"',
+    summary: "Who can reach tables and identities through the admin port, as the console does",
+    defaultText: "`all` if signatures are verified and `adminHost` equals `httpHost`, otherwise `local`",
+    cost: "`local` accepts only connections from loopback, which include SSH tunnels, `kubectl port-forward` and proxies on the same machine. Do not choose `all` if more people can reach the admin port than the DynamoDB port. Signatures and policies apply in either case.",
+  }),
   auditLogFile: optionalFile({
     summary: "File that gets a JSON line for each refusal and each change to tables, identities or topology",
     defaultText: "none",

@@ -169,7 +169,7 @@ const network = {
     expected: `at most ${ALLOWED_MAX} origins as browsers send them, such as https://app.example or http://localhost:3000, or "*" for all`,
     summary: "Origins whose web pages can use the DynamoDB endpoint (CORS)",
     defaultText: "none: web pages have no access",
-    cost: "Unless `auth` is `verify`, these pages can read and write all data, and with `*` every page that someone opens in a browser can. The admin port never accepts requests from web pages.",
+    cost: "Unless `auth` is `verify`, these pages can read and write all data, and with `*` every page that someone opens in a browser can. The admin port accepts requests only from its own console.",
   }),
 };
 
@@ -390,7 +390,8 @@ type Derived =
   | "replicationFactor"
   | "advertiseHost"
   | "tls"
-  | "auth";
+  | "auth"
+  | "consoleData";
 
 /** A complete, validated configuration. Hosts and ports are as configured rather than as bound, so a port may be 0. */
 export type NodeConfig = Readonly<Omit<Given, Derived> & { [K in Derived]-?: NonNullable<Given[K]> }> & {
@@ -410,11 +411,14 @@ export function withDerivedSettings(given: Given, hostName: string): NodeConfig 
     adminHost: given.adminHost ?? given.host,
   };
   const isSecure = exposedHost(hosts) !== undefined && !given.insecure;
+  const auth = given.auth ?? (isSecure ? "verify" : "any");
   return {
     ...given,
     ...hosts,
     tls: given.tls ?? isSecure,
-    auth: given.auth ?? (isSecure ? "verify" : "any"),
+    auth,
+    consoleData:
+      given.consoleData ?? (auth === "verify" && hosts.adminHost === hosts.httpHost ? "all" : "local"),
     expect,
     partitions: given.partitions ?? partitionsFor(expect),
     name: given.name ?? (NAME.test(hostName) ? hostName : "covey"),

@@ -69,12 +69,21 @@ export interface HandlerOptions {
   readonly liveNodes: () => readonly string[];
 }
 
+/** Another port that passes requests to the handler. It has its own connections, and never allows other origins. */
+export interface OtherPort {
+  readonly unauthenticated: UnauthenticatedConnections;
+  /** Replaces the page guard. Returns the reason to refuse the request, or undefined. */
+  refusal(headers: RequestHeaders, connection: Connection): string | undefined;
+}
+
 /** A POST request, from either the fast path or `node:http`. */
 export interface Post {
   readonly headers: RequestHeaders;
   /** Path and query. */
   readonly url: string;
   readonly connection: Connection;
+  /** Absent on the DynamoDB port. */
+  readonly port?: OtherPort | undefined;
   /**
    * Reads the raw body and charges its length to `memory`. Throws or rejects with RequestTooLarge or RequestAborted, or
    * with a throttling error if `memory` is full. Nothing stays charged after an error.
@@ -139,11 +148,11 @@ export class DynamoDbHandler {
     this.#draining = true;
   }
 
-  /** Handles a request from `node:http`. */
-  handle(request: IncomingMessage, response: ServerResponse): void {
+  /** Handles a request from `node:http`. Another port may pass only POST requests. */
+  handle(request: IncomingMessage, response: ServerResponse, port?: OtherPort): void {
     const headers = readRequestHeaders(request.rawHeaders);
     if (request.method === "POST") {
-      void this.#postFrom(request, headers).then((reply) => {
+      void this.#postFrom(request, headers, port).then((reply) => {
         if (reply !== undefined) deliverResponse(request, response, reply, this.#options);
       });
     } else {
@@ -163,10 +172,12 @@ export class DynamoDbHandler {
     }
   }
 
-  #postFrom(request: IncomingMessage, headers: RequestHeaders): Promise<Reply | undefined> {
-    const { limits, unauthenticated } = this.#options;
+  #postFrom(request: IncomingMessage, headers: RequestHeaders, port?: OtherPort): Promise<Reply | undefined> {
+    const { limits } = this.#options;
+    const { unauthenticated } = port ?? this.#options;
     return this.post({
       headers,
+      port,
       url: request.url ?? "/",
       connection: request.socket,
       readBody: (memory) =>
@@ -194,7 +205,8 @@ export class DynamoDbHandler {
       trace: this.#options.tracer?.begin(target?.operation ?? "unknown", requestId, headers.traceparent),
     };
     const recorder = target?.recorder ?? this.#targets.unknown;
-    const { memory, gate, unauthenticated } = this.#options;
+    const { memory, gate } = this.#options;
+    const { unauthenticated } = post.port ?? this.#options;
     // Until the signature is verified, charge the body to the principal that authenticated the connection (W10).
     const requests = gate ? memory.requests.of(unauthenticated.ownerOf(post.connection)) : memory.requests;
     let owner: string | undefined;
@@ -204,7 +216,7 @@ export class DynamoDbHandler {
     let problem: string | undefined;
     let response: HttpResponse;
     try {
-      const refusal = this.#refusal(headers);
+      const refusal = this.#refusal(headers, post);
       if (refusal !== undefined) throw refusal;
       const { requestBytesMax } = this.#options.limits;
       const head = gate && headOf(exchange);
@@ -253,7 +265,13 @@ export class DynamoDbHandler {
     }
     recorder.observeMs(this.#options.clock.monotonicMs() - exchange.startMs);
     exchange.trace?.end(problem);
-    return { requestId, date: this.#date.now(), response: this.#final(headers, response), heldBytes, owner };
+    return {
+      requestId,
+      date: this.#date.now(),
+      response: this.#final(headers, response, post.port),
+      heldBytes,
+      owner,
+    };
   }
 
   /** Counts a request whose client disconnected before sending all of it. */
@@ -267,8 +285,10 @@ export class DynamoDbHandler {
   }
 
   /** Returns the error for a request from a web page that is not allowed, or undefined. */
-  #refusal(headers: RequestHeaders): CoveyError | undefined {
-    const why = this.#options.pageGuard.refusal(headers);
+  #refusal(headers: RequestHeaders, post?: Post): CoveyError | undefined {
+    const why = post?.port
+      ? post.port.refusal(headers, post.connection)
+      : this.#options.pageGuard.refusal(headers);
     return why === undefined ? undefined : new CoveyError("AccessDeniedException", why);
   }
 
@@ -409,10 +429,10 @@ export class DynamoDbHandler {
   }
 
   /** Adds the CORS and Connection headers, which do not depend on the operation. */
-  #final(headers: RequestHeaders, response: HttpResponse): HttpResponse {
+  #final(headers: RequestHeaders, response: HttpResponse, port?: OtherPort): HttpResponse {
     if (headers.origin === undefined && !this.#draining) return response;
     const more = [...response.headers];
-    const allowed = headers.origin && this.#options.pageGuard.allowedOrigin(headers.origin);
+    const allowed = !port && headers.origin && this.#options.pageGuard.allowedOrigin(headers.origin);
     if (allowed) more.push(...corsHeaders(allowed));
     if (this.#draining && !more.includes("Connection")) more.push(...CLOSE);
     return { ...response, headers: more };

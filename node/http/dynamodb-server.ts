@@ -28,6 +28,8 @@ export interface DynamoDbServer {
    * connection is closed.
    */
   stop(): Promise<void>;
+  /** Handles a POST request that arrived on another port. */
+  readonly handle: DynamoDbHandler["handle"];
 }
 
 export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbServer {
@@ -55,6 +57,7 @@ export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbSe
   registerMetrics(metrics, server, handler, () => handedOver);
 
   return {
+    handle: (request, response, port) => handler.handle(request, response, port),
     start: async (host, port) => {
       const purpose = "the DynamoDB endpoint";
       return { port: await listen(server, { host, port, purpose, flag: "--http-port" }) };

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { durationOption, formatDuration } from "../../cli/duration.js";
+import { durationOption } from "../../cli/duration.js";
+import { formatDuration } from "../../cli/format.js";
 
 const parseDuration = (text: string) => durationOption("--wait", "").parseArg!(text, undefined);
 

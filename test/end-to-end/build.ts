@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { MAIN, REPOSITORY } from "../support/local-nodes.js";
 
 const SOURCES =
-  "core proto gossip ring storage replication cluster access database node client sinks cli deploy/package test/support".split(
+  "core proto gossip ring storage replication cluster access database node client sinks cli console deploy/package test/support".split(
     " ",
   );
 

@@ -94,6 +94,13 @@ export const ADMIN_ROUTES = {
     output: z.string(),
     contentType: "text/plain; version=0.0.4; charset=utf-8",
   },
+  authentication: {
+    method: "GET",
+    path: "/authentication",
+    permission: "public",
+    description: "Tells the console whether to ask for an access key.",
+    output: z.object({ verifiesSignatures: z.boolean() }),
+  },
   status: {
     method: "GET",
     path: "/status",

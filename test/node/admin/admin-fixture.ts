@@ -3,6 +3,7 @@ import { onTestFinished } from "vitest";
 import { SystemClock } from "../../../core/system.js";
 import { createAdminHandlers, type AdminServices } from "../../../node/admin/admin-handlers.js";
 import { createAdminServer, type AdminServerOptions } from "../../../node/admin/admin-server.js";
+import { ConsoleFiles } from "../../../node/admin/console-files.js";
 import { createLogger } from "../../../node/logging.js";
 import { PageGuard } from "../../../node/page-guard.js";
 
@@ -21,6 +22,7 @@ const SERVICES: AdminServices = {
   secrets: undefined,
   topology: () => undefined,
   keys: () => undefined,
+  verifiesSignatures: false,
 };
 
 export interface AdminFixture {
@@ -43,6 +45,8 @@ export async function startAdminServer(
     logger: createLogger({ level: "info", node: "test" }, { write: (line) => void logLines.push(line) }),
     pageGuard: new PageGuard({ hosts: ["node-1", "*.covey.svc"], origins: [] }),
     handlers: createAdminHandlers({ ...SERVICES, ...services }),
+    consoleFiles: new ConsoleFiles("no console"),
+    data: { handle: (_, response) => response.end(), refusal: () => undefined, unverifiedBytesMax: Infinity },
     ...options,
   });
   onTestFinished(() => server.stop());

@@ -28,6 +28,7 @@ const EXPECTED: Record<RouteName, Expected> = {
   readiness: {},
   majorityReadiness: {},
   metrics: {},
+  authentication: {},
   status: { action: "Read" },
   load: { action: "Read" },
   nodes: { action: "Read" },

@@ -1,0 +1,219 @@
+/** The frame around every page: header, navigation, and the notice that the node is gone. */
+import {
+  ActionIcon,
+  Alert,
+  AppShell,
+  Badge,
+  Box,
+  Burger,
+  Button,
+  Group,
+  Loader,
+  Menu,
+  NavLink,
+  Text,
+  useMantineColorScheme,
+} from "@mantine/core";
+import { useDisclosure, useDocumentTitle } from "@mantine/hooks";
+import {
+  CheckIcon,
+  DeviceDesktopIcon,
+  MoonIcon,
+  PersonIcon,
+  QuestionIcon,
+  SignOutIcon,
+  SunIcon,
+  UnlockIcon,
+} from "@primer/octicons-react";
+import { useQuery } from "@tanstack/react-query";
+import { Suspense, useEffect, useRef } from "react";
+import { textOf } from "../../client/dynamodb/iam.js";
+import { addressOf, useAddress } from "../api/address.js";
+import { useClients } from "../api/clients.js";
+import type { Connection } from "../api/connection.js";
+import { Page } from "../components/page.js";
+import { Empty, Loading } from "../components/states.js";
+import { Logo } from "./logo.js";
+import { PageBoundary } from "./page-boundary.js";
+import { PAGES, SECTIONS } from "./pages.js";
+
+const SCHEMES = [
+  { value: "auto", label: "Follow the system", Icon: DeviceDesktopIcon },
+  { value: "light", label: "Light", Icon: SunIcon },
+  { value: "dark", label: "Dark", Icon: MoonIcon },
+] as const;
+
+interface LayoutProps {
+  readonly connection: Connection;
+  readonly isReachable: boolean;
+  readonly isSignedIn: boolean;
+}
+
+export function Layout({ connection, isReachable, isSignedIn }: LayoutProps) {
+  const { path } = useAddress();
+  const [isMenuOpen, menu] = useDisclosure();
+  const main = useRef<HTMLElement>(null);
+  const current = Object.values(PAGES)
+    .flat()
+    .find((page) => page.path === path);
+  useDocumentTitle(`${current?.title ?? "Not found"} · Covey`);
+  useEffect(() => void scrollTo(0, 0), [path]);
+
+  return (
+    <AppShell
+      header={{ height: 52 }}
+      navbar={{ width: 200, breakpoint: "sm", collapsed: { mobile: !isMenuOpen } }}
+      padding={{ base: "sm", sm: "lg" }}
+      transitionDuration={0}
+    >
+      <AppShell.Header>
+        <Group h="100%" px="md" gap="sm" wrap="nowrap">
+          <Button className="covey-skip" size="xs" onClick={() => main.current?.focus()}>
+            Skip to the page
+          </Button>
+          <Burger
+            opened={isMenuOpen}
+            onClick={menu.toggle}
+            hiddenFrom="sm"
+            size="sm"
+            aria-label="Navigation"
+            aria-expanded={isMenuOpen}
+          />
+          <Logo />
+          <Text c="dimmed" visibleFrom="sm" ml="xs" truncate>
+            {location.host}
+          </Text>
+          <Group ml="auto" gap="xs" wrap="nowrap" miw={0}>
+            {isSignedIn ? (
+              <UserMenu connection={connection} />
+            ) : (
+              <Badge
+                color="gray"
+                size="lg"
+                fz="xs"
+                leftSection={<UnlockIcon size={12} />}
+                title="This cluster verifies no signatures, so nobody has to sign in."
+              >
+                Open cluster
+              </Badge>
+            )}
+            <SchemeMenu />
+          </Group>
+        </Group>
+      </AppShell.Header>
+      <AppShell.Navbar
+        p="xs"
+        className="covey-navigation"
+        aria-label="Pages"
+        visibleFrom={isMenuOpen ? undefined : "sm"}
+        style={{ overflowY: "auto" }}
+      >
+        {SECTIONS.map((section) => (
+          <Box key={section} mb="sm">
+            <Text size="xs" fw={600} c="dimmed" px="sm" py={6}>
+              {section}
+            </Text>
+            {PAGES[section].map((page) => (
+              <NavLink
+                key={page.path}
+                href={addressOf(page.path)}
+                label={page.title}
+                leftSection={<page.icon />}
+                py={6}
+                aria-current={page === current ? "page" : undefined}
+                onClick={menu.close}
+              />
+            ))}
+          </Box>
+        ))}
+      </AppShell.Navbar>
+      <AppShell.Main ref={main} tabIndex={-1}>
+        <Box maw={1500} mx="auto">
+          {!isReachable && (
+            <Alert
+              color="yellow"
+              mb="md"
+              pos="sticky"
+              top={60}
+              style={{ zIndex: 50 }}
+              icon={<Loader size={16} color="yellow" />}
+              title={`${location.host} is not responding`}
+            >
+              What you see may be out of date. This page will continue when the node is back. Every other node
+              serves the console too.
+            </Alert>
+          )}
+          <PageBoundary key={path} connection={connection}>
+            <Suspense fallback={<Loading />}>{current ? <current.Component /> : <NotFound />}</Suspense>
+          </PageBoundary>
+        </Box>
+      </AppShell.Main>
+    </AppShell>
+  );
+}
+
+function NotFound() {
+  return (
+    <Page title="Not found">
+      <Empty
+        icon={QuestionIcon}
+        title="There is no page at this address"
+        action={
+          <Button component="a" href={addressOf("/")}>
+            Go to the overview
+          </Button>
+        }
+      />
+    </Page>
+  );
+}
+
+function UserMenu({ connection }: { readonly connection: Connection }) {
+  const { iam } = useClients();
+  const { data: arn } = useQuery({
+    queryKey: ["caller"],
+    queryFn: async () => textOf(await iam.call("GetCallerIdentity", {}, "sts"), "Arn"),
+  });
+  const name = arn?.replace(/^.*:([\w-]+\/)?/, "").replace(/^root$/, "administrator") ?? "Signed in";
+  return (
+    <Menu position="bottom-end">
+      <Menu.Target>
+        <Button variant="default" size="xs" h={32} maw={180} leftSection={<PersonIcon size={14} />}>
+          {name}
+        </Button>
+      </Menu.Target>
+      <Menu.Dropdown maw="90vw">
+        <Menu.Label style={{ overflowWrap: "anywhere" }}>{arn}</Menu.Label>
+        <Menu.Item leftSection={<SignOutIcon />} onClick={() => connection.signOut()}>
+          Sign out
+        </Menu.Item>
+      </Menu.Dropdown>
+    </Menu>
+  );
+}
+
+function SchemeMenu() {
+  const { colorScheme, setColorScheme } = useMantineColorScheme();
+  const chosen = SCHEMES.find(({ value }) => value === colorScheme)!;
+  return (
+    <Menu position="bottom-end">
+      <Menu.Target>
+        <ActionIcon variant="default" size={32} aria-label="Theme">
+          <chosen.Icon />
+        </ActionIcon>
+      </Menu.Target>
+      <Menu.Dropdown>
+        {SCHEMES.map(({ value, label, Icon }) => (
+          <Menu.Item
+            key={value}
+            leftSection={<Icon />}
+            rightSection={value === colorScheme && <CheckIcon aria-label="chosen" />}
+            onClick={() => setColorScheme(value)}
+          >
+            {label}
+          </Menu.Item>
+        ))}
+      </Menu.Dropdown>
+    </Menu>
+  );
+}

@@ -1,0 +1,75 @@
+/** The console's static files. The build stores them gzipped, and the first request reads them all into memory. */
+import { readdir, readFile } from "node:fs/promises";
+import { extname, join } from "node:path";
+import { promisify } from "node:util";
+import { gunzip } from "node:zlib";
+import { acceptedCoding } from "../http/accepted-coding.js";
+import { HttpError } from "./admin-errors.js";
+
+/** Every file but the page itself is here, and has a hash of its contents in its name. */
+const ASSETS = "/assets/";
+
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
+  ".html": "text/html; charset=utf-8",
+  ".js": "text/javascript; charset=utf-8",
+  ".css": "text/css; charset=utf-8",
+  ".svg": "image/svg+xml",
+};
+
+const SECURITY_HEADERS = {
+  "Content-Security-Policy": [
+    "default-src 'none'",
+    "script-src 'self'",
+    // Mantine and CodeMirror write their themes into style elements. Such styles cannot load anything from elsewhere.
+    "style-src 'self' 'unsafe-inline'",
+    "img-src 'self' data:",
+    "connect-src 'self'",
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'none'",
+  ].join("; "),
+  "Cross-Origin-Opener-Policy": "same-origin",
+  "Referrer-Policy": "same-origin",
+};
+
+export class ConsoleFiles {
+  readonly #directory: string;
+  /** By URL path. A request's path is only ever a key of this map, so it cannot name any other file. */
+  #files: Promise<ReadonlyMap<string, Buffer>> | undefined;
+
+  constructor(directory: string) {
+    this.#directory = directory;
+  }
+
+  static owns(path: string): boolean {
+    return path === "/" || path.startsWith(ASSETS);
+  }
+
+  /** Rejects with HttpError if there is no such file. */
+  async get(path: string, acceptEncoding = ""): Promise<{ headers: Record<string, string>; body: Buffer }> {
+    this.#files ??= this.#readAll().catch((error: unknown) => {
+      this.#files = undefined;
+      throw error;
+    });
+    const name = path === "/" ? "/index.html" : path;
+    const gzipped = (await this.#files).get(name);
+    if (gzipped === undefined) throw new HttpError(404, "NotFound", "the console has no such file");
+    const headers = {
+      ...SECURITY_HEADERS,
+      "Content-Type": CONTENT_TYPES[extname(name)] ?? "application/octet-stream",
+      "Cache-Control": path === "/" ? "no-cache" : "max-age=31536000, immutable",
+      Vary: "Accept-Encoding",
+    };
+    if (acceptedCoding(acceptEncoding) !== "gzip") return { headers, body: await promisify(gunzip)(gzipped) };
+    return { headers: { ...headers, "Content-Encoding": "gzip" }, body: gzipped };
+  }
+
+  async #readAll(): Promise<ReadonlyMap<string, Buffer>> {
+    const files = new Map<string, Buffer>();
+    for (const folder of ["/", ASSETS])
+      for (const name of await readdir(join(this.#directory, folder)))
+        if (name.endsWith(".gz"))
+          files.set(folder + name.slice(0, -3), await readFile(join(this.#directory, folder, name)));
+    return files;
+  }
+}
