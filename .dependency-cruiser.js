@@ -66,7 +66,7 @@ const browserCode = [
   "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",
   "^cli/format[.]ts$",
 ];
-const browserPackages = ["zod", "lossless-json"].map((name) => `node_modules/${name}`);
+const browserPackages = ["zod", "lossless-json", "csv-stringify"].map((name) => `node_modules/${name}`);
 
 const inside = (...folders) => `^(${folders.join("|")})/`;
 

@@ -1,6 +1,6 @@
 /** Prints rows as a table, JSON, JSON lines or CSV, one page at a time. */
-import { stringify as toCsv } from "csv-stringify/sync";
 import { toJson as stringify, type Row } from "../../client/dynamodb/values.js";
+import { csvLines } from "../../client/dynamodb/write-items.js";
 import { CommandError } from "../command-context.js";
 import { table } from "../format.js";
 import type { DataContext, Format } from "./context.js";
@@ -90,7 +90,9 @@ async function* tables(pages: Pages, first: readonly string[]): AsyncIterable<st
 
 async function* csv(pages: Pages, first: readonly string[], isTerminal: boolean): AsyncIterable<string> {
   const render = (lines: string[][]): string =>
-    toCsv(isTerminal ? lines.map((cells) => cells.map(escapeControls)) : lines, { quoted_match: /\r/ });
+    csvLines(
+      lines.map((cells) => cells.map((cell) => (isTerminal ? escapeControls(cell) : cell) || undefined)),
+    );
   let header: string[] | undefined;
   for await (const rows of pages) {
     if (rows.length === 0) continue;

@@ -1,0 +1,117 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import type { Item, TableDescription } from "../../../client/dynamodb/api.js";
+import { ItemReader, parseColumnTypes, type ReadOptions } from "../../../client/dynamodb/read-items.js";
+import { formatHeader, formatItems, type WriteOptions } from "../../../client/dynamodb/write-items.js";
+import { tableWithKey } from "./stand-in.js";
+
+const DIGITS = "12345678901234567890123456789012345678";
+const ID = { id: { N: "1" } };
+
+/** Returns the line number and the item or problem of each record. */
+function read(
+  input: string | Buffer,
+  options: ReadOptions & { chunkBytes?: number; table?: TableDescription } = {},
+): [number, Item | string][] {
+  const { chunkBytes = 65_536, table = tableWithKey("id", "N") } = options;
+  const [reader, bytes] = [new ItemReader(table, options), Buffer.from(input)];
+  const lines = [];
+  for (let at = 0; at < bytes.length; at += chunkBytes)
+    lines.push(...reader.read(bytes.subarray(at, at + chunkBytes)));
+  return [...lines, ...reader.end()].map(({ record, write, problem }) => [
+    record.line,
+    write && "PutRequest" in write ? write.PutRequest.Item : problem!,
+  ]);
+}
+
+it("tells plain JSON, DynamoDB JSON and AWS's export lines apart by their keys", () => {
+  const input = `\ufeff{"id": ${DIGITS}, "m": {"S": "x"}}\r\n\n{"id": {"N": "1"}}\n{"Item": {"id": {"N": "1"}}}`;
+  expect(read(input)).toEqual([
+    [1, { id: { N: DIGITS }, m: { M: { S: { S: "x" } } } }],
+    [3, ID],
+    [4, ID],
+  ]);
+  const lines = '{"Item": "a"}\n{"Item": {"S": "a"}}\n{"Item": {"Item": {"S": "a"}}}';
+  expect(read(lines, { table: tableWithKey("Item", "S") })).toEqual(
+    [1, 2, 3].map((line) => [line, { Item: { S: "a" } }]),
+  );
+});
+
+it.each([
+  ["not valid JSON", '{"id": 1'],
+  ["must be a JSON object", "[1]"],
+  ['id must be a number; the key of table "things" is id:N', '{"id": "1"}'],
+  ["the item lacks id", '{"Item": {}}'],
+  ['"v" is not DynamoDB JSON', '{"id": {"N": "1"}, "v": {"N": 1}}'],
+  ["not valid UTF-8", Buffer.from('{"id": 1, "v": "\xff"}', "latin1")],
+  ["longer than 4 MiB", "x".repeat(5 << 20)],
+  ["nested too deeply", `{"id": {"N": "1"}, "v": ${'{"L": ['.repeat(20_000)}${"]}".repeat(20_000)}}`],
+])("reports a line that is refused with: %s", (problem, line) => {
+  const input = Buffer.concat([Buffer.from('{"id": 1}\n'), Buffer.from(line), Buffer.from('\n{"id": 1}\n')]);
+  expect(read(input)).toEqual([
+    [1, ID],
+    [2, expect.stringContaining(problem)],
+    [3, ID],
+  ]);
+});
+
+it("reads CSV with types, and goes on after a malformed record", () => {
+  const input = [
+    '\ufeff"id",text,ok,"more\nlines"',
+    '1,"a ""b""\r\nc",TRUE,"[1.50]"',
+    '1,5" nail,,',
+    '1,"",,',
+    '1,"a"b,,',
+    "1,a",
+    "x,,,",
+    "1,,maybe,",
+    '1,"open,,\n2,,,',
+  ].join("\r\n");
+  const types = new Map([...parseColumnTypes("ok:BOOL"), ["more\nlines", "JSON" as const]]);
+  expect(read(input, { format: "csv", types, chunkBytes: 1 })).toEqual([
+    [3, { ...ID, text: { S: 'a "b"\r\nc' }, ok: { BOOL: true }, "more\nlines": { L: [{ N: "1.50" }] } }],
+    [5, { ...ID, text: { S: '5" nail' } }],
+    [6, { ...ID, text: { S: "" } }],
+    [7, "field 2 goes on after its closing quote"],
+    [8, "the header has 4 fields, but this line has 2"],
+    [9, 'id must be a number, not "x"'],
+    [10, 'ok must be true or false, not "maybe"'],
+    [11, "the quote that opens field 2 is never closed"],
+  ]);
+  expect(read(input, { format: "csv", afterLine: 4 })[0]![0]).toBe(5);
+  expect(() => read("a,b\n1,2", { format: "csv" })).toThrow('there is no column "id"');
+  expect(() => read("id,a,a\n1,2,3", { format: "csv" })).toThrow("same name");
+  expect(() => parseColumnTypes("a:X")).toThrow("the types are");
+});
+
+it.each(["dynamodb-json", "jsonl", "csv"] as const)(
+  "reads back any strings that it wrote as %s",
+  (format) => {
+    const columns = ["id", "__proto__", "constructor", 'a,"\n'];
+    const text = fc.string({ unit: fc.constantFrom(...'a ,"\r\n\\=é😀\ufeff') });
+    const item = fc
+      .array(
+        fc.tuple(
+          fc.constantFrom(...columns.slice(1)),
+          text.map((S) => ({ S })),
+        ),
+      )
+      .map((entries): Item => ({ id: { N: DIGITS }, ...Object.fromEntries(entries) }));
+    const sorted = (one: Item | string): unknown =>
+      Object.entries(one).sort(([a], [b]) => a.localeCompare(b));
+    fc.assert(
+      fc.property(fc.array(item), fc.integer({ min: 1, max: 200 }), (items, chunkBytes) => {
+        const file = formatHeader({ format, columns }) + formatItems(items, { format, columns });
+        expect(read(file, { format, chunkBytes }).map(([, one]) => sorted(one))).toEqual(items.map(sorted));
+      }),
+    );
+  },
+);
+
+it("neutralizes formulas only when asked, and never drops an attribute from a CSV", () => {
+  const items = [{ id: { N: "-1" }, "@a": { S: "=1+1" } }];
+  const csv = (options: WriteOptions): string => formatHeader(options) + formatItems(items, options);
+  expect(csv({ format: "csv", columns: ["id", "@a"] })).toBe("id,@a\n-1,=1+1\n");
+  expect(csv({ format: "csv", columns: ["id", "@a"], escapeFormulas: true })).toBe("id,'@a\n-1,'=1+1\n");
+  expect(() => csv({ format: "csv", columns: ["id"] })).toThrow('the attribute "@a"');
+});
