@@ -34,7 +34,7 @@ export interface ActionResult extends Change {
 
 /** An action has no side effects, so it can be retried after a conflicting change. Throws IamError or CoveyError. */
 export type Action = (call: Call) => ActionResult;
-/** Keyed by action name. Actions that start with Get or List are read-only. */
+/** Keyed by action name. Actions that start with Get, List or Simulate are read-only. */
 export type Actions = Readonly<Record<string, Action>>;
 
 /** Looks up the entity named in the call's parameters, checks that the caller may access it, and returns it. */

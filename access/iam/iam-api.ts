@@ -12,7 +12,7 @@ import { Parameters } from "./parameters.js";
 import { xmlDocument, type Service } from "./xml.js";
 
 const STS_ACTIONS = new Set(["AssumeRole", "GetCallerIdentity"]);
-const READS = /^(?:Get|List)/;
+const READS = /^(?:Get|List|Simulate)/;
 
 export interface IamRequest {
   readonly form: URLSearchParams;

@@ -13,7 +13,10 @@ type Format = readonly [lengthMin: number, lengthMax: number, pattern: RegExp];
 /** Length limits and patterns for each parameter, from the IAM and STS API references. */
 const FORMATS = {
   AccessKeyId: [16, 128, /^\w+$/],
+  ActionName: [3, 128, PRINTABLE],
   AssumeRolePolicyDocument: [1, 131_072, LATIN1],
+  ContextKeyName: [5, 256, /^\P{C}+$/u],
+  ContextKeyValue: [0, 2_048, /^[^]*$/],
   Description: [0, 1_000, /^[\t\n\r\P{C}]*$/u],
   ExternalId: [2, 1_224, /^[\w+=,.@:/-]+$/],
   GroupName: [1, 128, NAME],
@@ -28,6 +31,8 @@ const FORMATS = {
   PolicyArn: [20, 2_048, PRINTABLE],
   PolicyDocument: [1, 131_072, LATIN1],
   PolicyName: [1, 128, NAME],
+  PolicySourceArn: [20, 2_048, PRINTABLE],
+  ResourceArn: [1, 2_048, PRINTABLE],
   RoleArn: [20, 2_048, PRINTABLE],
   RoleName: [1, 64, NAME],
   RoleSessionName: [2, 64, NAME],

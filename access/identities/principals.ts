@@ -28,7 +28,10 @@ export function userPrincipal(account: Account, user: User): Principal | undefin
 }
 
 /** Builds a session's principal from the role's current policies, not the ones it had when the session started. */
-export function sessionPrincipal(account: Account, session: RoleSession): Principal | undefined {
+export function sessionPrincipal(
+  account: Account,
+  session: Omit<RoleSession, "secretAccessKey" | "expiresAtMs">,
+): Principal | undefined {
   const role = account.byId("Role", session.roleId);
   if (role === undefined) return undefined;
   const policies = documentsOf(account, role);

@@ -6,6 +6,7 @@ import { groupActions } from "./groups.js";
 import { attachedPolicyActions, inlinePolicyActions } from "./held-policies.js";
 import { managedPolicyActions } from "./managed-policies.js";
 import { roleActions } from "./roles.js";
+import { simulateActions } from "./simulate.js";
 import { tagActions } from "./tags.js";
 import { userActions } from "./users.js";
 
@@ -21,6 +22,7 @@ export const ACTIONS: ReadonlyMap<string, Action> = new Map(
     ...HOLDERS.map(inlinePolicyActions),
     ...HOLDERS.map(attachedPolicyActions),
     ...TAGGED.map(tagActions),
+    simulateActions,
     absentFeatureActions,
     { AssumeRole: assumeRole },
   ].flatMap((actions) => Object.entries(actions)),

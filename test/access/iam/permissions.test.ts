@@ -10,7 +10,12 @@ beforeEach(() => void (node = new IamNode()));
 test("every action needs its own permission, and a refusal does not tell what exists", async () => {
   const key = await node.createUser("eve");
   const names = { UserName: "it", GroupName: "it", RoleName: "it", PolicyName: "it", RoleSessionName: "it" };
-  const form = { ...names, PolicyArn: `${ARN}:policy/it`, RoleArn: `${ARN}:role/it` };
+  const form = {
+    ...names,
+    PolicyArn: `${ARN}:policy/it`,
+    RoleArn: `${ARN}:role/it`,
+    PolicySourceArn: `${ARN}:user/it`,
+  };
   const tryAll = () =>
     Promise.all(Array.from(ACTIONS.keys(), (Action) => node.handle({ Action, ...form }, key)));
   const absent = await tryAll();
