@@ -3,6 +3,7 @@ import http from "node:http";
 import https from "node:https";
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { ApiError, hasCode, type DynamoApi, type TableDescription } from "../../client/dynamodb/api.js";
+import { WaitTimeout } from "../../client/dynamodb/tables.js";
 import { InputError } from "../../client/dynamodb/values.js";
 import { TLS_SETTINGS } from "../../core/connections/tls-settings.js";
 import type { Credentials } from "../../core/signature.js";
@@ -100,6 +101,8 @@ export async function confirmOrStop(session: Session, { yes }: DataOptions, ques
 /** Returns a CommandError for bad input or a failed request, and any other error unchanged. */
 export function explain(error: unknown, endpoint: string): unknown {
   if (error instanceof InputError) return new CommandError(escapeControls(error.message));
+  if (error instanceof WaitTimeout)
+    return new CommandError(`${error.message}; check with "covey table describe"`, EXIT_TIMEOUT);
   if (!(error instanceof ApiError)) return error;
   const doubt = error instanceof UncertainWrite ? "; a write may or may not have been applied" : "";
   const exitCode = error.code === "Timeout" ? EXIT_TIMEOUT : EXIT_FAILED;

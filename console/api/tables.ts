@@ -1,22 +1,14 @@
 /** Queries that several pages share. After you change a table, invalidate the query key `["tables"]`. */
 import { skipToken, useQuery, type UseQueryResult } from "@tanstack/react-query";
 import type { TableDescription } from "../../client/dynamodb/api.js";
+import { listTables } from "../../client/dynamodb/tables.js";
 import { useClients } from "./clients.js";
 
 export function useTableNames(): UseQueryResult<string[]> {
   const { dynamo } = useClients();
   return useQuery({
     queryKey: ["tables"],
-    queryFn: async ({ signal }) => {
-      const names: string[] = [];
-      let start: string | undefined;
-      do {
-        const page = await dynamo.call("ListTables", { ExclusiveStartTableName: start }, signal);
-        names.push(...(page.TableNames ?? []));
-        start = page.LastEvaluatedTableName;
-      } while (start !== undefined);
-      return names;
-    },
+    queryFn: ({ signal }) => listTables(dynamo, signal),
   });
 }
 

@@ -1,0 +1,255 @@
+/** Lists, creates, changes and empties tables. Every function that sends a request rejects with ApiError if it fails. */
+import { hasCode, type DynamoApi, type Input, type Item, type Output, type TableDescription } from "./api.js";
+import { keySchemaOf, type KeyAttribute } from "./keys.js";
+import { InputError } from "./values.js";
+
+export const STREAM_VIEWS = ["KEYS_ONLY", "NEW_IMAGE", "OLD_IMAGE", "NEW_AND_OLD_IMAGES"] as const;
+export type StreamView = (typeof STREAM_VIEWS)[number];
+
+/** The most items that BatchWriteItem takes. */
+const BATCH_ITEMS = 25;
+const BATCHES_IN_FLIGHT = 8;
+
+/** An index with all attributes. */
+export interface IndexDefinition {
+  readonly name: string;
+  readonly key: readonly KeyAttribute[];
+}
+
+export interface TableDefinition extends IndexDefinition {
+  readonly globalIndexes?: readonly IndexDefinition[] | undefined;
+  readonly localIndexes?: readonly IndexDefinition[] | undefined;
+  readonly stream?: StreamView | undefined;
+  /** The attribute with the expiry time. CreateTable does not take it; `setTtl` does. */
+  readonly ttl?: string | undefined;
+  readonly deletionProtection?: boolean | undefined;
+}
+
+/** The members of an UpdateTable request besides the table's name. */
+export type TableChange = Omit<Input<"UpdateTable">, "TableName">;
+export type Tag = NonNullable<Output<"ListTagsOfResource">["Tags"]>[number];
+
+export interface Waiting {
+  /** For each step. */
+  readonly timeoutMs: number;
+  readonly signal?: AbortSignal | undefined;
+  /** Called once if a step takes more than about two seconds, with words such as `table "chat" to be deleted`. */
+  readonly onSlow?: (what: string) => void;
+}
+
+/** A change was accepted, but did not complete in time. It goes on in the cluster. */
+export class WaitTimeout extends Error {
+  override readonly name = "WaitTimeout";
+}
+
+/** Returns the names of all tables, in order. */
+export async function listTables(api: DynamoApi, signal?: AbortSignal): Promise<string[]> {
+  const names: string[] = [];
+  let ExclusiveStartTableName: string | undefined;
+  do {
+    const page = await api.call("ListTables", { ExclusiveStartTableName }, signal);
+    names.push(...(page.TableNames ?? []));
+    ExclusiveStartTableName = page.LastEvaluatedTableName;
+  } while (ExclusiveStartTableName !== undefined);
+  return names;
+}
+
+export async function tagsOf(api: DynamoApi, ResourceArn: string, signal?: AbortSignal): Promise<Tag[]> {
+  const tags: Tag[] = [];
+  let NextToken: string | undefined;
+  do {
+    const page = await api.call("ListTagsOfResource", { ResourceArn, NextToken }, signal);
+    tags.push(...(page.Tags ?? []));
+    NextToken = page.NextToken;
+  } while (NextToken !== undefined);
+  return tags;
+}
+
+/** Throws InputError if two keys give an attribute different types. */
+export function createTableInput(table: TableDefinition): Input<"CreateTable"> {
+  const { globalIndexes = [], localIndexes = [] } = table;
+  return {
+    TableName: table.name,
+    BillingMode: "PAY_PER_REQUEST",
+    KeySchema: keyElements(table.key),
+    AttributeDefinitions: definitions([table, ...globalIndexes, ...localIndexes].flatMap(({ key }) => key)),
+    GlobalSecondaryIndexes: globalIndexes.length > 0 ? globalIndexes.map(indexInput) : undefined,
+    LocalSecondaryIndexes: localIndexes.length > 0 ? localIndexes.map(indexInput) : undefined,
+    DeletionProtectionEnabled: table.deletionProtection,
+    ...(table.stream !== undefined && streamChange(table.stream)),
+  };
+}
+
+/** Creates a table, waits until it is active, and then sets its TTL. Also rejects with InputError or WaitTimeout. */
+export async function createTable(api: DynamoApi, table: TableDefinition, waiting: Waiting): Promise<void> {
+  await api.call("CreateTable", createTableInput(table), waiting.signal);
+  await untilActive(api, table.name, waiting);
+  if (table.ttl !== undefined) await setTtl(api, table.name, table.ttl, waiting.signal);
+}
+
+/** The new index gets the table's provisioned capacity, if it has any. Throws InputError. */
+export function addIndexChange(table: TableDescription, index: IndexDefinition): TableChange {
+  const { ReadCapacityUnits, WriteCapacityUnits } = table.ProvisionedThroughput ?? {};
+  const capacity = ReadCapacityUnits
+    ? { ProvisionedThroughput: { ReadCapacityUnits, WriteCapacityUnits } }
+    : {};
+  return {
+    AttributeDefinitions: definitions(index.key),
+    GlobalSecondaryIndexUpdates: [{ Create: { ...indexInput(index), ...capacity } }],
+  };
+}
+
+export function removeIndexChange(IndexName: string): TableChange {
+  return { GlobalSecondaryIndexUpdates: [{ Delete: { IndexName } }] };
+}
+
+/** Starts the stream, or ends it if there is no `view`. */
+export function streamChange(view: StreamView | undefined): Pick<TableChange, "StreamSpecification"> {
+  return { StreamSpecification: { StreamEnabled: view !== undefined, StreamViewType: view } };
+}
+
+/** Makes items expire at the time in `attribute`. Without one, it turns TTL off, if it is on. */
+export async function setTtl(
+  api: DynamoApi,
+  TableName: string,
+  attribute: string | undefined,
+  signal?: AbortSignal,
+): Promise<void> {
+  const AttributeName =
+    attribute ??
+    (await api.call("DescribeTimeToLive", { TableName }, signal)).TimeToLiveDescription?.AttributeName;
+  if (AttributeName === undefined) return;
+  const TimeToLiveSpecification = { AttributeName, Enabled: attribute !== undefined };
+  await api.call("UpdateTimeToLive", { TableName, TimeToLiveSpecification }, signal);
+}
+
+/**
+ * Deletes the items rather than the table, so that its settings, tags, policy and stream stay. This is not atomic, and
+ * items that are written meanwhile may remain. Resolves to the number of items deleted, which `onProgress` also gets
+ * after each batch. Also rejects with WaitTimeout.
+ */
+export async function emptyTable(
+  api: DynamoApi,
+  table: TableDescription,
+  { onProgress, ...waiting }: Waiting & { readonly onProgress?: (count: number) => void },
+): Promise<number> {
+  const TableName = table.TableName!;
+  const names = Object.fromEntries(keySchemaOf(table).attributes.map(({ name }, i) => [`#k${i}`, name]));
+  const scan = {
+    TableName,
+    ConsistentRead: true,
+    ProjectionExpression: Object.keys(names).join(),
+    ExpressionAttributeNames: names,
+  };
+  let count = 0;
+  let ExclusiveStartKey: Item | undefined;
+  do {
+    const { Items: keys = [], LastEvaluatedKey } = await api.call(
+      "Scan",
+      { ...scan, ExclusiveStartKey },
+      waiting.signal,
+    );
+    const deleteRest = async (): Promise<void> => {
+      while (keys.length > 0) {
+        const batch = keys.splice(-BATCH_ITEMS);
+        await deleteBatch(api, TableName, batch, waiting);
+        count += batch.length;
+        onProgress?.(count);
+      }
+    };
+    // After a failure, take the remaining keys away, so that the other workers stop too.
+    await Promise.all(Array.from({ length: BATCHES_IN_FLIGHT }, deleteRest)).finally(() => keys.splice(0));
+    ExclusiveStartKey = LastEvaluatedKey;
+  } while (ExclusiveStartKey !== undefined);
+  return count;
+}
+
+/** Deletes a table and waits until it is gone. Also rejects with WaitTimeout. */
+export async function deleteTable(
+  api: DynamoApi,
+  { TableName, TableId }: TableDescription,
+  waiting: Waiting,
+): Promise<void> {
+  await api.call("DeleteTable", { TableName }, waiting.signal);
+  await until(waiting, `table "${TableName}" to be deleted`, () =>
+    api.call("DescribeTable", { TableName }, waiting.signal).then(
+      ({ Table }) => Table?.TableId !== TableId,
+      (error: Error) => hasCode(error, "ResourceNotFoundException") || Promise.reject(error),
+    ),
+  );
+}
+
+/** Also rejects with WaitTimeout. */
+export function untilActive(api: DynamoApi, TableName: string, waiting: Waiting): Promise<void> {
+  return until(waiting, `table "${TableName}" and its indexes to become active`, async () => {
+    const { Table } = await api.call("DescribeTable", { TableName }, waiting.signal);
+    return Table !== undefined && isSettled(Table);
+  });
+}
+
+/** Whether the table and all its indexes are active. */
+export function isSettled({ TableStatus, GlobalSecondaryIndexes = [] }: TableDescription): boolean {
+  return (
+    TableStatus === "ACTIVE" && GlobalSecondaryIndexes.every(({ IndexStatus }) => IndexStatus === "ACTIVE")
+  );
+}
+
+/** Resolves after `ms`. Rejects with the signal's reason if it aborts first. */
+export async function sleep(ms: number, signal?: AbortSignal): Promise<void> {
+  signal?.throwIfAborted();
+  await new Promise<void>((resolve) => {
+    const finish = (): void => {
+      clearTimeout(timer);
+      signal?.removeEventListener("abort", finish);
+      resolve();
+    };
+    const timer = setTimeout(finish, ms);
+    signal?.addEventListener("abort", finish);
+  });
+  signal?.throwIfAborted();
+}
+
+async function deleteBatch(
+  api: DynamoApi,
+  name: string,
+  keys: readonly Item[],
+  waiting: Waiting,
+): Promise<void> {
+  let RequestItems: NonNullable<Input<"BatchWriteItem">["RequestItems"]> = {
+    [name]: keys.map((Key) => ({ DeleteRequest: { Key } })),
+  };
+  await until(waiting, `table "${name}" to accept more deletes`, async () => {
+    RequestItems =
+      (await api.call("BatchWriteItem", { RequestItems }, waiting.signal)).UnprocessedItems ?? {};
+    return Object.keys(RequestItems).length === 0;
+  });
+}
+
+/** Repeats `isDone` with growing pauses until it returns true. */
+async function until(
+  { timeoutMs, signal, onSlow }: Waiting,
+  what: string,
+  isDone: () => Promise<boolean>,
+): Promise<void> {
+  const deadlineMs = performance.now() + timeoutMs;
+  for (let pauseMs = 25; !(await isDone()); pauseMs = Math.min(2 * pauseMs, 2_000)) {
+    if (performance.now() >= deadlineMs) throw new WaitTimeout(`timed out waiting for ${what}`);
+    if (pauseMs === 1_600) onSlow?.(what);
+    await sleep(pauseMs, signal);
+  }
+}
+
+function indexInput({ name, key }: IndexDefinition) {
+  return { IndexName: name, KeySchema: keyElements(key), Projection: { ProjectionType: "ALL" as const } };
+}
+
+function keyElements(key: readonly KeyAttribute[]): NonNullable<TableDescription["KeySchema"]> {
+  return key.map(({ name }, i) => ({ AttributeName: name, KeyType: i === 0 ? "HASH" : "RANGE" }));
+}
+
+function definitions(attributes: readonly KeyAttribute[]): TableDescription["AttributeDefinitions"] {
+  const types = new Map(attributes.map(({ name, type }) => [name, type]));
+  const conflict = attributes.find(({ name, type }) => types.get(name) !== type);
+  if (conflict) throw new InputError(`${conflict.name} must have the same type in every key`);
+  return [...types].map(([AttributeName, AttributeType]) => ({ AttributeName, AttributeType }));
+}

@@ -1,0 +1,88 @@
+/** Loads the sample tables, and runs the live load from this tab. */
+import { Button, Group, Stack, Text, type ButtonProps } from "@mantine/core";
+import { BeakerIcon, PlayIcon, SquareFillIcon } from "@primer/octicons-react";
+import { useMutation, useMutationState, useQueryClient } from "@tanstack/react-query";
+import type { LoadedSamples } from "../../client/dynamodb/samples/load.js";
+import { useClients } from "../api/clients.js";
+import { ErrorState, notify } from "./states.js";
+
+const LIVE_LOAD = ["liveLoad"];
+
+type Props = Pick<ButtonProps, "variant" | "size">;
+
+/** The button "Load sample data", for empty states. */
+export function LoadSamplesButton(props: Props) {
+  const load = useMutation({ mutationFn: useLoadSamples() });
+  return (
+    <Stack gap="xs" align="center">
+      <Button {...props} leftSection={<BeakerIcon />} loading={load.isPending} onClick={() => load.mutate()}>
+        Load sample data
+      </Button>
+      {load.error && <ErrorState error={load.error} isChange />}
+    </Stack>
+  );
+}
+
+/**
+ * The button "Start sample load" or "Stop sample load". It first loads any samples that are missing. The load goes on
+ * while the user visits other pages, and ends with the tab.
+ */
+export function LiveLoadButton({ variant = "default", size }: Props) {
+  const { dynamo } = useClients();
+  const loadSamples = useLoadSamples();
+  const { mutate: start } = useMutation({
+    mutationKey: LIVE_LOAD,
+    mutationFn: async ({ signal }: AbortController) => {
+      const { loaded } = await loadSamples();
+      const { runLiveLoad } = await import("../../client/dynamodb/samples/live-load.js");
+      await runLiveLoad(dynamo, loaded, { signal });
+    },
+  });
+  // The mutation outlives this component, so its state is read from the cache.
+  const latest = useMutationState({ filters: { mutationKey: LIVE_LOAD } }).at(-1);
+  const isRunning = latest?.status === "pending";
+  return (
+    <Stack gap="xs" align="center">
+      <Button
+        variant={isRunning ? "light" : variant}
+        size={size}
+        leftSection={isRunning ? <SquareFillIcon /> : <PlayIcon />}
+        onClick={() =>
+          isRunning ? (latest.variables as AbortController).abort() : start(new AbortController())
+        }
+      >
+        {isRunning ? "Stop sample load" : "Start sample load"}
+      </Button>
+      {latest?.error && <ErrorState error={latest.error} />}
+    </Stack>
+  );
+}
+
+/** Both buttons, with a sentence about what they do. */
+export function Samples() {
+  return (
+    <Stack gap="xs" align="center">
+      <Group gap="xs" justify="center" align="flex-start">
+        <LoadSamplesButton />
+        <LiveLoadButton />
+      </Group>
+      <Text size="xs" c="dimmed" ta="center">
+        A chat, a leaderboard, carts and sessions. The load sends them about 35 requests per second from this
+        tab.
+      </Text>
+    </Stack>
+  );
+}
+
+function useLoadSamples(): () => Promise<LoadedSamples> {
+  const { dynamo } = useClients();
+  const queries = useQueryClient();
+  return async () => {
+    const { describeSamples, loadSamples } = await import("../../client/dynamodb/samples/load.js");
+    const samples = await loadSamples(dynamo);
+    notify(`${describeSamples(samples).replace("l", "L")}.`);
+    void queries.invalidateQueries({ queryKey: ["tables"] });
+    void queries.invalidateQueries({ queryKey: ["admin", "tables"] });
+    return samples;
+  };
+}
