@@ -2,6 +2,7 @@
  * What the commands for a running cluster do. Their definitions load this module with `import()` when one of them runs,
  * so that `covey --help` and `covey start` do not pay for it.
  */
+export { AdminClient } from "./admin/admin-client.js";
 export { printPage } from "./admin/page.js";
 export { autoscale } from "./autoscale/main-loop.js";
 export { Connection } from "./connection.js";

@@ -2,7 +2,7 @@
  * The `covey` command line. Every run loads this file and all that it imports, so definitions import only commander and
  * small modules, and load their handlers with `import()`. test/end-to-end/operations/help.test.ts checks this.
  */
-import { Command } from "commander";
+import { Argument, Command, Option } from "commander";
 import { SystemClock } from "../core/system.js";
 import { DEFAULT_LISTENERS, localAddressOf } from "../node/config/exposure.js";
 import type { StartNode } from "../node/node-process.js";
@@ -12,6 +12,12 @@ import { addDataCommands } from "./data/commands.js";
 import { defineNow } from "./late-definitions.js";
 import { addNodeCommands } from "./node-commands.js";
 import { addSinkCommand } from "./sink.js";
+
+const COMPLETION_HELP = `
+Add one of these lines to ~/.bashrc, ~/.zshrc (after compinit) or config.fish:
+  eval "$(covey completion bash)"
+  eval "$(covey completion zsh)"
+  covey completion fish | source`;
 
 export function createProgram(startNode: StartNode): Command {
   const program = new Command("covey")
@@ -35,6 +41,22 @@ export function createProgram(startNode: StartNode): Command {
   });
   program.commandsGroup("Other commands:");
   addSinkCommand(program);
+  program
+    .command("completion")
+    .description("print a script that lets a shell complete commands, tables and nodes")
+    .addArgument(new Argument("<shell>").choices(["bash", "zsh", "fish"]))
+    .addOption(new Option("--line <text>", "print the candidates for the end of this line").hideHelp())
+    .addHelpText("after", COMPLETION_HELP)
+    .action(async (shell: "bash" | "zsh" | "fish", { line }: { line?: string }) => {
+      const { printCandidates, SCRIPTS } = await import("./completion.js");
+      if (line === undefined) process.stdout.write(SCRIPTS[shell]);
+      else
+        await printCandidates(program, line, {
+          ...shared,
+          ...streams,
+          adminAddress: localAddress("admin", process.env),
+        });
+    });
   // Commander's own help command would skip the hook above.
   program
     .command("help [command...]")

@@ -5,7 +5,9 @@ import { durationOption } from "../duration.js";
 import { FORMATS, type DataContext, type DataOptions } from "./context.js";
 import type * as handlers from "./handlers.js";
 import type { ReadOptions } from "./items.js";
+import type { SampleOptions } from "./sample.js";
 import type { Session } from "./session.js";
+import type { SqlOptions } from "./sql/execute.js";
 import type { TableOptions } from "./tables.js";
 
 const STREAM_VIEWS = ["keys-only", "new-image", "old-image", "new-and-old-images"];
@@ -33,6 +35,8 @@ export function addDataCommands(
     .description("list, create, describe, update, empty and delete tables");
   addTableCommands(table, run);
   addItemCommands(program, run);
+  addSqlCommand(program, run);
+  addSampleCommand(program, run);
 }
 
 function addTableCommands(table: Command, run: Run): void {
@@ -148,6 +152,35 @@ function addItemCommands(program: Command, run: Run): void {
     .action((name: string, key: string[], options: DataOptions) =>
       run(options, ({ items }, session) => items.remove(session, name, key, options)),
     );
+}
+
+function addSqlCommand(program: Command, run: Run): void {
+  add(program, "sql [statements]", "run PartiQL statements, or open a prompt for them", [
+    `covey sql "SELECT * FROM chat WHERE chat_id = 'garden' AND message_id > 7"`,
+    `covey sql "SELECT message_id, user_id FROM chat" --output csv`,
+  ])
+    .addHelpText("after", "\nWithout an argument, it reads standard input, or opens a prompt on a terminal.")
+    .option("--no-history", "do not save what is typed at the prompt")
+    .option("--consistent", "use strongly consistent reads")
+    .addOption(outputOption())
+    .addOption(typedOption())
+    .action((text: string | undefined, options: SqlOptions) =>
+      run(options, ({ sql }, session) => sql(session, text, options)),
+    );
+}
+
+function addSampleCommand(program: Command, run: Run): void {
+  add(program, "sample", "create sample tables, and send them a small load", [
+    "covey sample",
+    "covey sample --load --for 1s",
+  ])
+    .addHelpText(
+      "after",
+      "\nThe tables are chat, leaderboard, carts and sessions. Your own tables are left alone.",
+    )
+    .option("--load", "then send about 35 requests per second, until Ctrl-C")
+    .addOption(durationOption("--for", "stop the load after this time"))
+    .action((options: SampleOptions) => run(options, ({ sample }, session) => sample(session, options)));
 }
 
 function add(parent: Command, usage: string, description: string, examples: readonly string[]): Command {

@@ -8,7 +8,11 @@ export type Format = (typeof FORMATS)[number];
 
 export interface DataContext extends Pick<CommandContext, "clock" | "httpAddress" | "confirm"> {
   readonly stdin: () => Readable & { readonly isTTY?: boolean };
-  readonly stdout: () => Writable & { readonly isTTY?: boolean };
+  readonly stdout: () => Writable & {
+    readonly isTTY?: boolean;
+    readonly columns?: number;
+    readonly rows?: number;
+  };
   /** Prints one line of progress on standard error. */
   readonly note: (line: string) => void;
 }

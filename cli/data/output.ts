@@ -5,7 +5,8 @@ import { CommandError } from "../command-context.js";
 import { table } from "../format.js";
 import type { DataContext, Format } from "./context.js";
 
-const CELL_LENGTH_MAX = 60;
+/** Values are cut at the longest length in this range with which the table fits the terminal. */
+const CELL_LENGTH = { min: 12, max: 60 };
 /** Characters that a terminal would act on, including those that reverse the direction of text. */
 const CONTROLS = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
 
@@ -29,7 +30,9 @@ export async function printRows(
 ): Promise<void> {
   const isTerminal = context.stdout().isTTY === true;
   const format = output ?? (isTerminal ? "table" : "jsonl");
-  const render = { table: tables, json: jsonArray, jsonl: jsonLines, csv }[format];
+  if (format === "table")
+    return await print(context, tables(pages, columns, context.stdout().columns ?? Infinity));
+  const render = { json: jsonArray, jsonl: jsonLines, csv }[format];
   await print(context, render(pages, columns, isTerminal));
 }
 
@@ -52,7 +55,7 @@ export function escapeControls(text: string): string {
 async function print(context: DataContext, chunks: AsyncIterable<string> | Iterable<string>): Promise<void> {
   const stream = context.stdout();
   // The write callback gets the error too. Without a listener, the event would end the process.
-  stream.once("error", () => undefined);
+  if (!stream.listeners("error").includes(ignore)) stream.on("error", ignore);
   for await (const chunk of chunks) {
     const error = await new Promise<NodeJS.ErrnoException | null | undefined>((done) =>
       stream.write(chunk, done),
@@ -61,6 +64,8 @@ async function print(context: DataContext, chunks: AsyncIterable<string> | Itera
     if (error) throw new CommandError(`cannot write the output: ${error.message}`);
   }
 }
+
+function ignore(): void {}
 
 async function* jsonLines(pages: Pages): AsyncIterable<string> {
   for await (const rows of pages) yield rows.map((row) => `${toJson(row)}\n`).join("");
@@ -74,15 +79,23 @@ async function* jsonArray(pages: Pages): AsyncIterable<string> {
 }
 
 /** Each page is its own table, because later pages may have other attributes and widths. */
-async function* tables(pages: Pages, first: readonly string[]): AsyncIterable<string> {
-  const shorten = (text: string): string =>
-    text.length > CELL_LENGTH_MAX ? `${text.slice(0, CELL_LENGTH_MAX - 1)}…` : text;
+async function* tables(pages: Pages, first: readonly string[], width: number): AsyncIterable<string> {
   let separator = "";
   for await (const rows of pages) {
     if (rows.length === 0) continue;
     const columns = columnsOf(rows, first);
-    const lines = [columns, ...rows.map((row) => cellsOf(row, columns))];
-    yield separator + table(lines.map((cells) => cells.map((cell) => shorten(escapeControls(cell)))));
+    const lines = [columns, ...rows.map((row) => cellsOf(row, columns))].map((cells) =>
+      cells.map(escapeControls),
+    );
+    const lengths = columns.map((_, i) => lines.reduce((max, cells) => Math.max(max, cells[i]!.length), 0));
+    const widthAt = (cut: number): number =>
+      lengths.reduce((sum, length) => sum + Math.min(length, cut) + 2, -2);
+    let cut = CELL_LENGTH.max;
+    while (cut > CELL_LENGTH.min && widthAt(cut) > width) cut--;
+    // The pattern drops half of a surrogate pair.
+    const shorten = (text: string): string =>
+      text.length > cut ? `${text.slice(0, cut - 1).replace(/\p{Cs}$/u, "")}…` : text;
+    yield separator + table(lines.map((cells) => cells.map(shorten)));
     separator = "\n";
   }
   if (separator === "") yield "(none)\n";

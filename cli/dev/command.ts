@@ -37,6 +37,7 @@ export function defineDev(command: Command, startNode: StartNode): void {
     )
     .option("--data <directory>", `where to keep the data (default: ${DEFAULTS.dataDirectory})`)
     .addOption(new Option("--memory", "keep no data after the node stops").conflicts("data"))
+    .option("--sample", "load the sample tables: chat, leaderboard, carts and sessions")
     .option("--admin-port <port>", "port for resets, metrics and `covey status` (default: a free one)")
     .option("--grpc-port <port>", "port for Covey's own client (default: a free one)")
     .addOption(stopWithParentOption())
@@ -53,11 +54,24 @@ export function defineDev(command: Command, startNode: StartNode): void {
     });
     const start: StartNode = async (config, logger) => {
       const node = await startNode(config, logger).catch(explainLockedDirectory);
-      void node.whenReady().then((ports) => process.stdout.write(banner(config, ports, isMemory)));
+      void node.whenReady().then(async (ports) => {
+        // Whoever waits for the banner can then count on the samples.
+        const samples = options.sample === true ? await loadSamples(config, ports) : undefined;
+        process.stdout.write(banner(config, ports, isMemory, samples));
+      });
       return node;
     };
     return runNode(start, options, (sources) => resolveDevConfig(sources, isMemory));
   });
+}
+
+async function loadSamples(config: NodeConfig, ports: Ports): Promise<string> {
+  const { sampleNewNode } = await import("../data/handlers.js");
+  return await sampleNewNode(endpointOf(config, ports), config.clusterSecretFile);
+}
+
+function endpointOf(config: NodeConfig, ports: Ports): string {
+  return `${config.tls ? "https" : "http"}://${localAddressOf(config.httpHost, ports.httpPort)}`;
 }
 
 /** Rethrows the error. A second `covey dev` in the same folder is an easy mistake, so that one gets a remedy. */
@@ -91,9 +105,9 @@ function resolveDevConfig(sources: ConfigSources, isMemory: boolean): ResolvedCo
 }
 
 /** `cli/testing` and the examples in docs/testing.md read these lines. */
-function banner(config: NodeConfig, ports: Ports, isMemory: boolean): string {
+function banner(config: NodeConfig, ports: Ports, isMemory: boolean, samples: string | undefined): string {
   const scheme = config.tls ? "https" : "http";
-  const endpoint = `${scheme}://${localAddressOf(config.httpHost, ports.httpPort)}`;
+  const endpoint = endpointOf(config, ports);
   const exposed = exposedHost(config);
   const isOpen = config.auth !== "verify";
   const lines = [
@@ -102,6 +116,7 @@ function banner(config: NodeConfig, ports: Ports, isMemory: boolean): string {
     `admin     ${scheme}://${localAddressOf(config.adminHost, ports.adminPort)}`,
     `data      ${isMemory ? "discarded when the node stops" : resolve(config.dataDirectory)}`,
   ];
+  if (samples !== undefined) lines.push(samples.startsWith("warning") ? samples : `samples   ${samples}`);
   if (exposed !== undefined && isOpen)
     lines.push(
       `warning: listening on ${config[exposed]}; anyone who reaches it can read and change all data`,

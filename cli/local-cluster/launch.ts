@@ -65,6 +65,15 @@ export async function launch(
     if (exitCode) return exitCode;
     throw error;
   }
+  if (options.sample === true) {
+    const { sampleNewNode } = await import("../data/sample.js");
+    host.line(
+      await sampleNewNode(
+        `${origin}:${plans[0]!.httpPort}`,
+        options.secure === true ? secretFile : undefined,
+      ),
+    );
+  }
   for (const line of [...addressTable(plans, origin), ...lines]) host.line(line);
   host.line(`to get the \`covey\` command, run here: npm pack && npm install -g ./covey-${VERSION}.tgz`);
   const credentials = options.secure === true ? "the credentials above" : "any credentials";

@@ -13,6 +13,8 @@ export interface LocalClusterOptions {
   readonly readyTimeoutMs: number;
   /** Enables TLS, signature verification and policies. */
   readonly secure?: boolean;
+  /** Loads the sample tables once the nodes are ready. */
+  readonly sample?: boolean;
   /** Whether to print the nodes' logs. */
   readonly verbose: boolean;
 }
@@ -44,6 +46,7 @@ export function createLauncherProgram(run: (options: LocalClusterOptions) => Pro
       120_000,
     )
     .option("--secure", "use TLS, verify signatures and enforce policies, as nodes do beyond loopback")
+    .option("--sample", "load the sample tables: chat, leaderboard, carts and sessions")
     .option("--verbose", "print the nodes' logs", false)
     .allowExcessArguments(false)
     .configureOutput({

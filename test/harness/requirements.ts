@@ -36,6 +36,7 @@ const CHECKS = {
   linux,
   root,
   chromium: () => programs("chromium"),
+  fish: () => programs("fish"),
   haproxy: () => (existsSync(HAPROXY_PACKAGE) ? undefined : "Debian's haproxy package"),
   micromamba: () => programs("micromamba"),
   openssl: () => programs("openssl"),
@@ -49,6 +50,7 @@ const CHECKS = {
     programs("systemctl") ??
     (ownCgroup() === undefined ? "a writable cgroup2 hierarchy" : undefined),
   tcpdump: () => root() ?? programs("tcpdump"),
+  zsh: () => programs("zsh"),
   buildah: () => root() ?? programs("buildah", "mmdebstrap"),
   kubectl: () => (kustomizeMajor() >= KUSTOMIZE_MAJOR_MIN ? undefined : "kubectl 1.27 or newer"),
   faketime: () => (faketimeLibrary("libfaketime") === undefined ? "Debian's libfaketime" : undefined),

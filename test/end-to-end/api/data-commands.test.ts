@@ -55,10 +55,10 @@ function createProgram({ isTTY = false, input = "", failure }: Terminal): {
   return { program, chunks };
 }
 
-/** Runs a command line, in which single quotes group words, and returns its output. */
+/** Runs a command line, in which quotes group words, and returns its output. */
 async function covey(line: string, terminal: Terminal = {}): Promise<string> {
   const { program, chunks } = createProgram(terminal);
-  const words = [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
+  const words = [...line.matchAll(/(['"])(.*?)\1|\S+/g)].map(([word, , quoted]) => quoted ?? word);
   // The flag keeps the AWS settings of this machine from redirecting the test.
   const endpoint = words.includes("--endpoint") ? [] : ["--endpoint", db.endpoint];
   await program.parseAsync([...words, ...endpoint], { from: "user" });
@@ -85,7 +85,8 @@ it("runs every example in the help", async () => {
     "message_id,text\n7,hello\n8,\n",
   );
   expect(await covey("scan chat --attributes message_id")).toBe('{"message_id":8}\n');
-  expect(await covey("table list")).not.toContain("sessions");
+  // `covey sample` can create this table only because the examples have deleted their own.
+  expect(await covey("scan sessions --limit 1")).toContain("csrf_token");
 });
 
 describe("a table with items", () => {

@@ -106,10 +106,10 @@ describe("npm start", needs("ps"), () => {
     await expectOneLine(third, /^covey: .* contains a cluster of 3 nodes and cannot be started with 2/);
   });
 
-  it("writes what a client needs with --secure (D2)", async () => {
+  it("writes what a client needs with --secure (D2), and loads the samples", async () => {
     const placement = await freePlacement(join(directory, "data"), 1);
     const endpoint = `https://${HOST}:${placement.httpPort}`;
-    const cluster = startCluster(placement, "--secure", "--nodes", "1");
+    const cluster = startCluster(placement, "--secure", "--nodes", "1", "--sample");
     await cluster.shown(new RegExp(`^covey ready.*${endpoint}`));
     const exported = [...cluster.output.matchAll(/export (\w+)="(.*)"/g)].map(
       ([, name, value]) => [name!, value!] as const,
@@ -125,7 +125,9 @@ describe("npm start", needs("ps"), () => {
       new (require("@aws-sdk/client-dynamodb").DynamoDB)({ endpoint: "${endpoint}", region: "local", requestHandler })
       .listTables().then(({ TableNames }) => console.log(TableNames))`;
     const options = { env: Object.fromEntries(exported), encoding: "utf8", stdio: "pipe" } as const;
-    expect(execFileSync(process.execPath, ["-e", script], options)).toBe("[]\n");
+    expect(execFileSync(process.execPath, ["-e", script], options)).toBe(
+      "[ 'carts', 'chat', 'leaderboard', 'sessions' ]\n",
+    );
   });
 
   it("grows with --nodes: new nodes join over the data that are there, and stay when it is left out", async () => {
