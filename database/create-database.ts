@@ -9,13 +9,14 @@ import { checkArnScope } from "./operations/resource-arn.js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError, type ErrorCode } from "../core/errors.js";
 import type { Epoch, NodeId, PartitionId } from "../core/ids.js";
-import type { Random } from "../core/random.js";
+import { SeededRandom, type Random } from "../core/random.js";
 import type { CachedPartitions, LocalPartitions } from "../replication/local-partitions.js";
 import type { Partitions } from "../replication/partitions.js";
 import { Freshness } from "../replication/system-group/freshness.js";
 import { TimeSlice } from "../replication/time-slice.js";
 import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import type { Database, RequestContext } from "./database.js";
+import { Inspector } from "./inspector.js";
 import { Jobs, type JobsOptions } from "./jobs/jobs.js";
 import { operationNamed, OPERATIONS } from "./operations/index.js";
 import { AuthorizedTables } from "./operations/permissions/authorized-tables.js";
@@ -27,6 +28,7 @@ import type { IndexMode } from "./tables/indexes-tag.js";
 import type { TableCatalog } from "./tables/table-catalog.js";
 import { NO_METER, type TableMeter } from "./tables/table-meter.js";
 import { TableStatistics } from "./tables/table-statistics.js";
+import { TrafficSampler } from "./traffic/traffic-sampler.js";
 import { Transactions, type TransactionsOptions } from "./transactions/transactions.js";
 import { checkConstraints } from "./validation/constraint-check.js";
 import { tableNameOf } from "./validation/table-name.js";
@@ -69,6 +71,7 @@ export interface DatabaseDependencies {
 
 export interface DatabaseWithJobs extends Database {
   readonly jobs: Jobs;
+  readonly inspector: Inspector;
   readonly indexWaits: Readonly<IndexWaitCounters>;
 }
 
@@ -78,6 +81,7 @@ export function createDatabase(dependencies: DatabaseDependencies): DatabaseWith
 
 class Coordinator implements DatabaseWithJobs {
   readonly jobs: Jobs;
+  readonly inspector: Inspector;
   readonly operations: ReadonlySet<string> = new Set(OPERATIONS.map(({ name }) => name));
   readonly #services: Services;
   readonly #freshness: Freshness;
@@ -112,9 +116,12 @@ class Coordinator implements DatabaseWithJobs {
       transactions: this.#transactions,
       synchronousIndexes: new SynchronousIndexes(partitions, clock, indexes),
       meter,
+      // The sampler has its own generator, so that sampling changes no other random choice of a simulation.
+      traffic: new TrafficSampler(partitions.partitionCount, clock, new SeededRandom(clock.wallMs())),
       account: dependencies.account ?? (() => new Account([], this.#services.config)),
       config: { ...DEFAULT_CONFIG, ...config },
     };
+    this.inspector = new Inspector(this.#services, tables);
   }
 
   get indexWaits(): Readonly<IndexWaitCounters> {

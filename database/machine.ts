@@ -46,6 +46,7 @@ import { backfillWrite } from "./replica/backfill-write.js";
 import { readVersionedItems, readStoredItems, readTransactionRow } from "./replica/item-read.js";
 import { evaluateItemWrite, keysOfItemWrite, refusal, tableNotFound } from "./replica/item-write.js";
 import { readPage } from "./replica/page-read.js";
+import { readSizes } from "./replica/sizes-read.js";
 import { retainWrite } from "./replica/retain-write.js";
 import { readStreamPage, readStreamPlace } from "./replica/stream-read.js";
 import { OutboxBound } from "./replica/outbox-bound.js";
@@ -147,6 +148,8 @@ class DatabaseMachine implements PartitionMachine {
         return encodePage(await readPage(request, view, this.#tables, this.#slice));
       case "statistics":
         return await readStatistics(request, view);
+      case "sizes":
+        return encodeStats(await readSizes(request, view));
       case "keys":
         return await readKeys(request, view);
       case "streamPage":

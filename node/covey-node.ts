@@ -27,6 +27,7 @@ import { GatedDatabase } from "./composition/gated-database.js";
 import { Membership } from "./composition/membership.js";
 import { startGossip } from "./composition/node-gossip.js";
 import { createContext, type ProcessContext } from "./composition/process-context.js";
+import { createMonitor } from "./composition/node-monitor.js";
 import { NodeStore } from "./composition/node-store.js";
 import { NodeStatus } from "./composition/node-status.js";
 import { openDirectory } from "./composition/open-directory.js";
@@ -40,6 +41,8 @@ import { BOOTSTRAP_TOPIC } from "../cluster/bootstrap/bootstrap-driver.js";
 import type { Logger } from "./logging.js";
 import { MemoryAccount } from "./memory/memory-account.js";
 import { createMetrics } from "./metrics/metrics.js";
+import type { ClusterMonitor } from "./monitor/cluster-monitor.js";
+import { MONITOR_TOPIC } from "./monitor/peer-poll.js";
 import { registerNodeMetrics, registerClusterMetrics } from "./composition/node-metrics.js";
 import type { RunningNode } from "./node-process.js";
 import { PeerTransport } from "./peer/peer-transport.js";
@@ -106,6 +109,7 @@ class CoveyNode implements RunningNode {
   #memberIds: ReadonlySet<NodeId> = new Set();
   /** Set once the replicas are loaded. */
   #services: ClusterServices | undefined;
+  #monitor: ClusterMonitor | undefined;
   /** Cleanups for the started parts, in start order. */
   readonly #cleanups: (() => Promise<void>)[] = [];
   #serving: Promise<void> | undefined;
@@ -185,6 +189,7 @@ class CoveyNode implements RunningNode {
       ),
       livenessError: () => (this.#disk?.hung === true ? this.#disk.notReadyReason : ""),
       topology: () => this.#services?.admin,
+      monitor: () => this.#monitor,
     });
     this.#membership = new Membership({
       ...context,
@@ -205,6 +210,7 @@ class CoveyNode implements RunningNode {
       {
         [BOOTSTRAP_TOPIC]: (from, bytes) => this.#membership.onBootstrapMessage(from, bytes),
         [STORE_TOPIC]: (from) => this.#nodeStore.memory?.markChanged(from),
+        [MONITOR_TOPIC]: (from, bytes) => this.#monitor?.receive(from, bytes),
         [RECOVERY_TOPIC]: (from, bytes) => this.#services?.recovery.receive(from, bytes),
         [TOPOLOGY_TOPIC]: (from, bytes) => {
           if (this.#services !== undefined) this.#services.topology.receive(from, bytes);
@@ -306,6 +312,7 @@ class CoveyNode implements RunningNode {
     if (this.#gossip === undefined) return;
     this.#links.refresh();
     this.#services?.topology.onPeerEpoch(member.nodeId, member.status.epoch);
+    this.#monitor?.noticeChanges();
     if (kind === "joined" || kind === "returned") this.#transport.peerAlive(member.nodeId);
   }
 
@@ -439,6 +446,18 @@ class CoveyNode implements RunningNode {
     });
     this.#cleanups.push(() => services.stop());
     await services.start();
+    const monitor = await createMonitor({
+      ...this.#context,
+      services,
+      transport: this.#transport,
+      metrics: this.#metrics,
+      members: () => this.#members(),
+      waitingFor: () => this.#waitingFor(),
+      isDiskStalled: () => this.#disk!.stalled,
+    });
+    this.#cleanups.push(async () => monitor.stop());
+    monitor.start();
+    this.#monitor = monitor;
     this.#services = services;
     this.#gossip!.updateSelf({ status: { formatted: true, epoch: services.topology.topology.epoch } });
     // Setting the cluster id enables peer links. Do it only after the services have started, because peers send their
@@ -459,6 +478,7 @@ class CoveyNode implements RunningNode {
 
   #onTopology(topology: Topology, before: Topology): void {
     this.#setTopology(topology);
+    this.#monitor?.noticeChanges();
     this.#gossip!.updateSelf({ status: { epoch: topology.epoch } });
     const { nodeId } = this.#directory;
     if (this.#config.whenRemoved === "wait" && hasHandedOver(nodeId, before, topology)) this.#retire();

@@ -25,6 +25,7 @@ import { BoundedReads } from "./memory/bounded-reads.js";
 import type { MemoryAccount } from "./memory/memory-account.js";
 import type { Metrics } from "./metrics/metrics.js";
 import { sharedScrape } from "./metrics/shared-scrape.js";
+import type { ClusterMonitor } from "./monitor/cluster-monitor.js";
 import { PageGuard } from "./page-guard.js";
 import type { PeerTransport } from "./peer/peer-transport.js";
 import type { Gate } from "./security/gate.js";
@@ -49,6 +50,8 @@ export interface EndpointsOptions extends ProcessContext {
   readonly services: () => ClusterServices | undefined;
   /** Returns undefined until the node belongs to a cluster. */
   readonly topology: () => TopologyAdmin | undefined;
+  /** Returns undefined until the node belongs to a cluster. */
+  readonly monitor: () => ClusterMonitor | undefined;
 }
 
 /** Poll interval while waiting for gRPC requests to finish. */
@@ -227,6 +230,7 @@ export class Endpoints {
       drain,
       secrets: this.#options.secretLoader,
       topology,
+      monitor: this.#options.monitor,
       keys: () => services()?.keys,
       dev: this.#dev,
       verifiesSignatures: isVerified,

@@ -29,6 +29,7 @@ export const ReadCode = uniqueCodes({
   derived: 6,
   transaction: 7,
   delivery: 8,
+  sizes: 9,
 });
 export type ReadCode = (typeof ReadCode)[keyof typeof ReadCode];
 

@@ -4,6 +4,7 @@
  *     get         clauses, key count, keys, 1 if locked items must be reported
  *     page        flags, gte, lt, limit, bytes limit, clauses, work limit if any
  *     statistics  table id, count of local indexes, numbers of global indexes
+ *     sizes       table ids: returns one item count and size for each table, with its indexes
  *     keys        gte, lt, limit: only the keys of a range
  *     stream      see stream-request.ts
  *     derived     table id, index id: returns its backfill record (backfill-record.ts) and statistics
@@ -19,6 +20,7 @@ import {
   type StreamPageRequest,
   type StreamTimeRequest,
 } from "./stream-request.js";
+import { readTableIds, writeTableIds } from "./table-ids.js";
 import { encodeTransactionRead, readTransactionRead, type TransactionRead } from "./transaction-read.js";
 
 export interface GetRequest {
@@ -60,6 +62,11 @@ export interface StatisticsRequest {
   readonly globalIndexIds: readonly number[];
 }
 
+export interface SizesRequest {
+  readonly kind: "sizes";
+  readonly tableIds: readonly number[];
+}
+
 export interface KeysRequest {
   readonly kind: "keys";
   readonly gte: Uint8Array;
@@ -84,6 +91,7 @@ export type ReadRequest =
   | GetRequest
   | PageRequest
   | StatisticsRequest
+  | SizesRequest
   | KeysRequest
   | DerivedReadRequest
   | DeliveryRequest
@@ -127,6 +135,8 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
       for (const id of request.globalIndexIds) writer.varint(id);
       return writer.finish();
     }
+    case "sizes":
+      return writeTableIds(new ByteWriter(48).byte(ReadCode.sizes), request.tableIds).finish();
     case "keys":
       return new ByteWriter(64)
         .byte(ReadCode.keys)
@@ -187,6 +197,8 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
         localIndexCount: reader.byte(),
         globalIndexIds: readToEnd(reader),
       };
+    case ReadCode.sizes:
+      return { kind: "sizes", tableIds: readTableIds(reader) };
     case ReadCode.keys:
       return { kind: "keys", gte: reader.bytes(), lt: reader.bytes(), limit: reader.varint() };
     case ReadCode.stream:

@@ -12,6 +12,7 @@ import type { TableCatalog } from "../tables/table-catalog.js";
 import type { TableMeter } from "../tables/table-meter.js";
 import type { TableStatistics } from "../tables/table-statistics.js";
 import type { DeletedTable } from "../tables/table-definition.js";
+import type { TrafficSampler } from "../traffic/traffic-sampler.js";
 import type { Transactions } from "../transactions/transactions.js";
 import type { StructureShape } from "../validation/shape.js";
 import type { OperationTraits, RawInput } from "./traits.js";
@@ -48,6 +49,8 @@ export interface Services {
   readonly transactions: Pick<Transactions, "write" | "items">;
   readonly synchronousIndexes: SynchronousIndexes;
   readonly meter: TableMeter;
+  /** Every operation on items counts them here, to find hot keys. */
+  readonly traffic: TrafficSampler;
   readonly clock: Clock;
   /**
    * Runs CPU-heavy steps, such as parsing or traversing whole items, in time slices. A single request may have many

@@ -49,6 +49,13 @@ export class TableStatistics {
     return await stats;
   }
 
+  /** Returns each table's item count and its size with all indexes, by table id. Counts like `of`, without a cache. */
+  async ofAll(tables: readonly TableDefinition[]): Promise<ReadonlyMap<number, ItemStats>> {
+    const tableIds = tables.map(({ id }) => id);
+    if (tableIds.length === 0) return new Map();
+    return await this.#sumShares(encodeReadRequest({ kind: "sizes", tableIds }), tableIds);
+  }
+
   #hasAllPartitions(): boolean {
     for (let partition = 0; partition < this.#partitions.partitionCount; partition++)
       if (this.#local.localPartition(partition) === undefined) return false;
@@ -65,6 +72,11 @@ export class TableStatistics {
       globalIndexIds,
     });
     const numbers = [0, ...table.localIndexes.map(({ id }) => id), ...globalIndexIds];
+    return await this.#sumShares(request, numbers);
+  }
+
+  /** Sends `request` to every partition. Its result has one entry for each of `numbers`. */
+  async #sumShares(request: Uint8Array, numbers: readonly number[]): Promise<ReadonlyMap<number, ItemStats>> {
     const sums = numbers.map(() => ({ count: 0, bytes: 0 }));
     const partitions = Array.from({ length: this.#partitions.partitionCount }, (_, partition) => partition);
     await forEachBounded(partitions, PARTITION_CONCURRENCY, async (partition) => {

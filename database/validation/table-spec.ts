@@ -36,7 +36,7 @@ export interface TableKeys {
   readonly globalIndexes: readonly Omit<GlobalIndex, "id">[];
 }
 
-const LOCAL_INDEXES_MAX = 5;
+export const LOCAL_INDEXES_MAX = 5;
 
 /**
  * Validates and returns the table's key and indexes. As in DynamoDB, attribute checks come first. Throws

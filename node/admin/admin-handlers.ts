@@ -1,10 +1,12 @@
 /** Handlers for the admin routes. The server has already checked the permission and validated the input. */
+import type { Caller } from "../../access/principal.js";
 import type { Refused } from "../../cluster/changes/refusal.js";
 import type { ChangeOutcome } from "../../cluster/changes/topology-change.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import { CoveyError } from "../../core/errors.js";
 import type { KeyRotation } from "../../database/jobs/key-rotation.js";
 import type { DevMode } from "../composition/dev-mode.js";
+import type { ClusterMonitor } from "../monitor/cluster-monitor.js";
 import type { SecretLoader } from "../security/secret-loader.js";
 import { HttpError } from "./admin-errors.js";
 import { LIVE, type ParsedInput, type RouteName, type RouteOutput } from "./api/routes.js";
@@ -14,15 +16,13 @@ const RESEAL_STEP_MS = 1_000;
 /** A handler's return type. The metrics handler returns an encoded buffer, which concurrent scrapes can share. */
 type Result<Name extends RouteName> = Name extends "metrics" ? Buffer : RouteOutput<Name>;
 
-/** A handler reports a failure by throwing CoveyError or HttpError. */
+/** A handler reports a failure by throwing CoveyError or HttpError. `caller` is undefined if no signature was verified. */
 export type AdminHandlers = {
-  readonly [Name in RouteName]: (input: ParsedInput<Name>) => Result<Name> | Promise<Result<Name>>;
+  readonly [Name in RouteName]: (
+    input: ParsedInput<Name>,
+    caller: Caller | undefined,
+  ) => Result<Name> | Promise<Result<Name>>;
 };
-
-type ClusterRoutes = Pick<
-  AdminHandlers,
-  "nodes" | "history" | "partitions" | "tables" | "events" | "hot" | "heat" | "locate"
->;
 
 /** The parts of a node that the admin port exposes. */
 export interface AdminServices {
@@ -46,7 +46,7 @@ export interface AdminServices {
   /** Returns undefined until the node belongs to a cluster. */
   readonly keys: () => Pick<KeyRotation, "rotate" | "reseal"> | undefined;
   /** Returns undefined until the node belongs to a cluster. */
-  readonly monitor?: () => ClusterRoutes | undefined;
+  readonly monitor: () => ClusterMonitor | undefined;
   readonly verifiesSignatures: boolean;
   /** Present only in `covey dev`. */
   readonly dev?: Pick<DevMode, "reset" | "advanceTime"> | undefined;
@@ -55,7 +55,7 @@ export interface AdminServices {
 export function createAdminHandlers(services: AdminServices): AdminHandlers {
   const topology = () => requireCluster(services.topology());
   const keys = () => requireCluster(services.keys());
-  const monitor = () => requireCluster(services.monitor?.());
+  const monitor = () => requireCluster(services.monitor());
   const secrets = () => {
     if (services.secrets === undefined)
       throw new CoveyError("ResourceNotFoundException", "this node has no cluster secret");
@@ -79,12 +79,12 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     authentication: () => ({ verifiesSignatures: services.verifiesSignatures }),
     status: () => services.status(),
     load: async () => ({ waitingFor: services.notReadyReason(), ...(await services.load()) }),
-    nodes: (input) => monitor().nodes(input),
+    nodes: () => monitor().nodes(),
     history: (input) => monitor().history(input),
-    partitions: (input) => monitor().partitions(input),
-    tables: (input) => monitor().tables(input),
+    partitions: () => monitor().partitions(),
+    tables: () => monitor().tables(),
     events: (input) => monitor().events(input),
-    hot: (input) => monitor().hot(input),
+    hot: (_input, caller) => monitor().hot(caller),
     heat: (input) => monitor().heat(input),
     locate: (input) => monitor().locate(input),
     drain: ({ timeoutMs }) => services.drain.begin(timeoutMs),

@@ -7,6 +7,7 @@
  * The port also serves the console: its files, and `POST /`, which goes to the handler of the DynamoDB port.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Caller } from "../../access/principal.js";
 import type { Clock } from "../../core/clock.js";
 import { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 import { CoveyError } from "../../core/errors.js";
@@ -51,7 +52,7 @@ export interface AdminServer {
   stop(): Promise<void>;
 }
 
-type BoundRoute = AdminRoute & { readonly handler: (input: unknown) => unknown };
+type BoundRoute = AdminRoute & { readonly handler: (input: unknown, caller: Caller | undefined) => unknown };
 
 interface AdminResponse {
   readonly status: number;
@@ -96,8 +97,8 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
     const { socket } = request;
     const admitted = await admit(gate, request, permission);
     unauthenticated.trust(socket, ownerOf(admitted.auth));
-    const response = await dispatch(route, request, admitted.body).catch((error: unknown) =>
-      errorResponse(request, error),
+    const response = await dispatch(route, request, admitted.body, admitted.auth?.caller).catch(
+      (error: unknown) => errorResponse(request, error),
     );
     audit(request, route, admitted, response.status);
     return response;
@@ -155,6 +156,7 @@ async function dispatch(
   route: BoundRoute | undefined,
   request: IncomingMessage,
   body: Buffer,
+  caller?: Caller,
 ): Promise<AdminResponse> {
   if (route === undefined) {
     const paths = Object.values(ADMIN_ROUTES).map(({ path }) => path);
@@ -165,9 +167,10 @@ async function dispatch(
     const allow = methods.join(", ");
     throw new HttpError(405, "MethodNotAllowed", `${route.path} allows only ${allow}`, { Allow: allow });
   }
-  if (route.method === "POST") return json(200, await route.handler(parseBody(route.input, request, body)));
+  if (route.method === "POST")
+    return json(200, await route.handler(parseBody(route.input, request, body), caller));
 
-  const output = await route.handler(undefined);
+  const output = await route.handler(undefined, caller);
   const status = route.isHealthy?.(output) === false ? 503 : 200;
   if (route.contentType === undefined) return json(status, output);
   return { status, headers: { "Content-Type": route.contentType }, body: output as string | Buffer };

@@ -181,6 +181,16 @@ export class ClusterServices {
     return this.#database!.jobs;
   }
 
+  /** Available after `start`. */
+  get inspector(): DatabaseWithJobs["inspector"] {
+    return this.#database!.inspector;
+  }
+
+  /** Call after `start`, so that the catalog has taken in each change before `listener` runs. */
+  onCatalogChange(listener: () => void): void {
+    this.#systemGroup.onChange(listener);
+  }
+
   get indexWaits(): DatabaseWithJobs["indexWaits"] {
     return this.#database!.indexWaits;
   }

@@ -53,6 +53,11 @@ export class MajorityWatch {
       : "";
   }
 
+  /** True from when a loss has lasted long enough to be logged until it ends. */
+  get isLost(): boolean {
+    return this.#loss?.isLogged === true;
+  }
+
   #affected() {
     const { partitionCount } = this.#options.topology();
     const groups = this.#options.withoutMajority();

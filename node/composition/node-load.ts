@@ -2,9 +2,9 @@
  * A node's resource usage. Counters are cumulative since the process started, so callers compute averages from two
  * readings.
  */
-import { readFile, statfs } from "node:fs/promises";
+import { existsSync, readFileSync } from "node:fs";
+import { statfs } from "node:fs/promises";
 import { availableParallelism } from "node:os";
-import { unlessMissing } from "../../storage/directory/missing-file.js";
 import type { RouteOutput } from "../admin/api/routes.js";
 import type { RequestTotals } from "../metrics/request-metrics.js";
 import type { ClusterServices } from "./cluster-services.js";
@@ -30,36 +30,51 @@ export class NodeLoad {
 
   /** Reads the current load. Does disk I/O, so it waits if the disk is stalled. */
   async read(): Promise<Omit<RouteOutput<"load">, "waitingFor">> {
-    const [disk, cpuCores, mainThread] = await Promise.all([
-      statfs(this.#dataDirectory),
-      coresAllowed(),
-      mainThreadMs(),
-    ]);
-    const { user, system } = process.cpuUsage();
+    const { diskBytes, diskBytesUsed } = await diskUsage(this.#dataDirectory);
     const { total, throttled } = this.#requests();
     const services = this.#services();
-    let replicasWithoutVote = 0;
-    for (const { consensus } of services?.replication.replicas() ?? [])
-      if (!consensus.canVote) replicasWithoutVote++;
     return {
-      uptimeMs: Math.round(process.uptime() * 1_000),
-      cpuMs: Math.round((user + system) / 1_000),
-      cpuCores,
-      mainThreadMs: mainThread,
+      ...cpuUsage(),
       requests: total,
       requestsThrottled: throttled,
-      diskBytes: disk.blocks * disk.bsize,
-      diskBytesUsed: (disk.blocks - disk.bfree) * disk.bsize,
-      replicasWithoutVote,
+      diskBytes,
+      diskBytesUsed,
+      replicasWithoutVote: services === undefined ? 0 : replicasWithoutVote(services),
       epoch: services?.topology.topology.epoch ?? 0,
     };
   }
 }
 
+/** Never waits for a disk: the files that it reads are the kernel's. */
+export function cpuUsage(): Pick<RouteOutput<"load">, "uptimeMs" | "cpuMs" | "cpuCores" | "mainThreadMs"> {
+  const { user, system } = process.cpuUsage();
+  return {
+    uptimeMs: Math.round(process.uptime() * 1_000),
+    cpuMs: Math.round((user + system) / 1_000),
+    cpuCores: coresAllowed(),
+    mainThreadMs: mainThreadMs(),
+  };
+}
+
+export type DiskUsage = Record<"diskBytes" | "diskBytesUsed" | "diskBytesAvailable", number>;
+
+export async function diskUsage(directory: string): Promise<DiskUsage> {
+  const { blocks, bfree, bavail, bsize } = await statfs(directory);
+  return {
+    diskBytes: blocks * bsize,
+    diskBytesUsed: (blocks - bfree) * bsize,
+    diskBytesAvailable: bavail * bsize,
+  };
+}
+
+export function replicasWithoutVote({ replication }: ClusterServices): number {
+  return [...replication.replicas()].filter(({ consensus }) => !consensus.canVote).length;
+}
+
 /** The machine's cores, or the limit of the container (cgroup v2) if that is lower. */
-async function coresAllowed(): Promise<number> {
+function coresAllowed(): number {
   const machine = availableParallelism();
-  const [quota, period] = (await textOf("/sys/fs/cgroup/cpu.max")).split(" ").map(Number);
+  const [quota, period] = textOf("/sys/fs/cgroup/cpu.max").split(" ").map(Number);
   return quota! > 0 && period! > 0 ? Math.min(machine, quota! / period!) : machine;
 }
 
@@ -67,14 +82,14 @@ async function coresAllowed(): Promise<number> {
  * Returns the CPU time of the main thread, or 0 if the system does not report it. The main thread's id equals the
  * process id.
  */
-async function mainThreadMs(): Promise<number> {
-  const stat = await textOf(`/proc/self/task/${process.pid}/stat`);
+function mainThreadMs(): number {
+  const stat = textOf(`/proc/self/task/${process.pid}/stat`);
   // Skip past the second field, a parenthesized name that may contain spaces.
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
   return (Number(fields[11] ?? 0) + Number(fields[12] ?? 0)) * TICK_MS;
 }
 
 /** Reads a text file. Returns "" if the file does not exist. */
-async function textOf(path: string): Promise<string> {
-  return (await unlessMissing(readFile(path, "utf8"))) ?? "";
+function textOf(path: string): string {
+  return existsSync(path) ? readFileSync(path, "utf8") : "";
 }

@@ -17,6 +17,8 @@ export interface ProcessContext {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  /** The process's limit on open files; absent if it has none. */
+  readonly openFilesMax?: number | undefined;
   /** If absent, all ports use plaintext. */
   readonly tls?: NodeTls | undefined;
   /** Absent if requests are not traced. */
@@ -45,6 +47,7 @@ export async function createContext(
   const context = {
     config: { ...config, ...connections },
     directory,
+    openFilesMax: limit === Infinity ? undefined : limit,
     clock,
     random: systemRandom(),
     logger,

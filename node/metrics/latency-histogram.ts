@@ -29,6 +29,11 @@ export class LatencyHistogram {
     this.#sumMs += durationMs;
   }
 
+  /** The count of each bucket, not cumulative. */
+  get counts(): Iterable<number> {
+    return this.#counts;
+  }
+
   get count(): number {
     return this.#counts.reduce((sum, count) => sum + count, 0);
   }
@@ -48,4 +53,20 @@ export class LatencyHistogram {
       { metricName: `${name}_count`, labels, value: total },
     ];
   }
+}
+
+/**
+ * Estimates a percentile from the counts of the default buckets, as Prometheus does: it interpolates within a bucket,
+ * and returns the highest bound for the last one. `share` is 0.99 for p99. Returns undefined if all counts are 0.
+ */
+export function percentileMs(counts: readonly number[], share: number): number | undefined {
+  let rank = share * counts.reduce((sum, count) => sum + count, 0);
+  if (rank === 0) return undefined;
+  for (const [bucket, high] of LATENCY_BOUNDS_SECONDS.entries()) {
+    const count = counts[bucket] ?? 0;
+    const low = LATENCY_BOUNDS_SECONDS[bucket - 1] ?? 0;
+    if (rank <= count) return (low + ((high - low) * rank) / count) * 1000;
+    rank -= count;
+  }
+  return LATENCY_BOUNDS_SECONDS.at(-1)! * 1000;
 }

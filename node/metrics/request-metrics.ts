@@ -35,6 +35,12 @@ export class RequestRecorder {
 export interface RequestTotals {
   readonly total: number;
   readonly throttled: number;
+  /** Requests that failed through the cluster's fault. */
+  readonly errors: number;
+  /** All other failed requests. */
+  readonly clientErrors: number;
+  /** Requests in each bucket of the latency histogram. */
+  readonly latencies: readonly number[];
 }
 
 export class RequestMetrics {
@@ -54,13 +60,14 @@ export class RequestMetrics {
   }
 
   totals(): RequestTotals {
-    let total = 0;
-    let throttled = 0;
+    const totals = { total: 0, throttled: 0, errors: 0, clientErrors: 0 };
+    const latencies: number[] = [];
     for (const { latency, errors } of this.#recorders.values()) {
-      total += latency.count;
-      throttled += errors.get("ThrottlingException") ?? 0;
+      totals.total += latency.count;
+      [...latency.counts].forEach((count, bucket) => (latencies[bucket] = (latencies[bucket] ?? 0) + count));
+      for (const [code, count] of errors) totals[kindOf(code)] += count;
     }
-    return { total, throttled };
+    return { ...totals, latencies };
   }
 
   /**
@@ -76,6 +83,11 @@ export class RequestMetrics {
     }
     return recorder;
   }
+}
+
+function kindOf(code: string): "throttled" | "errors" | "clientErrors" {
+  if (code === "ThrottlingException") return "throttled";
+  return code === "InternalServerError" || code === "ServiceUnavailable" ? "errors" : "clientErrors";
 }
 
 function errorSamples({ protocol, operation, errors }: RequestRecorder): Sample[] {

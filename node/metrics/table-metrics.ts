@@ -39,7 +39,16 @@ class TableStats {
   usedMs = 0;
 }
 
+/** Totals since the node started. They are kept for every table, because they are small and are not metric labels. */
+class TableUsage {
+  requests = 0;
+  throttles = 0;
+  readUnits = 0;
+  writeUnits = 0;
+}
+
 export class TableMetrics implements TableMeter {
+  readonly #usage = new Map<string, TableUsage>();
   readonly #tables = new Map<string, TableStats>();
   readonly #monotonicMs: () => number;
 
@@ -87,6 +96,9 @@ export class TableMetrics implements TableMeter {
   }
 
   recordRequest(table: string, operation: string, durationMs: number, error: ErrorCode | undefined): void {
+    const usage = this.#usageOf(table);
+    usage.requests++;
+    if (error === "ThrottlingException") usage.throttles++;
     const { operations } = this.#of(table);
     let stats = operations.get(operation);
     if (stats === undefined) operations.set(operation, (stats = new OperationStats()));
@@ -94,12 +106,30 @@ export class TableMetrics implements TableMeter {
     if (error !== undefined) stats.errors.set(error, (stats.errors.get(error) ?? 0) + 1);
   }
 
-  readonly read = (table: string, units: number): void => void (this.#of(table).readUnits += units);
+  readonly read = (table: string, units: number): void => {
+    this.#of(table).readUnits += units;
+    this.#usageOf(table).readUnits += units;
+  };
 
-  readonly wrote = (table: string, units: number): void => void (this.#of(table).writtenUnits += units);
+  readonly wrote = (table: string, units: number): void => {
+    this.#of(table).writtenUnits += units;
+    this.#usageOf(table).writeUnits += units;
+  };
 
   streamed(table: string, ageMs: number): void {
     this.#of(table).streamAge.observeMs(Math.max(0, ageMs));
+  }
+
+  /** Returns the usage of the `existing` tables that have any, and forgets that of all others. */
+  usageOf(existing: ReadonlySet<string>): ReadonlyMap<string, Readonly<TableUsage>> {
+    for (const table of this.#usage.keys()) if (!existing.has(table)) this.#usage.delete(table);
+    return this.#usage;
+  }
+
+  #usageOf(table: string): TableUsage {
+    let usage = this.#usage.get(table);
+    if (usage === undefined) this.#usage.set(table, (usage = new TableUsage()));
+    return usage;
   }
 
   #of(table: string): TableStats {

@@ -109,9 +109,7 @@ export const batchGetItem: Operation<BatchGetItemRequest> = {
   async run(request, context, services) {
     const asked = validatedKeys(request);
     const tables = tablesOf(services.tables, request.RequestItems);
-    const reads = asked.flatMap((one) =>
-      placed(one, tables.get(one.tableName)!, services.partitions.partitionCount),
-    );
+    const reads = asked.flatMap((one) => placed(one, tables.get(one.tableName)!, services));
     const outcomes = await forEachBounded(reads, PARTITION_CONCURRENCY, (read) =>
       run(read, context, services),
     );
@@ -162,12 +160,17 @@ function refuseDuplicates(keys: readonly Item[]): void {
   }
 }
 
-function placed(asked: TableKeys, table: TableDefinition, partitionCount: number): readonly PartitionRead[] {
+function placed(
+  asked: TableKeys,
+  table: TableDefinition,
+  { partitions, traffic }: Services,
+): readonly PartitionRead[] {
   refusePathsIntoKeys(table, asked.projection?.paths);
   const reads = new Map<number, PartitionRead>();
   asked.keys.forEach((key, position) => {
     const address = addressOfKey(table, key);
-    const partition = partitionOfToken(address.token, partitionCount);
+    traffic.countItem("reads", table, address.token, key);
+    const partition = partitionOfToken(address.token, partitions.partitionCount);
     let read = reads.get(partition);
     if (read === undefined) {
       read = { asked, table, partition, positions: [], storageKeys: [] };

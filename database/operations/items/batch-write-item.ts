@@ -120,6 +120,8 @@ export const batchWriteItem: Operation<BatchWriteItemRequest> = {
     const tables = tablesOf(services.tables, request.RequestItems);
     const placed = writes.map((write) => place(write, tables.get(write.tableName)!, context));
     refuseDuplicates(placed);
+    for (const { table, address, item } of placed)
+      services.traffic.countItem("writes", table, address.token, item);
 
     const awaitedKeys: Uint8Array[] = [];
     const outcomes = await forEachBounded(placed, PARTITION_CONCURRENCY, (write, i) =>

@@ -77,6 +77,7 @@ export async function runGetItem<T>(
   const address = addressOfKey(table, key);
   refusePathsIntoKeys(table, projection?.paths);
 
+  services.traffic.countItem("reads", table, address.token, key);
   const partition = partitionOfToken(address.token, services.partitions.partitionCount);
   const read = { partition, keys: [itemKey(address)], clauses };
   const [found] = await readItems(read, readOptions(request, context), services);

@@ -128,7 +128,8 @@ export const query: Operation<QueryRequest> = {
       fetchItems: needsItems(request, source, projection),
       clauses,
     };
-    const { partitions, localReads, meter } = services;
+    const { partitions, localReads, meter, traffic } = services;
+    traffic.countQuery(table, index, range.token, key.partition);
     const partition = partitionOfToken(range.token, partitions.partitionCount);
     const options = pageReadOptions(request, source, context, services);
     // If at most one item can match, there is no next page, so omit the last evaluated key.

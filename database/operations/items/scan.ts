@@ -99,6 +99,7 @@ export const scan: Operation<ScanRequest> = {
         clauses,
       },
       options: pageReadOptions(request, source, context, services),
+      onRead: (partition) => services.traffic.countScan(table, partition),
     });
     return pageResponse(request, source, totals, services.meter);
   },

@@ -15,6 +15,8 @@ export interface TokenScan {
   readonly limit: number;
   readonly request: Pick<PageRequest, "countOnly" | "fetchItems" | "clauses">;
   readonly options: ReadOptions;
+  /** Called before each partition is read. */
+  readonly onRead: (partition: number) => void;
 }
 
 export async function scanTokens(partitions: Partitions, scan: TokenScan): Promise<Page> {
@@ -32,6 +34,7 @@ export async function scanTokens(partitions: Partitions, scan: TokenScan): Promi
         ...budget,
         ...scan.request,
       });
+      scan.onRead(first + step);
       return decodePage(await partitions.read(first + step, request, scan.options));
     },
   });

@@ -78,6 +78,7 @@ export async function runWrite(
   context: RequestContext,
   services: Services,
 ): Promise<Uint8Array> {
+  services.traffic.countItem("writes", table, address.token, item);
   const written = await writeItem(command, { table, address }, context, services);
   return itemWriteResponse(request, table, item, written, services.meter);
 }

@@ -52,6 +52,8 @@ export interface RowReads {
   readonly limit: number;
   readonly request: Pick<PageRequest, "countOnly" | "fetchItems" | "clauses">;
   readonly options: ReadOptions;
+  /** Called before a scan reads a partition. */
+  readonly onScan: (partition: number) => void;
 }
 
 export interface RowPage extends Page {
@@ -61,12 +63,20 @@ export interface RowPage extends Page {
 
 export async function readRows(
   { ranges, tokenAt, reverse }: RowPlan,
-  { limit, request, options }: RowReads,
+  { limit, request, options, onScan }: RowReads,
   partitions: Partitions,
 ): Promise<RowPage> {
   if (tokenAt !== undefined) {
     const range = ranges[0]!;
-    const scan = { firstToken: range.token, lastToken: TOKEN_MAX, range, limit, request, options };
+    const scan = {
+      firstToken: range.token,
+      lastToken: TOKEN_MAX,
+      range,
+      limit,
+      request,
+      options,
+      onRead: onScan,
+    };
     const page = await scanTokens(partitions, scan);
     return { ...page, steps: [page] };
   }

@@ -89,7 +89,11 @@ export async function select(
       clauses: bound.clauses,
     },
     options: pageReadOptions(request, source, context, services),
+    onScan: (partition: number) => services.traffic.countScan(source.table, partition),
   };
+  for (const [i, [range]] of keys?.partitions.entries() ?? [])
+    if (range !== undefined)
+      services.traffic.countQuery(source.table, source.index, range.token, [keys!.partitionKeys[i]!]);
   if (request.ConsistentRead === true && source.index === undefined)
     await finishDecidedTransactions(rest, reads.options, services);
   const { items, steps, lastKey } = await readRows(rest, reads, services.partitions);

@@ -105,7 +105,7 @@ export const transactGetItems: Operation<TransactGetItemsRequest> = {
 };
 
 /** Checks the key and the expression, and returns a function that checks them against the table. */
-function checkGet(get: Get, { tables, partitions }: Services): () => TransactionGet {
+function checkGet(get: Get, { tables, partitions, traffic }: Services): () => TransactionGet {
   checkExpressionParameters(get, PROJECTION_PARAMETERS);
   const key = canonicalAttributes(get.Key);
   const { clauses, projection } = bindRequestClauses(get);
@@ -113,6 +113,7 @@ function checkGet(get: Get, { tables, partitions }: Services): () => Transaction
     const table = tables.usable(get.TableName);
     const address = addressOfKey(table, key);
     refusePathsIntoKeys(table, projection?.paths);
+    traffic.countItem("reads", table, address.token, key);
     const partition = partitionOfToken(address.token, partitions.partitionCount);
     return { table, partition, keys: [itemKey(address)], clauses };
   };

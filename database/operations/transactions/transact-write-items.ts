@@ -145,9 +145,11 @@ export async function runTransaction(
   context: RequestContext,
   services: Services,
 ): Promise<TransactResponse> {
-  const { partitions, transactions, synchronousIndexes } = services;
+  const { partitions, transactions, synchronousIndexes, traffic } = services;
   refuseRepeatedItems(writes.map(({ command }) => command.key));
   refuseTooLarge(writes);
+  for (const { table, address, item, isCheck } of writes)
+    traffic.countItem(isCheck ? "reads" : "writes", table, address.token, item);
   const names = { clientToken: request.ClientRequestToken, request: writes.map(identityOf) };
   const actions = writes.map(({ table, address, isCheck, command }) => ({
     partition: partitionOfToken(address.token, partitions.partitionCount),

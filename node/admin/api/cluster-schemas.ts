@@ -29,7 +29,7 @@ export const nodeDetails = z.object({
   replicasWithoutVote: count.describe("Replicas that cannot vote until they are rebuilt."),
   cpuCores: count.describe("Cores that the process may use."),
   memoryBytesMax: count.describe("Memory of the machine, or the limit of the container."),
-  diskBytes: count.describe("Size of the file system that holds the data; 0 if it is not known yet."),
+  diskBytes: count.describe("Size of the file system that holds the data."),
   diskProblem: z.string().describe("Says that the disk is stalled or full; empty if it is neither."),
   openFilesMax: count.optional().describe("The process's limit, if it has one."),
   security: z.object({
@@ -98,7 +98,7 @@ export const history = z.object({
         nodes: z
           .array(load.extend({ name: z.string() }))
           .optional()
-          .describe("With `perNode`: the nodes that were reachable."),
+          .describe("With `perNode`: the nodes that were reachable, unless there are more than 100."),
       }),
     )
     .describe("Oldest first. A point covers the step before its time, and never changes."),
@@ -121,7 +121,7 @@ export const heat = z.object({
 
 export const tableUsage = z.object({
   requests: count,
-  throttles: count,
+  throttles: count.describe("Without those that a node rejected before it read the request."),
   readUnits: count.describe("Capacity units as DynamoDB counts them, indexes included."),
   writeUnits: count,
 });
@@ -132,7 +132,7 @@ export const tables = z.object({
     .array(
       tableUsage.extend({
         name: z.string(),
-        items: count.describe("Like `bytes`, up to a minute old."),
+        items: count.describe("Like `bytes`, it may be a minute old if there are a thousand tables."),
         bytes: count.describe("Size of one copy of the items and their indexes, as DescribeTable counts it."),
       }),
     )

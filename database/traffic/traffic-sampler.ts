@@ -1,0 +1,179 @@
+/**
+ * Estimates which tables, partitions and partition keys get the most reads and writes from this node's clients (H1 to
+ * H3 in docs/protocol.md). Most accesses cost two additions; only the sampled ones look at the key.
+ */
+import type { Clock } from "../../core/clock.js";
+import type { PartitionId } from "../../core/ids.js";
+import type { AttributeValue, Item } from "../../core/items/attribute-value.js";
+import type { Random } from "../../core/random.js";
+import { partitionOfToken } from "../../core/token.js";
+import { schemaOf } from "../tables/query-range.js";
+import { isGlobalIndex, type TableDefinition, type TableIndex } from "../tables/table-definition.js";
+import { SpaceSaving } from "./space-saving.js";
+
+const ONE_IN = 16;
+/** This many accesses of each window are all counted, because a sample of a quiet node would show nothing. */
+const UNSAMPLED = 256;
+const COUNTERS = 64;
+/** A report covers the current window and the one before it. */
+const WINDOW_MS = 5_000;
+
+export type Access = "reads" | "writes";
+export type Traffic = Record<Access, number>;
+
+export interface SampledKey {
+  readonly tableId: number;
+  /** 0 unless the key is a global index's. */
+  readonly indexId: number;
+  readonly partition: PartitionId;
+  /** The content of each attribute of the partition key, as in DynamoDB JSON. */
+  readonly values: readonly string[];
+}
+
+/** Reads and writes per second. */
+export interface TrafficReport {
+  readonly tables: readonly (Traffic & { readonly tableId: number })[];
+  readonly partitions: readonly (Traffic & { readonly partition: PartitionId })[];
+  readonly keys: readonly (Traffic & SampledKey)[];
+}
+
+class Window {
+  readonly startMs: number;
+  readonly tables = new Map<number, Traffic>();
+  readonly partitions = new Map<PartitionId, Traffic>();
+  readonly keys = new SpaceSaving<Traffic & SampledKey & { samples: number }>(COUNTERS);
+  samples = 0;
+
+  constructor(startMs: number) {
+    this.startMs = startMs;
+  }
+}
+
+export class TrafficSampler {
+  /** The exact number of accesses to each partition since the node started. */
+  readonly accesses: Float64Array;
+  readonly #clock: Clock;
+  readonly #random: Random;
+  #current: Window;
+  #previous: Window;
+  /** Accesses until the next sample, and how many accesses that sample will stand for. */
+  #countdown = 1;
+  #weight = 1;
+
+  constructor(partitionCount: number, clock: Clock, random: Random) {
+    this.accesses = new Float64Array(partitionCount);
+    this.#clock = clock;
+    this.#random = random;
+    this.#current = new Window(clock.monotonicMs());
+    this.#previous = new Window(this.#current.startMs - WINDOW_MS);
+  }
+
+  /** Counts an access to one item. `item` is the item or its key, and has been checked against the table. */
+  countItem(access: Access, table: TableDefinition, token: number, item: Item): void {
+    const partition = partitionOfToken(token, this.accesses.length);
+    if (this.#isSampled(partition))
+      this.#sample(access, table, undefined, partition, [item[table.key.partition.name]!]);
+  }
+
+  /** Counts a read of the rows with one partition key. */
+  countQuery(
+    table: TableDefinition,
+    index: TableIndex | undefined,
+    token: number,
+    key: readonly AttributeValue[],
+  ): void {
+    const partition = partitionOfToken(token, this.accesses.length);
+    if (this.#isSampled(partition)) this.#sample("reads", table, index, partition, key);
+  }
+
+  /** Counts a scan's read of one partition. */
+  countScan(table: TableDefinition, partition: PartitionId): void {
+    if (this.#isSampled(partition)) this.#sample("reads", table, undefined, partition, undefined);
+  }
+
+  /** Returns the traffic of the last 5 to 10 seconds, in no order. */
+  report(): TrafficReport {
+    const nowMs = this.#advance();
+    const seconds = (nowMs - this.#previous.startMs) / 1_000;
+    const windows = [this.#previous, this.#current];
+    const rates = <Id>(counts: readonly (readonly [Id, Traffic])[]): [Id, Traffic][] => {
+      const sums = new Map<Id, Traffic>();
+      for (const [id, { reads, writes }] of counts) {
+        const sum = trafficOf(sums, id);
+        sum.reads += reads / seconds;
+        sum.writes += writes / seconds;
+      }
+      return [...sums];
+    };
+    // A single sample says nothing about a key: with evenly spread requests, every counter holds one.
+    const repeated = windows.flatMap(({ keys }) => keys.entries()).filter(([, { samples }]) => samples > 1);
+    const keys = new Map(repeated);
+    return {
+      tables: rates(windows.flatMap(({ tables }) => [...tables])).map(([tableId, rate]) => ({
+        tableId,
+        ...rate,
+      })),
+      partitions: rates(windows.flatMap(({ partitions }) => [...partitions])).map(([partition, rate]) => ({
+        partition,
+        ...rate,
+      })),
+      keys: rates(repeated).map(([id, rate]) => {
+        const { tableId, indexId, partition, values } = keys.get(id)!;
+        return { tableId, indexId, partition, values, ...rate };
+      }),
+    };
+  }
+
+  #isSampled(partition: PartitionId): boolean {
+    this.accesses[partition]!++;
+    return --this.#countdown === 0;
+  }
+
+  #sample(
+    access: Access,
+    table: TableDefinition,
+    index: TableIndex | undefined,
+    partition: PartitionId,
+    key: readonly AttributeValue[] | undefined,
+  ): void {
+    this.#advance();
+    const window = this.#current;
+    const weight = this.#weight;
+    // Gaps are geometric, as if each access were drawn on its own. A fixed gap could always miss a periodic key (H1).
+    this.#weight = ++window.samples < UNSAMPLED ? 1 : ONE_IN;
+    this.#countdown =
+      this.#weight === 1 ? 1 : 1 + Math.floor(Math.log(1 - this.#random.next()) / Math.log(1 - 1 / ONE_IN));
+
+    trafficOf(window.tables, table.id)[access] += weight;
+    trafficOf(window.partitions, partition)[access] += weight;
+    if (key === undefined) return;
+    const indexId = index !== undefined && isGlobalIndex(index) ? index.id : 0;
+    const values = schemaOf(table, index).partition.map(({ type }, i) => key[i]![type]!);
+    const sampled = { tableId: table.id, indexId, partition, values, reads: 0, writes: 0, samples: 0 };
+    const entry = window.keys.add(idOf(sampled), weight, sampled);
+    entry[access] += weight;
+    entry.samples++;
+  }
+
+  /** Begins a new window if one is due, and returns the time. */
+  #advance(): number {
+    const nowMs = this.#clock.monotonicMs();
+    const passed = Math.floor((nowMs - this.#current.startMs) / WINDOW_MS);
+    if (passed === 0) return nowMs;
+    const startMs = this.#current.startMs + passed * WINDOW_MS;
+    this.#previous = passed === 1 ? this.#current : new Window(startMs - WINDOW_MS);
+    this.#current = new Window(startMs);
+    return nowMs;
+  }
+}
+
+/** Identifies a key on all nodes. Table and index ids are never reused. */
+export function idOf({ tableId, indexId, values }: SampledKey): string {
+  return `${tableId} ${indexId} ${JSON.stringify(values)}`;
+}
+
+function trafficOf<Id>(counts: Map<Id, Traffic>, id: Id): Traffic {
+  let traffic = counts.get(id);
+  if (traffic === undefined) counts.set(id, (traffic = { reads: 0, writes: 0 }));
+  return traffic;
+}

@@ -1,0 +1,146 @@
+/** Builds the cluster monitor, and what this node tells it and the monitors of the other nodes about itself. */
+import { totalmem } from "node:os";
+import type { Member } from "../../gossip/wire/member.js";
+import { keptHints } from "../../replication/kept-hints.js";
+import type { Transport } from "../../replication/transport.js";
+import { exposedHost } from "../config/exposure.js";
+import type { Metrics } from "../metrics/metrics.js";
+import { ClusterMonitor, type ClusterMonitorOptions } from "../monitor/cluster-monitor.js";
+import { VERSION } from "../version.js";
+import type { ClusterServices } from "./cluster-services.js";
+import { cpuUsage, diskUsage, replicasWithoutVote, type DiskUsage } from "./node-load.js";
+import type { ProcessContext } from "./process-context.js";
+
+/** The same limit as in the alert CoveyDiskAlmostFull. */
+const DISK_AVAILABLE_SHARE_MIN = 0.1;
+
+export interface NodeMonitorOptions extends ProcessContext {
+  readonly services: ClusterServices;
+  readonly transport: Transport;
+  readonly metrics: Metrics;
+  readonly members: () => readonly Member[];
+  readonly waitingFor: () => string;
+  readonly isDiskStalled: () => boolean;
+}
+
+/** Call after `services` have started. */
+export async function createMonitor(options: NodeMonitorOptions): Promise<ClusterMonitor> {
+  const { services, directory, clock, transport, members } = options;
+  const monitor = new ClusterMonitor({
+    self: directory.nodeId,
+    clock,
+    transport,
+    members,
+    inspector: services.inspector,
+    topology: () => services.topology.topology,
+    hasLostMajority: () => services.majority.isLost,
+    isStarting: () => services.startupNotReadyReason !== "",
+    clockOffsets: () => services.replication.clockOffsets(),
+    own: new OwnReport(options, await diskUsage(directory.path)),
+  });
+  services.onCatalogChange(() => monitor.noticeChanges());
+  return monitor;
+}
+
+type Own = ClusterMonitorOptions["own"];
+
+class OwnReport implements Own {
+  readonly #options: NodeMonitorOptions;
+  #disk: DiskUsage;
+  #isReadingDisk = false;
+
+  constructor(options: NodeMonitorOptions, disk: DiskUsage) {
+    this.#options = options;
+    this.#disk = disk;
+  }
+
+  reading(): ReturnType<Own["reading"]> {
+    const { config, directory, metrics, services, tls, secretLoader, openFilesMax } = this.#options;
+    this.#refreshDisk();
+    const { uptimeMs, cpuMs, cpuCores, mainThreadMs } = cpuUsage();
+    const { errors, clientErrors, throttled, latencies } = metrics.requests.totals();
+    return {
+      run: directory.startId,
+      uptimeMs,
+      cpuMs,
+      mainThreadMs,
+      errors,
+      clientErrors,
+      throttles: throttled,
+      latencies,
+      memoryBytes: process.memoryUsage.rss(),
+      diskBytesUsed: this.#disk.diskBytesUsed,
+      details: {
+        version: VERSION,
+        uptimeMs,
+        waitingFor: this.#options.waitingFor(),
+        leaders: this.#led().length,
+        replicasWithoutVote: replicasWithoutVote(services),
+        cpuCores,
+        memoryBytesMax: Math.min(totalmem(), process.constrainedMemory() || Infinity),
+        diskBytes: this.#disk.diskBytes,
+        diskProblem: this.#diskProblem(),
+        openFilesMax,
+        security: {
+          verifiesSignatures: config.auth === "verify",
+          usesTls: tls !== undefined,
+          encryptsAtRest: secretLoader !== undefined && config.encryptAtRest,
+          isExposed: exposedHost(config) !== undefined,
+        },
+      },
+    };
+  }
+
+  usage(): ReturnType<Own["usage"]> {
+    const { directory, metrics, services } = this.#options;
+    const usage = metrics.tables.usageOf(new Set(services.inspector.tables().map(({ name }) => name)));
+    return {
+      run: directory.startId,
+      uptimeMs: process.uptime() * 1_000,
+      tables: Array.from(usage, ([name, one]) => [
+        name,
+        one.requests,
+        one.throttles,
+        one.readUnits,
+        one.writeUnits,
+      ]),
+    };
+  }
+
+  leading(): ReturnType<Own["leading"]> {
+    const { directory, services } = this.#options;
+    return this.#led().map((replica) => {
+      const kept = keptHints(directory.nodeId, [replica], (peer, partition) =>
+        // Digests come only now and then. What a replica has just acknowledged is no hint.
+        Math.max(services.replication.appliedBy(peer, partition), replica.consensus.matchIndexOf(peer) ?? 0),
+      );
+      const hints = [...kept].flatMap(([nodeId, { entries, bytes }]) =>
+        entries === 0 ? [] : { nodeId, entries, bytes: Math.round(bytes) },
+      );
+      return { partition: replica.partition, round: replica.consensus.promised.round, hints };
+    });
+  }
+
+  #led() {
+    const { replication } = this.#options.services;
+    return [...replication.replicas()].filter(
+      ({ partition, consensus }) => consensus.isLeading && partition !== replication.systemPartition,
+    );
+  }
+
+  #diskProblem(): string {
+    if (this.#options.isDiskStalled()) return "the disk does not respond";
+    const { diskBytes, diskBytesAvailable } = this.#disk;
+    return diskBytesAvailable < diskBytes * DISK_AVAILABLE_SHARE_MIN ? "the disk is almost full" : "";
+  }
+
+  /** Reads the disk's usage for the next reading. This one must not wait for a disk that may be stalled. */
+  #refreshDisk(): void {
+    if (this.#isReadingDisk) return;
+    this.#isReadingDisk = true;
+    diskUsage(this.#options.directory.path)
+      .then((disk) => (this.#disk = disk))
+      .finally(() => (this.#isReadingDisk = false))
+      .catch((err: unknown) => this.#options.logger.warn({ err }, "cannot read the usage of the disk"));
+  }
+}

@@ -1,0 +1,355 @@
+/** Serves the admin routes under `/cluster`: it polls all nodes, and keeps the last hour. See README.md. */
+import { refusalOf } from "../../access/policies/authorizer.js";
+import type { Caller } from "../../access/principal.js";
+import type { NodeId } from "../../core/ids.js";
+import type { Inspector } from "../../database/inspector.js";
+import type { ItemStats } from "../../database/records/table-statistics-record.js";
+import type { Member } from "../../gossip/wire/member.js";
+import { memberOf, type Topology } from "../../ring/topology.js";
+import type { ParsedInput, RouteOutput } from "../admin/api/routes.js";
+import { HISTORY_MS } from "../admin/api/summary.js";
+import { EventLog, type ClusterView } from "./event-log.js";
+import { hotAnswerOf, hotSpotsOf } from "./hot-spots.js";
+import { LoadHistory, STEP_MS } from "./load-history.js";
+import { loadOf } from "./load.js";
+import { ANSWER_TIMEOUT_MS, PeerPoll, type PeerPollOptions } from "./peer-poll.js";
+import type { Answer, Question, Reading } from "./questions.js";
+import { sharedResult } from "./shared-result.js";
+import { MINUTE_MS, UsageLedger } from "./usage-ledger.js";
+
+const TICK_MS = 1_000;
+/** Requests share the answers of a poll for this long. */
+const FRESH_MS = 500;
+/** Figures by table are shared for this long for each row that was read, so they cost little however many there are. */
+const FRESH_MS_PER_ROW = 1;
+const HEAT_ROWS_MAX = 128;
+/** Another node's history is worth fetching if it is longer than this node's by this much. */
+const PAST_MS_MIN = 2_000;
+const PAST_TIMEOUT_MS = 10_000;
+
+export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "answers"> {
+  readonly inspector: Inspector;
+  readonly topology: () => Topology;
+  /** The nodes that gossip knows. */
+  readonly members: () => readonly Member[];
+  readonly hasLostMajority: () => boolean;
+  /** True until this node has caught up with what happened while it was away. */
+  readonly isStarting: () => boolean;
+  readonly clockOffsets: () => ReadonlyMap<NodeId, number>;
+  readonly own: {
+    reading(): Omit<Reading, "accesses" | "historyMs">;
+    usage(): Answer<"usage">;
+    leading(): Answer<"leading">;
+  };
+}
+
+export class ClusterMonitor {
+  readonly #options: ClusterMonitorOptions;
+  readonly #poll: PeerPoll;
+  readonly #history = new LoadHistory();
+  readonly #ledger = new UsageLedger();
+  readonly #log: EventLog;
+  readonly #startedAtMs: number;
+  readonly #diskProblems = new Map<NodeId, string>();
+  readonly #timers: (() => void)[] = [];
+  /** Monotonic time at which the history begins. */
+  #sinceMs: number;
+  #hasPast = false;
+  #tableNames: { readonly generation: number; readonly byId: ReadonlyMap<number, string> } | undefined;
+  #lastSizes: ReadonlyMap<number, ItemStats> | undefined;
+
+  readonly #readings;
+  readonly #leading;
+  readonly #hot;
+  readonly #usage;
+  readonly #sizes;
+  readonly #past;
+
+  constructor(options: ClusterMonitorOptions) {
+    const { self, clock, inspector, own, topology } = options;
+    this.#options = options;
+    this.#sinceMs = clock.monotonicMs();
+    this.#startedAtMs = clock.wallMs();
+    this.#log = new EventLog(this.#startedAtMs, memberOf(topology(), self)!.name, this.#view());
+    this.#poll = new PeerPoll({
+      ...options,
+      answers: {
+        reading: () => ({ ...own.reading(), accesses: this.#ownAccesses(), historyMs: this.#historyMs }),
+        usage: () => own.usage(),
+        leading: () => own.leading(),
+        hot: () => hotAnswerOf(inspector.traffic.report()),
+        past: () => ({
+          historyMs: this.#historyMs,
+          load: this.#history.load,
+          heat: this.#history.heat,
+          events: this.#log.events,
+          usage: this.#ledger.handover(clock.monotonicMs()),
+        }),
+      },
+    });
+    const shared = <Result>(compute: () => Promise<Result>, rows: (result: Result) => number = () => 0) =>
+      sharedResult(clock, compute, (result) => Math.max(FRESH_MS, rows(result) * FRESH_MS_PER_ROW));
+    this.#readings = shared(() => this.#read());
+    this.#leading = shared(() => this.#askAll("leading"));
+    this.#hot = shared(() => this.#askAll("hot"));
+    this.#usage = shared(
+      () => this.#readUsage(),
+      ({ rows }) => Math.min(rows, MINUTE_MS / 2),
+    );
+    this.#sizes = shared(
+      async () => (this.#lastSizes = await inspector.sizes()),
+      ({ size }) => size * topology().partitionCount,
+    );
+    this.#past = sharedResult(
+      clock,
+      () => this.#fetchPast(),
+      () => (this.#hasPast ? Infinity : 0),
+    );
+  }
+
+  start(): void {
+    const { clock } = this.#options;
+    this.#timers.push(
+      clock.every(TICK_MS, () => {
+        this.noticeChanges();
+        void this.#past();
+      }),
+      clock.every(STEP_MS, () => void this.#record()),
+      clock.every(MINUTE_MS, () => void this.#usage()),
+    );
+  }
+
+  stop(): void {
+    for (const cancel of this.#timers.splice(0)) cancel();
+    this.#poll.stop();
+  }
+
+  /** Handles a control message. Throws FormatError if it is malformed. */
+  receive(from: NodeId, bytes: Uint8Array): void {
+    // Nodes that only ask to join are linked too, and must not learn keys.
+    if (memberOf(this.#options.topology(), from) !== undefined) this.#poll.receive(from, bytes);
+  }
+
+  /** Records an event for each change in gossip, the topology or the catalog since the last call. */
+  noticeChanges(): void {
+    const { clock, inspector, isStarting } = this.#options;
+    const isNew = (name: string): boolean =>
+      inspector.tables().some((table) => table.name === name && table.createdAtMs >= this.#startedAtMs);
+    // A starting node learns of old changes. It gets their events, with the right times, from another node.
+    this.#log.observe(
+      clock.wallMs(),
+      this.#view(),
+      ({ kind, subject }) =>
+        !isStarting() || (kind === "tableCreated" ? isNew(subject) : kind !== "tableDeleted"),
+    );
+  }
+
+  async nodes(): Promise<RouteOutput<"nodes">> {
+    const { self, clock, members, clockOffsets } = this.#options;
+    const { intervals } = await this.#readings();
+    const topology = this.#options.topology();
+    const gossiped = new Map(members().map((member) => [member.nodeId, member]));
+    const offsets = new Map([[self, 0], ...clockOffsets()]);
+    const replicas = new Map<NodeId, number>();
+    for (const partition of topology.partitions)
+      for (const nodeId of partition.replicas) replicas.set(nodeId, (replicas.get(nodeId) ?? 0) + 1);
+    const nodes = topology.members.map(({ nodeId, name, zone, state: membership }) => {
+      const { state = "dead", status, adminAddress = "" } = gossiped.get(nodeId) ?? {};
+      const interval = intervals.get(nodeId);
+      const offsetMs = offsets.get(nodeId);
+      return {
+        nodeId,
+        name,
+        zone,
+        state,
+        membership,
+        draining: status?.draining ?? false,
+        adminAddress,
+        replicas: replicas.get(nodeId) ?? 0,
+        reachable: interval !== undefined,
+        ...(interval && {
+          clockOffsetMs: offsetMs && Math.round(offsetMs),
+          details: interval.after.details,
+          load: loadOf([interval]),
+        }),
+      };
+    });
+    return {
+      nodeId: self,
+      atMs: clock.wallMs(),
+      nodes: nodes.sort(byName),
+      total: loadOf([...intervals.values()]),
+    };
+  }
+
+  async history({ afterMs, perNode }: ParsedInput<"history">): Promise<RouteOutput<"history">> {
+    await this.#briefly(this.#past());
+    const points = this.#history.load.filter(({ atMs }) => atMs > afterMs);
+    return { stepMs: STEP_MS, points: perNode ? points : points.map(({ atMs, total }) => ({ atMs, total })) };
+  }
+
+  async heat({ afterMs }: ParsedInput<"heat">): Promise<RouteOutput<"heat">> {
+    await this.#briefly(this.#past());
+    const points = this.#history.heat.filter(({ atMs }) => atMs > afterMs);
+    return { stepMs: STEP_MS, partitionsPerRow: this.#partitionsPerRow, points };
+  }
+
+  async events({ afterMs }: ParsedInput<"events">): Promise<RouteOutput<"events">> {
+    await this.#briefly(this.#past());
+    this.noticeChanges();
+    return { events: this.#log.events.filter(({ atMs }) => atMs > afterMs) };
+  }
+
+  async partitions(): Promise<RouteOutput<"partitions">> {
+    const claims = [...(await this.#leading())].flatMap(([leader, led]) =>
+      led.map((one) => ({ ...one, leader })),
+    );
+    // A deposed leader may not know it yet. The claim with the highest round comes last, and wins.
+    const newest = new Map(claims.sort((a, b) => a.round - b.round).map((claim) => [claim.partition, claim]));
+    const partitions = this.#options.topology().partitions.map((_, partition) => {
+      const { leader, hints = [] } = newest.get(partition) ?? {};
+      return { leader, hints };
+    });
+    return { partitions };
+  }
+
+  async tables(): Promise<RouteOutput<"tables">> {
+    const sizing = this.#sizes();
+    const [{ sums }] = await Promise.all([this.#usage(), this.#lastSizes ? this.#briefly(sizing) : sizing]);
+    const tables = this.#options.inspector.tables().map(({ id, name }) => {
+      const [, requests = 0, throttles = 0, readUnits = 0, writeUnits = 0] = sums.get(name) ?? [];
+      const { count: items = 0, bytes = 0 } = this.#lastSizes!.get(id) ?? {};
+      return { name, requests, throttles, readUnits, writeUnits, items, bytes };
+    });
+    return { windowMs: Math.min(HISTORY_MS, this.#historyMs), tables: tables.sort(byName) };
+  }
+
+  /** `caller` is undefined if the node does not verify signatures. */
+  async hot(caller: Caller | undefined): Promise<RouteOutput<"hot">> {
+    const { clock, inspector, topology } = this.#options;
+    const answers = await this.#hot();
+    // Evaluate the policies directly: a hidden key is no refused request, and must not reach the audit log.
+    const spots = hotSpotsOf(
+      [...answers.values()],
+      inspector,
+      (permission, count) =>
+        caller === undefined || refusalOf(caller, permission, clock.wallMs(), count) === undefined,
+    );
+    const unreachable = topology().members.filter(({ nodeId }) => !answers.has(nodeId));
+    return { ...spots, unreachable: unreachable.map(({ name }) => name) };
+  }
+
+  /** Rejects with CoveyError if the table does not exist or the key does not fit it. */
+  async locate({ table, key }: ParsedInput<"locate">): Promise<RouteOutput<"locate">> {
+    const place = this.#options.inspector.locate(table, key);
+    const { leader } = (await this.partitions()).partitions[place.partition]!;
+    const topology = this.#options.topology();
+    const replicas = topology.partitions[place.partition]!.replicas.map((nodeId) => {
+      const { name, zone } = memberOf(topology, nodeId)!;
+      return { nodeId, name, zone };
+    });
+    return { ...place, replicas, leader };
+  }
+
+  get #historyMs(): number {
+    return Math.round(this.#options.clock.monotonicMs() - this.#sinceMs);
+  }
+
+  get #partitionsPerRow(): number {
+    return Math.ceil(this.#options.topology().partitionCount / HEAT_ROWS_MAX);
+  }
+
+  #ownAccesses(): number[] {
+    const rows: number[] = [];
+    const perRow = this.#partitionsPerRow;
+    this.#options.inspector.traffic.accesses.forEach((count, partition) => {
+      const row = Math.floor(partition / perRow);
+      rows[row] = (rows[row] ?? 0) + count;
+    });
+    return rows;
+  }
+
+  #memberIds(): NodeId[] {
+    return this.#options.topology().members.map(({ nodeId }) => nodeId);
+  }
+
+  #askAll<Name extends Question>(question: Name): Promise<ReadonlyMap<NodeId, Answer<Name>>> {
+    return this.#poll.ask(question, this.#memberIds());
+  }
+
+  async #read() {
+    const readings = await this.#askAll("reading");
+    for (const [nodeId, { details }] of readings) this.#diskProblems.set(nodeId, details.diskProblem);
+    const intervals = new Map(Array.from(readings, ([id, one]) => [id, this.#history.current(id, one)]));
+    return { readings, intervals };
+  }
+
+  async #record(): Promise<void> {
+    const { clock, topology } = this.#options;
+    const atMs = clock.wallMs();
+    const { readings } = await this.#readings();
+    this.#history.record(atMs, topology().members, readings);
+  }
+
+  async #readUsage() {
+    // Ask only after the ledger has been taken over, so that it never goes back to older totals.
+    await this.#briefly(this.#past());
+    const answers = await this.#askAll("usage");
+    this.#ledger.add(this.#options.clock.monotonicMs(), this.#memberIds(), answers);
+    const sums = this.#ledger.sums();
+    return {
+      sums,
+      rows: [...answers.values()].reduce((rows, { tables }) => rows + tables.length, sums.size * 10),
+    };
+  }
+
+  /** Takes over the longest history of the other nodes, so that a restart does not empty the charts. */
+  async #fetchPast(): Promise<void> {
+    const { self, clock, transport } = this.#options;
+    if (!this.#memberIds().some((nodeId) => nodeId !== self && transport.isLinked(nodeId))) return;
+    const others = [...(await this.#read()).readings].filter(([nodeId]) => nodeId !== self);
+    const [nodeId, longest] = others.sort(([, a], [, b]) => b.historyMs - a.historyMs)[0] ?? [];
+    if (nodeId === undefined) return;
+    this.#hasPast = true;
+    if (longest!.historyMs < this.#historyMs + PAST_MS_MIN) return;
+    const past = (await this.#poll.ask("past", [nodeId], PAST_TIMEOUT_MS)).get(nodeId);
+    if (past === undefined) return;
+    this.#sinceMs = clock.monotonicMs() - past.historyMs;
+    this.#history.adopt(past);
+    this.#log.adopt(past.events);
+    this.#ledger.adopt(clock.monotonicMs(), past.usage);
+  }
+
+  /** Waits for `work`, but no longer than for a node's answer. */
+  #briefly(work: Promise<unknown>): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      const cancel = this.#options.clock.after(ANSWER_TIMEOUT_MS, () => resolve(undefined));
+      work.finally(cancel).then(resolve, reject);
+    });
+  }
+
+  #view(): ClusterView {
+    const { inspector, members, hasLostMajority } = this.#options;
+    const topology = this.#options.topology();
+    const { generation } = inspector;
+    if (this.#tableNames?.generation !== generation)
+      this.#tableNames = { generation, byId: new Map(inspector.tables().map(({ id, name }) => [id, name])) };
+    const gossiped = new Map(members().map((member) => [member.nodeId, member]));
+    const nodes = topology.members.map(({ nodeId, name }) => {
+      const { state, status } = gossiped.get(nodeId) ?? {};
+      const diskProblem = this.#diskProblems.get(nodeId);
+      return [nodeId, { name, state, draining: status?.draining ?? false, diskProblem }] as const;
+    });
+    return {
+      nodes: new Map(nodes),
+      isMoving: topology.partitions.some(({ phase, target }) => phase !== "stable" || target !== undefined),
+      hasLostMajority: hasLostMajority(),
+      tables: this.#tableNames.byId,
+    };
+  }
+}
+
+/** Puts node-9 before node-10. */
+function byName(a: { readonly name: string }, b: { readonly name: string }): number {
+  return a.name.localeCompare(b.name, "en", { numeric: true });
+}

@@ -1,0 +1,64 @@
+/** The load of the cluster: now, and in steps over the last hour. */
+import type { NodeId } from "../../core/ids.js";
+import type { RouteOutput } from "../admin/api/routes.js";
+import { appendPoints, HISTORY_MS } from "../admin/api/summary.js";
+import { heatOf, loadOf, type Interval } from "./load.js";
+import type { Answer, Reading } from "./questions.js";
+
+export const STEP_MS = 10_000;
+const POINTS_MAX = HISTORY_MS / STEP_MS;
+/** Beyond this many nodes, points keep only the total, so that the history stays within a few megabytes. */
+const NODES_MAX = 100;
+/** The current load covers at least this long, so that it does not jump with every request. */
+const CURRENT_MS_MIN = 1_900;
+
+export class LoadHistory {
+  load: RouteOutput<"history">["points"] = [];
+  heat: RouteOutput<"heat">["points"] = [];
+  /** Each node's readings from the start of its current load on, oldest first. */
+  readonly #recent = new Map<NodeId, readonly Reading[]>();
+  /** Each node's reading at the last point that includes it. */
+  readonly #recorded = new Map<NodeId, Reading>();
+
+  /** Takes a node's newest reading, and returns the interval of its current load. */
+  current(nodeId: NodeId, after: Reading): Interval {
+    const earlier = (this.#recent.get(nodeId) ?? []).filter(
+      ({ run, uptimeMs }) => run === after.run && uptimeMs < after.uptimeMs,
+    );
+    const oldEnough = earlier.findLastIndex(({ uptimeMs }) => after.uptimeMs - uptimeMs >= CURRENT_MS_MIN);
+    const kept = earlier.slice(Math.max(0, oldEnough));
+    this.#recent.set(nodeId, [...kept, after]);
+    return { before: kept[0], after };
+  }
+
+  /** Adds a point. `members` names all nodes, including those without a reading. */
+  record(
+    atMs: number,
+    members: readonly { readonly nodeId: NodeId; readonly name: string }[],
+    readings: ReadonlyMap<NodeId, Reading>,
+  ): void {
+    const intervals = members.flatMap(({ nodeId, name }) => {
+      const after = readings.get(nodeId);
+      if (after === undefined) return [];
+      const before = this.#recorded.get(nodeId) ?? this.#recent.get(nodeId)?.[0];
+      this.#recorded.set(nodeId, after);
+      return { name, before: before === after ? undefined : before, after };
+    });
+    const nodes =
+      intervals.length > NODES_MAX ? [] : intervals.map((one) => ({ name: one.name, ...loadOf([one]) }));
+    // If the clock was set back, keep the points in order, so that clients can still ask for the newer ones.
+    const time = { atMs: Math.max(atMs, (this.load.at(-1)?.atMs ?? 0) + 1) };
+    this.load = appendPoints(this.load, [{ ...time, total: loadOf(intervals), nodes }]).slice(-POINTS_MAX);
+    this.heat = appendPoints(this.heat, [{ ...time, rows: heatOf(intervals) }]).slice(-POINTS_MAX);
+    for (const known of [this.#recent, this.#recorded])
+      for (const nodeId of known.keys())
+        if (!members.some((member) => member.nodeId === nodeId)) known.delete(nodeId);
+  }
+
+  /** Puts another node's points before this node's own. */
+  adopt({ load, heat }: Pick<Answer<"past">, "load" | "heat">): void {
+    const firstMs = this.load[0]?.atMs ?? Infinity;
+    this.load = [...load.filter(({ atMs }) => atMs < firstMs), ...this.load].slice(-POINTS_MAX);
+    this.heat = [...heat.filter(({ atMs }) => atMs < firstMs), ...this.heat].slice(-POINTS_MAX);
+  }
+}

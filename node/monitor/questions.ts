@@ -1,0 +1,66 @@
+/** What one node can ask another for the routes under `/cluster`, and the schema of each answer. */
+import { z } from "zod";
+import * as api from "../admin/api/cluster-schemas.js";
+
+const count = z.number().min(0);
+const traffic = z.object({ reads: count, writes: count });
+
+/** Totals since the node started. The difference between two readings is the load between them. */
+const reading = z.object({
+  /** Differs after each restart. */
+  run: z.string(),
+  uptimeMs: count,
+  cpuMs: count,
+  mainThreadMs: count,
+  errors: count,
+  clientErrors: count,
+  throttles: count,
+  /** Requests in each bucket of the latency histogram. */
+  latencies: z.array(count),
+  /** Reads and writes in each row of the heat map. */
+  accesses: z.array(count),
+  memoryBytes: count,
+  diskBytesUsed: count,
+  details: api.nodeDetails,
+  /** For how long the node has a history, including the part that it took over. */
+  historyMs: count,
+});
+
+/** A table's name, requests, throttles, read units and write units. */
+const usageRows = z.array(z.tuple([z.string(), count, count, count, count]));
+const usage = z.object({ run: z.string(), uptimeMs: count, tables: usageRows });
+
+export const ANSWERS = {
+  reading,
+  /** Totals since the node started. */
+  usage,
+  /** The partitions that the node leads. */
+  leading: z.array(
+    z.object({ partition: count, round: count, hints: api.partitions.shape.partitions.element.shape.hints }),
+  ),
+  hot: z.object({
+    perSecond: count,
+    tables: z.array(traffic.extend({ tableId: count })),
+    partitions: z.array(traffic.extend({ partition: count })),
+    keys: z.array(
+      traffic.extend({ tableId: count, indexId: count, partition: count, values: z.array(z.string()) }),
+    ),
+  }),
+  /** The node's history of the cluster, for a node that has just started. */
+  past: z.object({
+    historyMs: count,
+    load: api.history.shape.points,
+    heat: api.heat.shape.points,
+    events: api.events.shape.events,
+    usage: z.object({
+      minutes: z.array(z.object({ ageMs: count, tables: usageRows })),
+      totals: z.array(usage.extend({ nodeId: z.string() })),
+    }),
+  }),
+};
+
+export type Question = keyof typeof ANSWERS;
+export type Answer<Name extends Question> = DeepReadonly<z.output<(typeof ANSWERS)[Name]>>;
+export type Reading = Answer<"reading">;
+
+type DeepReadonly<T> = { readonly [Key in keyof T]: DeepReadonly<T[Key]> };

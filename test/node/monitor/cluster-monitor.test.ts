@@ -1,0 +1,175 @@
+/** Monitors that exchange their real messages, in virtual time. */
+import { expect, it } from "vitest";
+import type { Member } from "../../../gossip/wire/member.js";
+import { LATENCY_BOUNDS_SECONDS } from "../../../node/metrics/latency-histogram.js";
+import { ClusterMonitor } from "../../../node/monitor/cluster-monitor.js";
+import type { ControlMessage } from "../../../replication/messages.js";
+import { initialTopology } from "../../../ring/topology.js";
+import { nodeDetails } from "../../support/node-details.js";
+import { SingleNode } from "../../support/single-node.js";
+import { createTable } from "../../support/tables.js";
+
+const NAMES = ["a", "b", "c"];
+
+/** Node a serves 990 fast requests a second, b 10 slow ones, and c none. Each request is one read unit. */
+async function start() {
+  const node = new SingleNode();
+  await createTable(node, "chat", "id:S");
+  const { clock } = node;
+  const monitors = new Map<string, ClusterMonitor>();
+  const world = {
+    topology: initialTopology({
+      clusterId: "c1",
+      partitionCount: 8,
+      replicationFactor: 3,
+      arnScope: { region: "r", accountId: "1" },
+      members: NAMES.map((name) => ({ nodeId: name, storeId: name, name, zone: "z", weight: 1 })),
+    }),
+    frozen: new Set<string>(),
+    states: new Map<string, Member["state"]>(),
+    diskProblem: "",
+    hasLostMajority: false,
+    sent: [] as string[],
+  };
+  const launch = (self: string): void => {
+    const startedMs = clock.nowMs;
+    const uptimeMs = (): number => clock.nowMs - startedMs;
+    const served = (): number => (uptimeMs() / 1_000) * ({ a: 990, b: 10 }[self] ?? 0);
+    const run = `${startedMs}`;
+    monitors.get(self)?.stop();
+    const monitor = new ClusterMonitor({
+      self,
+      clock,
+      inspector: node.database.inspector,
+      transport: {
+        isLinked: () => true,
+        send: (to, message) => {
+          world.sent.push(to);
+          if (!world.frozen.has(to))
+            queueMicrotask(() => monitors.get(to)?.receive(self, (message as ControlMessage).bytes));
+        },
+      },
+      topology: () => world.topology,
+      members: () =>
+        NAMES.map(
+          (nodeId) =>
+            ({ nodeId, state: world.states.get(nodeId) ?? "alive", status: { draining: false } }) as Member,
+        ),
+      hasLostMajority: () => world.hasLostMajority,
+      isStarting: () => false,
+      clockOffsets: () => new Map(),
+      own: {
+        reading: () => ({
+          ...{ run, uptimeMs: uptimeMs(), cpuMs: uptimeMs() / 2, mainThreadMs: 0 },
+          ...{ errors: 0, clientErrors: 0, throttles: 0, memoryBytes: 1, diskBytesUsed: 1 },
+          latencies: LATENCY_BOUNDS_SECONDS.map((bound) =>
+            bound === (self === "a" ? 0.001 : 1) ? served() : 0,
+          ),
+          details: nodeDetails({ diskProblem: self === "c" ? world.diskProblem : "" }),
+        }),
+        usage: () => ({ run, uptimeMs: uptimeMs(), tables: [["chat", served(), 0, served(), 0]] }),
+        leading: () => [{ partition: 0, round: self === "b" ? 2 : 1, hints: [] }],
+      },
+    });
+    monitors.set(self, monitor);
+    monitor.start();
+  };
+  NAMES.forEach(launch);
+  const pass = async (seconds: number, stepMs = 1_000): Promise<void> => {
+    for (let ms = 0; ms < seconds * 1_000; ms += stepMs) {
+      clock.advance(stepMs);
+      await new Promise(setImmediate);
+    }
+  };
+  return { world, launch, pass, at: (name: string) => monitors.get(name)! };
+}
+
+it("computes percentiles from all nodes' requests, and takes the leader with the newest ballot", async () => {
+  const { at, pass } = await start();
+  await pass(3);
+  const { total, nodes } = await at("c").nodes();
+  expect(total).toMatchObject({ requestsPerSecond: 1_000, p99Ms: 1, cpu: 0.25 });
+  expect(nodes.map(({ load }) => load!.p99Ms)).toEqual([0.995, 995, undefined]);
+  expect((await at("c").partitions()).partitions.slice(0, 2).map(({ leader }) => leader)).toEqual([
+    "b",
+    undefined,
+  ]);
+});
+
+it("waits one second for a frozen node, with one poll for all who ask", async () => {
+  const { at, pass, world } = await start();
+  await pass(3);
+  world.frozen.add("b");
+  world.sent.length = 0;
+  const responses = Promise.all([at("a").nodes(), at("a").nodes()]);
+  expect(world.sent).toEqual(["b", "c"]);
+  await pass(1);
+  expect((await responses)[1].nodes.map(({ reachable }) => reachable)).toEqual([true, false, true]);
+});
+
+it("keeps an hour of history and usage across a restart, and no more", async () => {
+  const { at, pass, launch } = await start();
+  await pass(120);
+  launch("a");
+  await pass(60);
+  for (const name of NAMES) {
+    const { points } = await at(name).history({ afterMs: 0, perNode: false });
+    expect(points.map(({ total }) => total.requestsPerSecond)).toEqual(Array(18).fill(1_000));
+    expect((await at(name).history({ afterMs: points[16]!.atMs, perNode: true })).points).toMatchObject([
+      { nodes: { length: 3 } },
+    ]);
+    expect(await at(name).tables()).toMatchObject({ windowMs: 180_000, tables: [{ readUnits: 180_000 }] });
+  }
+  await pass(4_020, 10_000);
+  expect((await at("a").heat({ afterMs: 0 })).points).toHaveLength(360);
+  expect(await at("b").tables()).toMatchObject({ windowMs: 3_600_000, tables: [{ readUnits: 3_600_000 }] });
+});
+
+it("turns each change into one event, and keeps the latest 200", async () => {
+  const { at, pass, world } = await start();
+  const { topology } = world;
+  const [first, ...rest] = topology.partitions;
+  const changes = [
+    () => world.states.set("c", "suspect"),
+    () => world.states.set("c", "dead"),
+    () => (world.hasLostMajority = true),
+    () => world.states.set("c", "alive"),
+    () => (world.hasLostMajority = false),
+    () => (world.diskProblem = "the disk does not respond"),
+    () => (world.diskProblem = ""),
+    () => (world.topology = { ...topology, partitions: [{ ...first!, target: ["a"] }, ...rest] }),
+    () => (world.topology = { ...topology, members: topology.members.slice(0, 2) }),
+    () => (world.topology = topology),
+  ];
+  for (const change of changes) {
+    change();
+    await pass(20);
+  }
+  expect((await at("a").events({ afterMs: 0 })).events.map(({ message }) => message)).toEqual([
+    "a is up.",
+    "c is not responding.",
+    "c is dead.",
+    "A majority of replicas is unreachable, so some requests fail.",
+    "c is up.",
+    "A majority of replicas is reachable again.",
+    "c reports that the disk does not respond.",
+    "c has a healthy disk again.",
+    "Partitions have begun to move.",
+    "Partitions have finished moving.",
+    "c was removed from the cluster.",
+    "c joined the cluster.",
+  ]);
+  for (let i = 0; i < 300; i++) {
+    world.states.set("c", i % 2 === 0 ? "left" : "alive");
+    at("a").noticeChanges();
+  }
+  const { events } = await at("a").events({ afterMs: 0 });
+  expect(new Set(events.map(({ atMs }) => atMs)).size).toBe(200);
+});
+
+it("answers no node outside the cluster", async () => {
+  const { at, world } = await start();
+  const ask = Buffer.from(JSON.stringify({ kind: "ask", id: 1, question: "hot" }));
+  for (const from of ["stranger", "b"]) at("a").receive(from, ask);
+  expect(world.sent).toEqual(["b"]);
+});

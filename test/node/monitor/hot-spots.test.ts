@@ -1,0 +1,74 @@
+import { expect, it } from "vitest";
+import { refusalOf } from "../../../access/policies/authorizer.js";
+import { hotAnswerOf, hotSpotsOf } from "../../../node/monitor/hot-spots.js";
+import { alice, allow, deny } from "../../support/policies.js";
+import { SingleNode } from "../../support/single-node.js";
+import { createTable } from "../../support/tables.js";
+
+/** Makes the keys "mine" and "theirs" of a table hot, and the key "ada" of its index. */
+async function start() {
+  const node = new SingleNode();
+  const create = () => createTable(node, "chat", "id:S n:N", { globalIndexes: ["by_author author:S - ALL"] });
+  await create();
+  const queries = [
+    ["id", "mine"],
+    ["id", "theirs"],
+    ["author", "ada", "by_author"],
+  ];
+  for (const [name, S, IndexName] of [...queries, ...queries])
+    await node.run("Query", {
+      TableName: "chat",
+      IndexName,
+      KeyConditionExpression: `${name} = :v`,
+      ExpressionAttributeValues: { ":v": { S } },
+    });
+  const { inspector } = node.database;
+  const hot = (statements: object[], nodes = 1) =>
+    hotSpotsOf(
+      Array.from({ length: nodes }, () => hotAnswerOf(inspector.traffic.report())),
+      inspector,
+      (permission) => refusalOf(alice(statements), permission, 0) === undefined,
+    );
+  return { node, create, hot };
+}
+
+const leading = (key: string) => ({ "ForAllValues:StringEquals": { "dynamodb:LeadingKeys": [key] } });
+const only = (...names: string[]) => ({ "ForAllValues:StringEquals": { "dynamodb:Attributes": names } });
+
+it.each<[string, object[], string]>([
+  ["nothing", [], ""],
+  ["writes", [allow("PutItem UpdateItem DescribeTable")], ""],
+  ["another table", [allow("*", "other")], ""],
+  ["everything", [allow("*")], "mine theirs ada"],
+  ["the table", [allow("GetItem", "chat")], "mine theirs"],
+  ["the index", [allow("Query", "chat/index/by_author")], "ada"],
+  ["one key", [allow("Query", "*", leading("mine"))], "mine"],
+  ["all but one key", [allow("*"), deny("*", "*", leading("theirs"))], "mine ada"],
+  ["all but the index", [allow("*"), deny("Query", "chat/index/*")], "mine theirs"],
+  ["the key attributes", [allow("GetItem", "*", only("id", "n"))], "mine theirs"],
+  ["other attributes", [allow("GetItem Query", "*", only("text"))], ""],
+])(
+  "shows a principal that is allowed %s only the keys that it may read (H4)",
+  async (_, statements, shown) => {
+    const { keys } = (await start()).hot(statements);
+    expect(keys).toHaveLength(3);
+    expect(keys.flatMap(({ key = [] }) => key.flatMap(({ value }) => Object.values(value))).join(" ")).toBe(
+      shown,
+    );
+  },
+);
+
+it("adds up the nodes' rates", async () => {
+  const { hot } = await start();
+  expect(hot([], 3)).toMatchObject({
+    perSecond: 3.6,
+    keys: Array(3).fill({ readsPerSecond: 1.2, share: 0.333 }),
+  });
+});
+
+it("does not show the keys of a deleted table to the readers of a new one with its name", async () => {
+  const { node, create, hot } = await start();
+  await node.run("DeleteTable", { TableName: "chat" });
+  await create();
+  expect(hot([allow("*")])).toMatchObject({ tables: [], keys: [] });
+});

@@ -1,0 +1,18 @@
+import type { Reading } from "../../node/monitor/questions.js";
+
+/** What a healthy node says about itself in `/cluster/nodes`. */
+export function nodeDetails(changes: Partial<Reading["details"]> = {}): Reading["details"] {
+  return {
+    version: "1.0.0",
+    uptimeMs: 1,
+    waitingFor: "",
+    leaders: 1,
+    replicasWithoutVote: 0,
+    cpuCores: 2,
+    memoryBytesMax: 100,
+    diskBytes: 100,
+    diskProblem: "",
+    security: { verifiesSignatures: true, usesTls: true, encryptsAtRest: true, isExposed: true },
+    ...changes,
+  };
+}
