@@ -7,6 +7,7 @@ import type { DrainOptions } from "./drain.js";
 import { durationOption } from "./duration.js";
 import type * as handlers from "./handlers.js";
 import { addIdentityCommands } from "./identities/commands.js";
+import { addInspectCommands } from "./inspect/commands.js";
 import type { ChangeOptions } from "./member-change.js";
 import { addProvisionCommands } from "./provision/command.js";
 import { addKeysCommands, addPolicyCommand, addSecretCommands } from "./security-commands.js";
@@ -25,6 +26,8 @@ export function addClusterCommands(program: Command, context: CommandContext): v
     .action((options: { admin: string; json?: true }) =>
       run(({ showStatus }) => showStatus(options, context)),
     );
+
+  addInspectCommands(add, context, report);
 
   add("drain", "prepare a node to stop: other nodes take over as leaders, and it reports not ready")
     .addOption(durationOption("--timeout", "how long to wait for the handover", { defaultMs: 60_000 }))

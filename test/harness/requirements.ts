@@ -44,6 +44,7 @@ const CHECKS = {
     awsProviderFolder() === undefined ? "opentofu and terraform-provider-aws from conda-forge" : undefined,
   prometheus: () => programs("prometheus", "promtool"),
   ps: () => programs("ps"),
+  script: () => linux() ?? programs("script"),
   strace: () => linux() ?? programs("strace"),
   "systemd machines": () =>
     root() ??

@@ -1,0 +1,40 @@
+/** The arguments, options and examples of `covey top`, `covey ring` and `covey doctor` (docs/cli.md). */
+import { Option, type Command } from "commander";
+import type { CommandContext } from "../command-context.js";
+import type * as handlers from "./handlers.js";
+import type { InspectOptions } from "./options.js";
+
+export function addInspectCommands(
+  add: (usage: string, description: string) => Command,
+  context: CommandContext,
+  report: (done: Promise<void>) => Promise<void>,
+): void {
+  const run = (work: (loaded: typeof handlers) => Promise<void>): Promise<void> =>
+    report(import("./handlers.js").then(work));
+  const command = (usage: string, description: string, examples: readonly string[]): Command =>
+    add(usage, description)
+      .addOption(new Option("--output <format>", "how to print").choices(["table", "json"]).default("table"))
+      .addHelpText("after", `\nExamples:\n${examples.map((example) => `  ${example}`).join("\n")}`);
+
+  command("top", "show requests, latency, nodes, and the busiest tables and keys, live", [
+    "covey top",
+    "covey top --output json",
+  ]).action((options: InspectOptions) => run(({ top }) => top(options, context)));
+
+  command("ring", "show which nodes hold each partition, or where one key lives", [
+    "covey ring",
+    "covey ring chat garden",
+  ])
+    .argument("[table]")
+    .argument("[key]", "partition key; a binary value in base64")
+    .action((table: string | undefined, key: string | undefined, options: InspectOptions) =>
+      run(({ ring }) => ring({ table, key }, options, context)),
+    );
+
+  command("doctor", "check the cluster for problems, and say what to do about them", [
+    "covey doctor",
+    "covey doctor --bundle covey-report.json",
+  ])
+    .option("--bundle <file>", "also write a file for a bug report, without secrets, keys or items")
+    .action((options: InspectOptions & { bundle?: string }) => run(({ doctor }) => doctor(options, context)));
+}

@@ -1,0 +1,67 @@
+/** `covey doctor` checks the cluster, and can write a file for a bug report. */
+import { writeFile } from "node:fs/promises";
+import { VERSION } from "../../node/version.js";
+import type { AdminClient } from "../admin/admin-client.js";
+import { CommandError, type CommandContext } from "../command-context.js";
+import { counted } from "../format.js";
+import { findingsOf, type Finding } from "./findings.js";
+import { clientOf, jsonOf, type InspectOptions } from "./options.js";
+
+const LABELS = { ok: "ok", warning: "WARNING", problem: "PROBLEM" };
+const LABEL_WIDTH = 9;
+const CHECK_WIDTH = 13;
+
+/** Rejects with CommandError if there is a problem. Warnings do not count. */
+export async function doctor(
+  options: InspectOptions & { readonly bundle?: string },
+  { print }: CommandContext,
+): Promise<void> {
+  const node = clientOf(options).at(options.admin);
+  const status = await node.call("status");
+  const cluster = status.epoch === 0 ? undefined : await clusterOf(node);
+  const findings: Finding[] = cluster
+    ? findingsOf(cluster.nodes, cluster.topology)
+    : [
+        {
+          check: "nodes",
+          level: "problem",
+          message: `${status.node.name} does not belong to a cluster: ${status.waitingFor}.`,
+          advice: "Start the other nodes, and check --seeds and --expect.",
+        },
+      ];
+  print(options.output === "json" ? jsonOf(findings) : findings.map(describe).join(""));
+
+  if (options.bundle !== undefined) {
+    const [metrics, past] = await Promise.all([node.call("metrics"), cluster && pastOf(node)]);
+    const bundle = { version: VERSION, findings, status, ...cluster, ...past, metrics };
+    await writeFile(options.bundle, jsonOf(bundle)).catch((error: unknown) => {
+      throw new CommandError(`cannot write the bundle: ${(error as Error).message}`);
+    });
+    process.stderr.write(
+      `Wrote ${options.bundle}. It has the names of nodes and tables, and the nodes' addresses.\n`,
+    );
+  }
+  const problems = findings.filter(({ level }) => level === "problem").length;
+  if (problems > 0) throw new CommandError(`found ${counted(problems, "problem")}`);
+}
+
+async function clusterOf(node: AdminClient) {
+  const [nodes, topology] = await Promise.all([node.call("nodes"), node.call("topology")]);
+  return { nodes, topology };
+}
+
+/** The rest of a bundle. `/cluster/hot` is left out, because it has keys. */
+async function pastOf(node: AdminClient) {
+  const [{ partitions }, { tables }, { events }, history] = await Promise.all([
+    node.call("partitions"),
+    node.call("tables"),
+    node.call("events", {}),
+    node.call("history", { perNode: true }),
+  ]);
+  return { partitions, tables, events, history };
+}
+
+function describe({ level, check, message, advice }: Finding): string {
+  const line = `${LABELS[level].padEnd(LABEL_WIDTH)}${check.padEnd(CHECK_WIDTH)}${message}\n`;
+  return advice === undefined ? line : `${line}${" ".repeat(LABEL_WIDTH + CHECK_WIDTH)}${advice}\n`;
+}

@@ -1,0 +1,240 @@
+/** The checks of `covey doctor`. Where an alert in deploy/monitoring checks the same, the limit is the same. */
+import type { RouteOutput } from "../../node/admin/api/routes.js";
+import { healthOf } from "../../node/admin/api/summary.js";
+import { counted, formatDuration, formatShare } from "../format.js";
+
+const CLOCK_OFFSET_MS_MAX = 5_000;
+const DISK_SHARE_MAX = 0.75;
+const MEMORY_SHARE_MAX = 0.9;
+/** With fewer, a busy node has to limit its connections, and its store keeps closing and opening files. */
+const OPEN_FILES_MIN = 16_384;
+/** Of the requests that fail or are throttled. */
+const FAILED_SHARE_MAX = 0.01;
+
+export interface Finding {
+  readonly check: string;
+  /** A problem needs action now. A warning is a risk that may be acceptable. */
+  readonly level: "ok" | "warning" | "problem";
+  readonly message: string;
+  /** What to do. Absent if all is well, or if the message says it. */
+  readonly advice?: string;
+}
+
+type Nodes = Pick<RouteOutput<"nodes">, "nodes" | "total">;
+type Topology = Pick<
+  RouteOutput<"topology">,
+  "lostMajority" | "progress" | "partitions" | "warnings" | "replicationFactor"
+>;
+type ClusterNode = Nodes["nodes"][number];
+type Reachable = ClusterNode & { readonly [Key in "details" | "load"]-?: NonNullable<ClusterNode[Key]> };
+type Trouble = Omit<Finding, "check">;
+
+/** Returns each check's troubles, or one finding that all is well. */
+export function findingsOf(cluster: Nodes, topology: Topology): Finding[] {
+  const up = cluster.nodes.filter((node): node is Reachable => node.reachable);
+  const zones = new Set(cluster.nodes.map(({ zone }) => zone)).size;
+  const isLocal = up.every(({ details }) => !details.security.isExposed);
+  const checks: [check: string, troubles: Trouble[], otherwise: string][] = [
+    ["nodes", nodeTroubles(cluster, topology, up), healthOf(cluster, topology).sentence],
+    [
+      "requests",
+      requestTroubles(cluster),
+      `At most ${formatShare(FAILED_SHARE_MAX)} of the requests fail or are throttled.`,
+    ],
+    ["clocks", clockTroubles(up), `The clocks agree within ${formatDuration(CLOCK_OFFSET_MS_MAX)}.`],
+    [
+      "disks",
+      up.flatMap(diskTroubles),
+      `The fullest disk is ${formatShare(Math.max(...up.map(diskShare)))} full.`,
+    ],
+    ["limits", limitTroubles(up), "Memory and the limit on open files are sufficient."],
+    ["versions", versionTroubles(up), `All reachable nodes run ${up[0]?.details.version}.`],
+    [
+      "zones",
+      zoneTroubles(cluster.nodes, zones),
+      zones === 1 ? "The only node is in one zone." : `The nodes are in ${zones} zones.`,
+    ],
+    [
+      "replication",
+      topology.warnings.map((message) => ({ level: "warning", message })),
+      `Every partition has ${counted(topology.replicationFactor, "replica")}.`,
+    ],
+    [
+      "security",
+      securityTroubles(up),
+      isLocal
+        ? "The nodes accept connections only from their own machine."
+        : "The nodes verify signatures, use TLS and encrypt new tables.",
+    ],
+  ];
+  return checks.flatMap(([check, troubles, message]) =>
+    (troubles.length > 0 ? troubles : [{ level: "ok" as const, message }]).map((one) => ({ check, ...one })),
+  );
+}
+
+function nodeTroubles(cluster: Nodes, topology: Topology, up: readonly Reachable[]): Trouble[] {
+  const { level, sentence } = healthOf(cluster, topology);
+  return [
+    ...(level === "unavailable"
+      ? [problem(sentence, `Bring the nodes back. ${runbook("MajorityLost")}`)]
+      : []),
+    ...forNodes(
+      cluster.nodes,
+      ({ reachable }) => !reachable,
+      (names) =>
+        problem(`No reply from ${names}.`, `Check the process and the network. ${runbook("NodeDown")}`),
+    ),
+    ...up.flatMap(({ name, draining, details: { waitingFor, replicasWithoutVote } }) => {
+      if (draining)
+        return warning(`${name} is draining.`, 'Stop it, or return it to service with "covey undrain".');
+      if (waitingFor !== "") return problem(`${name} is not ready: ${waitingFor}.`, runbook("NodeNotReady"));
+      if (replicasWithoutVote === 0) return [];
+      return warning(
+        `${name} is rebuilding ${counted(replicasWithoutVote, "replica")}.`,
+        `Stop no other node until that is done. ${runbook("ReplicasIncomplete")}`,
+      );
+    }),
+  ];
+}
+
+function requestTroubles({ total }: Nodes): Trouble[] {
+  const above = (perSecond: number, what: string, alert: string): Trouble[] =>
+    perSecond > total.requestsPerSecond * FAILED_SHARE_MAX
+      ? [
+          warning(
+            `${formatShare(Math.min(1, perSecond / total.requestsPerSecond))} of the requests ${what}.`,
+            runbook(alert),
+          ),
+        ]
+      : [];
+  return [
+    ...above(total.errorsPerSecond, "fail", "RequestsFail"),
+    ...above(total.throttlesPerSecond, "are throttled", "RequestsThrottled"),
+  ];
+}
+
+/** Compares each clock with the median, because the wrong clock may be the responding node's own. */
+function clockTroubles(nodes: readonly Reachable[]): Trouble[] {
+  const offsets = nodes.flatMap(({ clockOffsetMs }) => clockOffsetMs ?? []).sort((a, b) => a - b);
+  const medianMs = offsets[offsets.length >> 1] ?? 0;
+  return nodes.flatMap(({ name, clockOffsetMs = medianMs }) => {
+    const aheadMs = clockOffsetMs - medianMs;
+    if (Math.abs(aheadMs) <= CLOCK_OFFSET_MS_MAX) return [];
+    return problem(
+      `The clock of ${name} is ${formatDuration(Math.abs(aheadMs))} ${aheadMs > 0 ? "ahead" : "behind"}.`,
+      `Synchronize it with NTP. ${runbook("ClocksDiffer")}`,
+    );
+  });
+}
+
+function diskShare({ load, details }: Reachable): number {
+  return load.diskBytesUsed / details.diskBytes;
+}
+
+function diskTroubles(node: Reachable): Trouble[] {
+  const { name, details } = node;
+  const share = diskShare(node);
+  const grow = `Enlarge the disk or add a node. ${runbook("DiskFilling")}`;
+  if (details.diskProblem !== "")
+    return [
+      problem(
+        `On ${name}, ${details.diskProblem}.`,
+        details.diskProblem.endsWith("full") ? grow : runbook("DiskNotResponding"),
+      ),
+    ];
+  return share > DISK_SHARE_MAX ? [warning(`The disk of ${name} is ${formatShare(share)} full.`, grow)] : [];
+}
+
+function limitTroubles(nodes: readonly Reachable[]): Trouble[] {
+  return [
+    ...forNodes(
+      nodes,
+      ({ details }) => (details.openFilesMax ?? Infinity) < OPEN_FILES_MIN,
+      (names) =>
+        warning(
+          `The limit on open files is below ${OPEN_FILES_MIN} on ${names}.`,
+          'Raise it with "ulimit -n", or LimitNOFILE in systemd.',
+        ),
+    ),
+    ...forNodes(
+      nodes,
+      ({ load, details }) => load.memoryBytes > details.memoryBytesMax * MEMORY_SHARE_MAX,
+      (names) =>
+        problem(
+          `More than ${formatShare(MEMORY_SHARE_MAX)} of the memory is in use on ${names}.`,
+          "Provide more memory, or lower --cache-size.",
+        ),
+    ),
+  ];
+}
+
+function versionTroubles(nodes: readonly Reachable[]): Trouble[] {
+  const versions = [...new Set(nodes.map(({ details }) => details.version))];
+  if (versions.length < 2) return [];
+  const groups = versions.map(
+    (one) => `${one} on ${namesOf(nodes.filter(({ details }) => details.version === one))}`,
+  );
+  return [warning(`The versions differ: ${groups.join("; ")}.`, "Finish the upgrade.")];
+}
+
+/** The topology's own warnings cover nodes in too few zones, but not those in a single one. */
+function zoneTroubles(nodes: readonly ClusterNode[], zones: number): Trouble[] {
+  if (zones > 1 || nodes.length === 1) return [];
+  return [
+    warning(
+      "All nodes are in one zone, so its failure stops the cluster.",
+      'Run them in three zones, each with its --zone, and then run "covey update-members".',
+    ),
+  ];
+}
+
+function securityTroubles(nodes: readonly Reachable[]): Trouble[] {
+  const exposed = nodes.filter(({ details }) => details.security.isExposed);
+  const lacking = (
+    what: keyof Reachable["details"]["security"],
+    trouble: (names: string) => Trouble,
+  ): Trouble[] => forNodes(exposed, ({ details }) => !details.security[what], trouble);
+  return [
+    ...lacking("verifiesSignatures", (names) =>
+      problem(
+        `Anyone who reaches ${names} can read and change all data.`,
+        `Set --auth verify. ${runbook("Insecure")}`,
+      ),
+    ),
+    ...lacking("usesTls", (names) =>
+      problem(`Connections to ${names} are not encrypted.`, `Turn on --tls. ${runbook("Insecure")}`),
+    ),
+    ...lacking("encryptsAtRest", (names) =>
+      warning(
+        `Tables created through ${names} are not encrypted on disk.`,
+        "Set a cluster secret, and leave --encrypt-at-rest on.",
+      ),
+    ),
+  ];
+}
+
+/** Returns one trouble for all nodes that match, or none. */
+function forNodes<Node extends ClusterNode>(
+  nodes: readonly Node[],
+  matches: (node: Node) => boolean,
+  trouble: (names: string) => Trouble,
+): Trouble[] {
+  const found = nodes.filter(matches);
+  return found.length === 0 ? [] : [trouble(namesOf(found))];
+}
+
+function namesOf(nodes: readonly ClusterNode[]): string {
+  return nodes.map(({ name }) => name).join(", ");
+}
+
+function problem(message: string, advice: string): Trouble {
+  return { level: "problem", message, advice };
+}
+
+function warning(message: string, advice: string): Trouble {
+  return { level: "warning", message, advice };
+}
+
+function runbook(alert: string): string {
+  return `See docs/runbooks/Covey${alert}.md.`;
+}

@@ -1,0 +1,79 @@
+/** `covey ring` shows which nodes hold each partition, or where one key lives. */
+import { firstTokenOf } from "../../core/token.js";
+import type { RouteOutput } from "../../node/admin/api/routes.js";
+import { CommandError, type CommandContext } from "../command-context.js";
+import { escapeControls } from "../data/output.js";
+import { counted, table } from "../format.js";
+import { clientOf, jsonOf, type InspectOptions } from "./options.js";
+
+export async function ring(
+  { table, key }: { readonly table: string | undefined; readonly key: string | undefined },
+  options: InspectOptions,
+  { print }: CommandContext,
+): Promise<void> {
+  const isJson = options.output === "json";
+  if (table === undefined) {
+    const partitions = partitionsOf(
+      ...(await clientOf(options).ask((node) =>
+        Promise.all([node.call("topology"), node.call("partitions")]),
+      )),
+    );
+    return print(isJson ? jsonOf(partitions) : describeRing(partitions));
+  }
+  if (key === undefined)
+    throw new CommandError(`name a partition key after the table, as in "covey ring ${table} KEY"`);
+  const location = await clientOf(options).ask((node) => node.call("locate", { table, key }));
+  print(isJson ? jsonOf(location) : describeLocation(location));
+}
+
+/** Joins the two responses, with the names of nodes instead of their ids. */
+function partitionsOf(topology: RouteOutput<"topology">, live: RouteOutput<"partitions">) {
+  const names = new Map(topology.members.map(({ nodeId, name }) => [nodeId, name]));
+  const nameOf = (nodeId: string): string => names.get(nodeId) ?? nodeId;
+  const lost = new Set(topology.lostMajority.partitions);
+  return topology.partitions.map(({ replicas, next, target = next }, partition) => {
+    const { leader, hints } = live.partitions[partition]!;
+    return {
+      partition,
+      firstToken: firstTokenOf(partition, topology.partitions.length),
+      leader: leader && nameOf(leader),
+      replicas: replicas.map(nameOf),
+      movingTo: target?.map(nameOf),
+      behind: hints.map(({ nodeId, entries }) => ({ name: nameOf(nodeId), entries })),
+      hasMajority: !lost.has(partition),
+    };
+  });
+}
+
+function describeRing(partitions: ReturnType<typeof partitionsOf>): string {
+  const rows = partitions.map(
+    ({ partition, firstToken, leader, replicas, movingTo, behind, hasMajority }) => [
+      String(partition),
+      hex(firstToken),
+      leader ?? "-",
+      replicas.join(", "),
+      [
+        ...(hasMajority ? [] : ["NO MAJORITY"]),
+        ...(movingTo === undefined ? [] : [`moving to ${movingTo.join(", ")}`]),
+        ...behind.map(({ name, entries }) => `${name} lacks ${counted(entries, "write")}`),
+      ].join("; "),
+    ],
+  );
+  const hasNotes = rows.some((row) => row.at(-1) !== "");
+  return table([["PARTITION", "FIRST TOKEN", "LEADER", "REPLICAS", hasNotes ? "NOTES" : ""], ...rows]);
+}
+
+function describeLocation({ key, token, partition, replicas, leader }: RouteOutput<"locate">): string {
+  const leaderName = replicas.find(({ nodeId }) => nodeId === leader)?.name ?? leader;
+  return table([
+    ["key", escapeControls(`${key.name}=${Object.values(key.value).join("")}`)],
+    ["token", hex(token)],
+    ["partition", String(partition)],
+    ["replicas", replicas.map(({ name, zone }) => (zone === "" ? name : `${name} (${zone})`)).join(", ")],
+    ["leader", leaderName ?? "none; the next request elects one"],
+  ]);
+}
+
+function hex(token: number): string {
+  return `0x${token.toString(16).padStart(8, "0")}`;
+}

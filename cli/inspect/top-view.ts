@@ -1,0 +1,92 @@
+/** The text of `covey top`. */
+import type { RouteOutput } from "../../node/admin/api/routes.js";
+import { conditionOf, type Health } from "../../node/admin/api/summary.js";
+import { escapeControls } from "../data/output.js";
+import { formatBytes, formatShare, table } from "../format.js";
+
+export interface Snapshot extends RouteOutput<"nodes"> {
+  readonly health: Health;
+  readonly hot: RouteOutput<"hot">;
+}
+
+type Rows = readonly (readonly string[])[];
+type HotKey = Snapshot["hot"]["keys"][number];
+
+const KEY_LENGTH_MAX = 60;
+/** An empty line, and a table's header. */
+const HEAD_ROWS = 2;
+
+/** Returns at most `rowsMax` lines, if the headers fit. The longest lists are shortened first. */
+export function topLines({ health, total, nodes, hot }: Snapshot, rowsMax = Infinity): string[] {
+  const summary = [
+    escapeControls(health.sentence),
+    [
+      `${rate(total.requestsPerSecond)} requests/s`,
+      `${rate(total.errorsPerSecond)} errors/s`,
+      `${rate(total.throttlesPerSecond)} throttled/s`,
+      `p50 ${latency(total.p50Ms)}`,
+      `p99 ${latency(total.p99Ms)}`,
+    ].join("   "),
+  ];
+  const traffic = ["READS/S", "WRITES/S", "SHARE"];
+  const sections: Rows[] = [
+    [
+      ["NODE", "ZONE", "STATE", "REQ/S", "ERR/S", "P99", "CPU", "MEMORY", "DISK", "LEADS"],
+      // Nodes in trouble come first, so that they are never cut off.
+      ...nodes
+        .toSorted((a, b) => Number(conditionOf(a) === "up") - Number(conditionOf(b) === "up"))
+        .map(nodeRow),
+    ],
+    [["TABLE", ...traffic], ...hot.tables.map((one) => [one.table, ...trafficCells(one)])],
+    [["TABLE", ...traffic, "PARTITION", "HOT KEY"], ...hot.keys.map(keyRow)],
+  ].filter((rows) => rows.length > 1);
+  const shown = sections.map((rows) => rows.length - 1);
+  const room = rowsMax - summary.length - HEAD_ROWS * sections.length;
+  while (shown.reduce((sum, count) => sum + count, 0) > Math.max(room, sections.length))
+    shown[shown.lastIndexOf(Math.max(...shown))]!--;
+  const lines = sections.flatMap((rows, i) => {
+    const cells = rows.slice(0, 1 + shown[i]!).map((row) => row.map(escapeControls));
+    return ["", ...table(cells).trimEnd().split("\n")];
+  });
+  return [...summary, ...lines];
+}
+
+function nodeRow(node: Snapshot["nodes"][number]): string[] {
+  const { name, zone, load, details, replicas } = node;
+  const figures =
+    load === undefined || details === undefined
+      ? Array<string>(7).fill("-")
+      : [
+          rate(load.requestsPerSecond),
+          rate(load.errorsPerSecond),
+          latency(load.p99Ms),
+          formatShare(load.cpu),
+          formatBytes(load.memoryBytes),
+          formatShare(load.diskBytesUsed / details.diskBytes),
+          `${details.leaders}/${replicas}`,
+        ];
+  return [name, zone, conditionOf(node), ...figures];
+}
+
+function keyRow(hot: HotKey): string[] {
+  const text = hot.key?.map(({ name, value }) => `${name}=${Object.values(value).join("")}`).join(", ");
+  const key = text === undefined ? "(you may not read this key)" : text;
+  return [
+    hot.index === undefined ? hot.table : `${hot.table}/${hot.index}`,
+    ...trafficCells(hot),
+    String(hot.partition),
+    key.length > KEY_LENGTH_MAX ? `${key.slice(0, KEY_LENGTH_MAX - 1)}…` : key,
+  ];
+}
+
+function trafficCells(traffic: Pick<HotKey, "readsPerSecond" | "writesPerSecond" | "share">): string[] {
+  return [rate(traffic.readsPerSecond), rate(traffic.writesPerSecond), formatShare(traffic.share)];
+}
+
+function rate(perSecond: number): string {
+  return perSecond.toLocaleString("en", { maximumFractionDigits: perSecond < 10 ? 1 : 0 });
+}
+
+function latency(ms: number | undefined): string {
+  return ms === undefined ? "-" : `${ms < 10 ? Number(ms.toPrecision(2)) : Math.round(ms)} ms`;
+}

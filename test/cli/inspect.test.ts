@@ -1,0 +1,126 @@
+/** What `covey doctor` and `covey top` make of the nodes' figures. */
+import { existsSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { findingsOf } from "../../cli/inspect/findings.js";
+import { topLines, type Snapshot } from "../../cli/inspect/top-view.js";
+import { healthOf } from "../../node/admin/api/summary.js";
+import { nodeDetails } from "../support/node-details.js";
+
+type ClusterNode = Snapshot["nodes"][number];
+
+const LOAD = {
+  ...{ requestsPerSecond: 100, errorsPerSecond: 0, clientErrorsPerSecond: 50, throttlesPerSecond: 0 },
+  ...{ cpu: 0.1, memoryBytes: 10, diskBytesUsed: 10 },
+};
+const TOPOLOGY = {
+  replicationFactor: 3,
+  warnings: [],
+  partitions: Array(8).fill({}),
+  lostMajority: { systemGroup: false, partitions: [] },
+  progress: { partitionsDone: 0, partitionsLeft: 0, bytesDone: 0, bytesLeft: 0, moves: [] },
+};
+const DOWN = { reachable: false, details: undefined, load: undefined, clockOffsetMs: undefined };
+
+/** Three healthy nodes, with `changes` made to the last ones. */
+function cluster(...changes: Partial<ClusterNode>[]) {
+  const nodes = ["a", "b", "c"].map((name, i): ClusterNode => ({
+    ...{ nodeId: name, name, zone: name, state: "alive", membership: "active", draining: false },
+    ...{
+      adminAddress: "",
+      replicas: 8,
+      reachable: true,
+      clockOffsetMs: 0,
+      details: nodeDetails(),
+      load: LOAD,
+    },
+    ...changes[2 - i],
+  }));
+  return { nodeId: "a", atMs: 0, nodes, total: LOAD };
+}
+
+describe("the doctor", () => {
+  const security = (changes: object) => ({
+    details: nodeDetails({ security: { ...nodeDetails().security, ...changes } }),
+  });
+
+  it.each<[Parameters<typeof findingsOf>[0], RegExp]>([
+    [cluster(), /^$/],
+    [cluster(DOWN), /^problem nodes No reply from c\./],
+    [cluster({ draining: true }), /^warning nodes c is draining/],
+    [
+      cluster({ details: nodeDetails({ waitingFor: "catching up" }) }),
+      /^problem nodes c is not ready: catching up/,
+    ],
+    [
+      cluster({ details: nodeDetails({ replicasWithoutVote: 2 }) }),
+      /^warning nodes c is rebuilding 2 replicas/,
+    ],
+    [{ ...cluster(), total: { ...LOAD, errorsPerSecond: 5 } }, /^warning requests 5% of the requests fail/],
+    [{ ...cluster(), total: { ...LOAD, throttlesPerSecond: 5 } }, /^warning requests .* are throttled/],
+    [
+      cluster({ clockOffsetMs: 9_000 }, { clockOffsetMs: 9_000 }),
+      /^problem clocks The clock of a is 9 s behind/,
+    ],
+    [cluster({ load: { ...LOAD, diskBytesUsed: 80 } }), /^warning disks The disk of c is 80% full/],
+    [
+      cluster({ details: nodeDetails({ diskProblem: "the disk is almost full" }) }),
+      /^problem disks .*Enlarge/,
+    ],
+    [
+      cluster({ details: nodeDetails({ diskProblem: "the disk does not respond" }) }),
+      /^problem disks .*NotResponding/,
+    ],
+    [cluster({ details: nodeDetails({ openFilesMax: 1_024 }) }), /^warning limits .*ulimit/],
+    [cluster({ load: { ...LOAD, memoryBytes: 95 } }), /^problem limits .*memory/],
+    [
+      cluster({ details: nodeDetails({ version: "2.0.0" }) }),
+      /^warning versions .*1.0.0 on a, b; 2.0.0 on c/,
+    ],
+    [cluster({ zone: "a" }, { zone: "a" }), /^warning zones/],
+    [cluster(security({ verifiesSignatures: false })), /^problem security Anyone who reaches c/],
+    [cluster(security({ usesTls: false })), /^problem security .*--tls/],
+    [cluster(security({ encryptsAtRest: false })), /^warning security/],
+    [cluster(security({ usesTls: false, isExposed: false })), /^$/],
+  ])("makes at most one finding of case %#", (nodes, expected) => {
+    const found = findingsOf(nodes, TOPOLOGY).filter(({ level }) => level !== "ok");
+    const text = found
+      .map(({ level, check, message, advice }) => `${level} ${check} ${message} ${advice}`)
+      .join();
+    expect(found.length).toBeLessThan(2);
+    expect(text).toMatch(expected);
+    for (const [path] of text.matchAll(/docs\S+md/g)) expect(existsSync(path), path).toBe(true);
+  });
+});
+
+it.each([
+  [cluster(), [], "healthy", "All 3 nodes are up and all data is available."],
+  [
+    cluster(DOWN, { draining: true }),
+    [],
+    "degraded",
+    "All data is available, but c is unreachable and b is draining.",
+  ],
+  [
+    cluster(DOWN, DOWN),
+    [1, 2],
+    "unavailable",
+    "Writes and strong reads fail in 2 of 8 partitions: b, c are unreachable.",
+  ],
+])("sums up the health of case %# in a sentence", (nodes, partitions, level, sentence) => {
+  expect(healthOf(nodes, { ...TOPOLOGY, lostMajority: { systemGroup: false, partitions } })).toEqual({
+    level,
+    sentence,
+  });
+});
+
+it("fits top into the screen, with nodes in trouble first and no control characters", () => {
+  const traffic = { table: "chat", partition: 1, readsPerSecond: 1_234.5, writesPerSecond: 0, share: 0.1 };
+  const keys = [{ ...traffic, key: [{ name: "id", value: { S: "\x1b[2J\n" } }] }, ...Array(19).fill(traffic)];
+  const nodes = cluster(DOWN);
+  const hot = { perSecond: 1, unreachable: [], tables: [traffic], partitions: [], keys };
+  const lines = topLines({ ...nodes, health: healthOf(nodes, TOPOLOGY), hot }, 16);
+  expect(lines).toHaveLength(16);
+  expect(lines[4]).toMatch(/^c +c +unreachable +- /);
+  expect(lines[12]).toMatch(/^chat +1,235 +0 +10% +1 +id=\\u001b\[2J\\n$/);
+  expect(lines[13]).toContain("you may not read this key");
+});
