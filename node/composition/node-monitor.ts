@@ -13,6 +13,8 @@ import type { ProcessContext } from "./process-context.js";
 
 /** The same limit as in the alert CoveyDiskAlmostFull. */
 const DISK_AVAILABLE_SHARE_MIN = 0.1;
+/** Under load, a healthy replica often lacks a few entries that are on their way to it. */
+const ENTRIES_IN_FLIGHT_MAX = 100;
 
 export interface NodeMonitorOptions extends ProcessContext {
   readonly services: ClusterServices;
@@ -46,6 +48,8 @@ type Own = ClusterMonitorOptions["own"];
 
 class OwnReport implements Own {
   readonly #options: NodeMonitorOptions;
+  readonly #memoryBytesMax = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+  #process = processUsage();
   #disk: DiskUsage;
   #isReadingDisk = false;
 
@@ -57,7 +61,8 @@ class OwnReport implements Own {
   reading(): ReturnType<Own["reading"]> {
     const { config, directory, metrics, services, tls, secretLoader, openFilesMax } = this.#options;
     this.#refreshDisk();
-    const { uptimeMs, cpuMs, cpuCores, mainThreadMs } = cpuUsage();
+    this.#refreshProcess();
+    const { uptimeMs, cpuMs, cpuCores, mainThreadMs, memoryBytes } = this.#process;
     const { errors, clientErrors, throttled, latencies } = metrics.requests.totals();
     return {
       run: directory.startId,
@@ -68,7 +73,7 @@ class OwnReport implements Own {
       clientErrors,
       throttles: throttled,
       latencies,
-      memoryBytes: process.memoryUsage.rss(),
+      memoryBytes,
       diskBytesUsed: this.#disk.diskBytesUsed,
       details: {
         version: VERSION,
@@ -77,7 +82,7 @@ class OwnReport implements Own {
         leaders: this.#led().length,
         replicasWithoutVote: replicasWithoutVote(services),
         cpuCores,
-        memoryBytesMax: Math.min(totalmem(), process.constrainedMemory() || Infinity),
+        memoryBytesMax: this.#memoryBytesMax,
         diskBytes: this.#disk.diskBytes,
         diskProblem: this.#diskProblem(),
         openFilesMax,
@@ -108,14 +113,16 @@ class OwnReport implements Own {
   }
 
   leading(): ReturnType<Own["leading"]> {
-    const { directory, services } = this.#options;
+    const { directory, services, transport } = this.#options;
     return this.#led().map((replica) => {
       const kept = keptHints(directory.nodeId, [replica], (peer, partition) =>
         // Digests come only now and then. What a replica has just acknowledged is no hint.
         Math.max(services.replication.appliedBy(peer, partition), replica.consensus.matchIndexOf(peer) ?? 0),
       );
       const hints = [...kept].flatMap(([nodeId, { entries, bytes }]) =>
-        entries === 0 ? [] : { nodeId, entries, bytes: Math.round(bytes) },
+        entries > (transport.isLinked(nodeId) ? ENTRIES_IN_FLIGHT_MAX : 0)
+          ? { nodeId, entries, bytes: Math.round(bytes) }
+          : [],
       );
       return { partition: replica.partition, round: replica.consensus.promised.round, hints };
     });
@@ -134,6 +141,15 @@ class OwnReport implements Own {
     return diskBytesAvailable < diskBytes * DISK_AVAILABLE_SHARE_MIN ? "the disk is almost full" : "";
   }
 
+  /** Reading fails while the process is out of file descriptors. That must not stop the node. */
+  #refreshProcess(): void {
+    try {
+      this.#process = processUsage();
+    } catch (err) {
+      this.#options.logger.warn({ err }, "cannot read the usage of CPU and memory");
+    }
+  }
+
   /** Reads the disk's usage for the next reading. This one must not wait for a disk that may be stalled. */
   #refreshDisk(): void {
     if (this.#isReadingDisk) return;
@@ -143,4 +159,8 @@ class OwnReport implements Own {
       .finally(() => (this.#isReadingDisk = false))
       .catch((err: unknown) => this.#options.logger.warn({ err }, "cannot read the usage of the disk"));
   }
+}
+
+function processUsage() {
+  return { ...cpuUsage(), memoryBytes: process.memoryUsage.rss() };
 }

@@ -26,6 +26,8 @@ const HEAT_ROWS_MAX = 128;
 /** Another node's history is worth fetching if it is longer than this node's by this much. */
 const PAST_MS_MIN = 2_000;
 const PAST_TIMEOUT_MS = 10_000;
+/** For how long a node keeps trying to get a history. */
+const PAST_ATTEMPTS_MS = 60_000;
 
 export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "answers"> {
   readonly inspector: Inspector;
@@ -54,6 +56,7 @@ export class ClusterMonitor {
   readonly #timers: (() => void)[] = [];
   /** Monotonic time at which the history begins. */
   #sinceMs: number;
+  #firstLinkMs: number | undefined;
   #hasPast = false;
   #tableNames: { readonly generation: number; readonly byId: ReadonlyMap<number, string> } | undefined;
   #lastSizes: ReadonlyMap<number, ItemStats> | undefined;
@@ -70,7 +73,7 @@ export class ClusterMonitor {
     this.#options = options;
     this.#sinceMs = clock.monotonicMs();
     this.#startedAtMs = clock.wallMs();
-    this.#log = new EventLog(this.#startedAtMs, memberOf(topology(), self)!.name, this.#view());
+    this.#log = new EventLog(this.#startedAtMs, memberOf(topology(), self)?.name ?? self, this.#view());
     this.#poll = new PeerPoll({
       ...options,
       answers: {
@@ -174,10 +177,12 @@ export class ClusterMonitor {
         }),
       };
     });
+    // Put node-9 before node-10.
+    const order = new Intl.Collator("en", { numeric: true });
     return {
       nodeId: self,
       atMs: clock.wallMs(),
-      nodes: nodes.sort(byName),
+      nodes: nodes.sort((a, b) => order.compare(a.name, b.name)),
       total: loadOf([...intervals.values()]),
     };
   }
@@ -221,7 +226,10 @@ export class ClusterMonitor {
       const { count: items = 0, bytes = 0 } = this.#lastSizes!.get(id) ?? {};
       return { name, requests, throttles, readUnits, writeUnits, items, bytes };
     });
-    return { windowMs: Math.min(HISTORY_MS, this.#historyMs), tables: tables.sort(byName) };
+    return {
+      windowMs: Math.min(HISTORY_MS, this.#historyMs),
+      tables: tables.sort((a, b) => (a.name < b.name ? -1 : 1)),
+    };
   }
 
   /** `caller` is undefined if the node does not verify signatures. */
@@ -292,27 +300,34 @@ export class ClusterMonitor {
   }
 
   async #readUsage() {
-    // Ask only after the ledger has been taken over, so that it never goes back to older totals.
     await this.#briefly(this.#past());
     const answers = await this.#askAll("usage");
     this.#ledger.add(this.#options.clock.monotonicMs(), this.#memberIds(), answers);
     const sums = this.#ledger.sums();
     return {
       sums,
-      rows: [...answers.values()].reduce((rows, { tables }) => rows + tables.length, sums.size * 10),
+      rows: [...answers.values()].reduce((rows, { tables }) => rows + tables.length, sums.size),
     };
   }
 
   /** Takes over the longest history of the other nodes, so that a restart does not empty the charts. */
   async #fetchPast(): Promise<void> {
     const { self, clock, transport } = this.#options;
-    if (!this.#memberIds().some((nodeId) => nodeId !== self && transport.isLinked(nodeId))) return;
-    const others = [...(await this.#read()).readings].filter(([nodeId]) => nodeId !== self);
-    const [nodeId, longest] = others.sort(([, a], [, b]) => b.historyMs - a.historyMs)[0] ?? [];
-    if (nodeId === undefined) return;
-    this.#hasPast = true;
-    if (longest!.historyMs < this.#historyMs + PAST_MS_MIN) return;
-    const past = (await this.#poll.ask("past", [nodeId], PAST_TIMEOUT_MS)).get(nodeId);
+    const others = this.#memberIds().filter((nodeId) => nodeId !== self);
+    if (!others.some((nodeId) => transport.isLinked(nodeId))) return;
+    this.#firstLinkMs ??= clock.monotonicMs();
+    const { readings } = await this.#read();
+    const [source] = [...readings]
+      .filter(([, { historyMs }]) => historyMs > this.#historyMs + PAST_MS_MIN)
+      .sort(([, a], [, b]) => b.historyMs - a.historyMs)
+      .map(([nodeId]) => nodeId);
+    const past =
+      source === undefined
+        ? undefined
+        : (await this.#poll.ask("past", [source], PAST_TIMEOUT_MS)).get(source);
+    const isNoneLonger = source === undefined && others.every((nodeId) => readings.has(nodeId));
+    const isTooLate = clock.monotonicMs() - this.#firstLinkMs > PAST_ATTEMPTS_MS;
+    this.#hasPast = past !== undefined || isNoneLonger || isTooLate;
     if (past === undefined) return;
     this.#sinceMs = clock.monotonicMs() - past.historyMs;
     this.#history.adopt(past);
@@ -347,9 +362,4 @@ export class ClusterMonitor {
       tables: this.#tableNames.byId,
     };
   }
-}
-
-/** Puts node-9 before node-10. */
-function byName(a: { readonly name: string }, b: { readonly name: string }): number {
-  return a.name.localeCompare(b.name, "en", { numeric: true });
 }

@@ -111,7 +111,10 @@ function nodeChanges(
   if (state !== undefined && before.state !== undefined && state !== before.state) {
     const [kind, severity, what] = STATE_CHANGES[state];
     changes.push(change(kind, severity, what, name));
-  } else if (state === "alive" && draining !== before.draining) {
+  }
+  // A node that stops or restarts also changes `draining`, which is no news.
+  const isRunning = [before.state, state].every((one) => one === "alive" || one === "suspect");
+  if (isRunning && draining !== before.draining) {
     changes.push(
       draining
         ? change("nodeDraining", "info", "is draining", name)

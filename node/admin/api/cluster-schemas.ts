@@ -52,7 +52,7 @@ const node = z.object({
   reachable: z.boolean().describe("Whether it replied within a second. If not, the fields below are absent."),
   clockOffsetMs: z.number().optional().describe("How far its clock is ahead of the responding node's."),
   details: nodeDetails.optional(),
-  load: load.optional().describe("Over the last 2 to 10 seconds."),
+  load: load.optional().describe("Over the last 2 seconds while somebody polls, or else over about 10."),
 });
 
 export const nodes = z.object({
@@ -72,7 +72,9 @@ export const partitions = z.object({
           .describe("Node id. Absent if no reachable node leads; the next request then elects one."),
         hints: z
           .array(z.object({ nodeId: z.string(), entries: count, bytes: count }))
-          .describe("Committed log entries that the leader keeps for replicas that have not applied them."),
+          .describe(
+            "Committed log entries that the leader keeps for replicas that are unreachable, or more than 100 entries behind.",
+          ),
       }),
     )
     .describe("Indexed by partition number. `/topology` has the replicas, moves and lost majorities."),

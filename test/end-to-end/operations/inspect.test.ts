@@ -84,9 +84,9 @@ beforeAll(async () => {
   for (const [i, sdk] of sdks.entries())
     await sdk.send(new PutItemCommand({ TableName: "chat", Item: { chat_id: { S: `item-${i}` } } }));
 });
-afterAll(async () => {
+afterAll(() => {
   for (const sdk of sdks) sdk.destroy();
-  await client.close();
+  client.close();
 });
 
 it("counts each table's size, and its capacity units on all nodes", async () => {
@@ -130,7 +130,7 @@ it("finds a key with 10% of the requests, and shows it only to those who may rea
     );
   });
   const key = [{ name: "chat_id", value: { S: HOT } }];
-  expect(seen.map(({ keys }) => keys.map((one) => one.key))).toEqual([[key], [key], [undefined]]);
+  expect(seen.map(({ keys }) => keys[0]!.key)).toEqual([key, key, undefined]);
   expect(seen[0]!.tables).toMatchObject([{ table: "chat", share: 1 }]);
   expect(JSON.stringify(seen[2])).not.toContain(HOT);
   for (const i of [0, 1, 2]) expect(nodes().log(i) + (await admin(i).call("metrics"))).not.toContain(HOT);
