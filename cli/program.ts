@@ -37,7 +37,7 @@ export function createProgram(startNode: StartNode): Command {
   addClusterCommands(program, {
     ...shared,
     adminAddress: localAddress("admin", process.env),
-    print: (text) => void process.stdout.write(text),
+    print,
   });
   program.commandsGroup("Other commands:");
   addSinkCommand(program);
@@ -85,4 +85,13 @@ function oneLine(message: string): string {
     .trim()
     .replace(/^error: /, "")
     .replaceAll("\n", " ")}\n`;
+}
+
+/** Writes to standard output. A closed pipe, as after `| head`, is no error. */
+function print(text: string): void {
+  process.stdout.off("error", ignoreClosedPipe).on("error", ignoreClosedPipe).write(text);
+}
+
+function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
+  if (error.code !== "EPIPE") throw error;
 }

@@ -68,14 +68,12 @@ export function findingsOf(cluster: Nodes, topology: Topology): Finding[] {
     ],
   ];
   // The other checks need at least one node's figures.
-  return checks
-    .slice(0, up.length === 0 ? 1 : undefined)
-    .flatMap(([check, troubles, message]) =>
-      (troubles.length > 0 ? troubles : [{ level: "ok" as const, message }]).map((one) => ({
-        check,
-        ...one,
-      })),
-    );
+  return checks.slice(0, up.length === 0 ? 1 : undefined).flatMap(([check, troubles, message]) =>
+    (troubles.length > 0 ? troubles : [{ level: "ok" as const, message }]).map((one) => ({
+      check,
+      ...one,
+    })),
+  );
 }
 
 function nodeTroubles(cluster: Nodes, topology: Topology, up: readonly Reachable[]): Trouble[] {

@@ -46,6 +46,7 @@ export function topLines({ health, total, nodes, hot }: Snapshot, rowsMax = Infi
     shown[shown.lastIndexOf(Math.max(...shown))]!--;
   const lines = sections.flatMap((rows, i) => {
     const cells = rows.slice(0, 1 + shown[i]!).map((row) => row.map(escapeControls));
+    if (cells.length < rows.length) cells[0]![0] += ` (${shown[i]} of ${rows.length - 1})`;
     return ["", ...table(cells).trimEnd().split("\n")];
   });
   return [...summary, ...lines];

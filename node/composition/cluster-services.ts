@@ -181,7 +181,6 @@ export class ClusterServices {
     return this.#database!.jobs;
   }
 
-  /** Available after `start`. */
   get inspector(): DatabaseWithJobs["inspector"] {
     return this.#database!.inspector;
   }

@@ -121,6 +121,7 @@ it("fits top into the screen, with nodes in trouble first and no control charact
   const lines = topLines({ ...nodes, health: healthOf(nodes, TOPOLOGY), hot }, 16);
   expect(lines).toHaveLength(16);
   expect(lines[4]).toMatch(/^c +c +unreachable +- /);
+  expect(lines[11]).toMatch(/^TABLE \(4 of 20\)/);
   expect(lines[12]).toMatch(/^chat +1,235 +0 +10% +1 +id=\\u001b\[2J\\n$/);
   expect(lines[13]).toContain("you may not read this key");
 });

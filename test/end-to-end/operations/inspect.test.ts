@@ -189,6 +189,12 @@ it("runs every example in the help of top, ring and doctor", async () => {
     expect(report).not.toContain(hidden);
 });
 
+it("ends quietly when its reader has closed the pipe", async () => {
+  const ring = spawn(process.execPath, [MAIN, "ring", ...flags()], { stdio: ["ignore", "pipe", "inherit"] });
+  ring.stdout.destroy();
+  expect(await once(ring, "close")).toEqual([0, null]);
+});
+
 it("gives the terminal back when top is quit", needs("script"), async () => {
   const command = [process.execPath, MAIN, "top", ...flags()].map((word) => `'${word}'`).join(" ");
   const terminal = spawn("script", ["-qec", `${command} && stty -a`, "/dev/null"]);
