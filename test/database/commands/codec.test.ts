@@ -117,6 +117,7 @@ const request: fc.Arbitrary<ReadRequest> = fc.oneof(
     fetchItems: fc.boolean(),
     clauses,
   }),
+  fc.record({ kind: fc.constant("sizes" as const), tableIds: fc.array(uint32) }),
   fc.record({
     kind: fc.constant("statistics" as const),
     tableId: uint32,
