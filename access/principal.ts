@@ -13,7 +13,7 @@ export interface Principal {
   readonly userName?: string | undefined;
   /** Sessions only. */
   readonly roleArn?: string | undefined;
-  /** `aws:TokenIssueTime` in Unix milliseconds. Sessions only. */
+  /** `aws:TokenIssueTime` in Unix milliseconds. Temporary credentials only. */
   readonly issuedAtMs?: number | undefined;
   /** `aws:PrincipalTag`: a user's tags, or a role's tags overridden by the session's (U8). */
   readonly tags: ReadonlyMap<string, string>;
@@ -40,7 +40,7 @@ export function accountIdOf({ arn }: Principal): string {
 export interface AccessKey {
   readonly secretAccessKey: string;
   readonly principal: Principal;
-  /** Unix milliseconds. Sessions only. */
+  /** Unix milliseconds. Temporary credentials only. */
   readonly expiresAtMs?: number | undefined;
 }
 

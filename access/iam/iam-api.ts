@@ -5,14 +5,16 @@ import type { Account } from "../identities/account.js";
 import type { Identities } from "../identities/identities.js";
 import type { Authorize } from "../permission.js";
 import { accountIdOf, type Caller } from "../principal.js";
+import { administratorKey } from "../secret/administrator.js";
 import type { Call, ActionResult } from "./action.js";
 import { ACTIONS } from "./actions/index.js";
+import { getSessionToken } from "./actions/session-token.js";
 import { IamError } from "./iam-error.js";
 import { Parameters } from "./parameters.js";
 import { xmlDocument, type Service } from "./xml.js";
 
-const STS_ACTIONS = new Set(["AssumeRole", "GetCallerIdentity"]);
-const READS = /^(?:Get|List|Simulate)/;
+const STS_ACTIONS = new Set(["AssumeRole", "GetCallerIdentity", "GetSessionToken"]);
+const READS = /^(?:Get(?!SessionToken)|List|Simulate)/;
 
 export interface IamRequest {
   readonly form: URLSearchParams;
@@ -99,11 +101,19 @@ export class IamApi {
       await authorize?.confirm?.();
       return { result: { Arn: principal.arn, UserId: principal.id, Account: accountIdOf(principal) } };
     }
+    const { secrets } = this.#identities;
+    const now = () => ({ nowMs: this.#clock.wallMs(), agreedMs: this.#agreedMs() });
+    // This needs no permission either, because it grants none.
+    if (name === "GetSessionToken") {
+      await authorize?.confirm?.();
+      const { accessKeyId } = caller ?? administratorKey(secrets.first);
+      return getSessionToken({ parameters, principal, secrets, ...now() }, accessKeyId);
+    }
     const action = ACTIONS.get(name);
     if (action === undefined)
       throw new IamError("InvalidAction", `Covey does not support the action ${quoted(name)}.`);
 
-    const { catalog, secrets } = this.#identities;
+    const { catalog } = this.#identities;
     const decide = (account: Account): ActionResult => {
       let isAuthorized = false;
       const outcome = action({
@@ -111,8 +121,7 @@ export class IamApi {
         account,
         principal,
         secrets,
-        nowMs: this.#clock.wallMs(),
-        agreedMs: this.#agreedMs(),
+        ...now(),
         authorize: (resource, permission) => {
           authorize?.({ action: `${serviceOf(name)}:${name}`, resource, ...permission });
           isAuthorized = true;

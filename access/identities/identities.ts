@@ -152,10 +152,18 @@ export class Identities implements AccessKeys, WrappedKeys {
     return principal && { secretAccessKey, principal };
   }
 
+  #ownerOf(account: Account, accessKeyId: string, issuedAtMs: number): Principal | undefined {
+    const key = this.#administratorKey(accessKeyId) ?? this.#userKey(account, accessKeyId);
+    return key && { ...key.principal, issuedAtMs };
+  }
+
   #sessionKey(account: Account, accessKeyId: string, token: string): AccessKey | undefined {
     const session = openSession(this.secrets, accessKeyId, token);
     if (session === undefined) return undefined;
-    const principal = sessionPrincipal(account, session);
+    const principal =
+      "sourceKeyId" in session
+        ? this.#ownerOf(account, session.sourceKeyId, session.issuedAtMs)
+        : sessionPrincipal(account, session);
     return (
       principal && { secretAccessKey: session.secretAccessKey, principal, expiresAtMs: session.expiresAtMs }
     );

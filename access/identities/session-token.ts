@@ -19,7 +19,14 @@ export interface RoleSession {
   readonly transitiveTagKeys: readonly string[];
 }
 
-export function sealSession(secrets: ClusterSecrets, accessKeyId: string, session: RoleSession): string {
+/** Temporary credentials that stand in for a user's or the administrator's access key (U9). */
+interface KeySession extends Pick<RoleSession, "secretAccessKey" | "issuedAtMs" | "expiresAtMs"> {
+  readonly sourceKeyId: string;
+}
+
+type Session = RoleSession | KeySession;
+
+export function sealSession(secrets: ClusterSecrets, accessKeyId: string, session: Session): string {
   return secrets.seal("session", Buffer.from(JSON.stringify(session)), accessKeyId).toString("base64");
 }
 
@@ -31,10 +38,10 @@ export function openSession(
   secrets: ClusterSecrets,
   accessKeyId: string,
   token: string,
-): RoleSession | undefined {
+): Session | undefined {
   const sealed = Buffer.from(token, "base64");
   // Reject tokens that do not round-trip, because Node's base64 decoder silently skips invalid characters.
   if (sealed.toString("base64") !== token) return undefined;
   const plain = secrets.open("session", sealed, accessKeyId);
-  return plain && (JSON.parse(plain.toString()) as RoleSession);
+  return plain && (JSON.parse(plain.toString()) as Session);
 }

@@ -56,7 +56,7 @@ export function assumeRole(call: Call): ActionResult {
  * Returns the session's issue time: the local time, capped at just past `agreedMs`. Otherwise a node with a fast clock
  * would issue future-dated sessions, which would escape any revocation made before that date.
  */
-function timeOfIssue({ nowMs, agreedMs }: Call): number {
+export function timeOfIssue({ nowMs, agreedMs }: Pick<Call, "nowMs" | "agreedMs">): number {
   if (agreedMs !== undefined) return Math.min(nowMs, agreedMs + LEAD_MS_MAX);
   throw new CoveyError("ServiceUnavailable", "this node has not compared its clock with the others yet");
 }

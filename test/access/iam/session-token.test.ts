@@ -1,0 +1,53 @@
+import { beforeEach, expect, test } from "vitest";
+import { administratorKey } from "../../../access/secret/administrator.js";
+import { allow, ARN, IamNode, outcome, SECRET, type Key } from "./iam-node.js";
+
+let node: IamNode;
+let alice: Key;
+
+const sessionOf = async (key: Key, DurationSeconds?: number) =>
+  (await node.stsAs(key).getSessionToken({ DurationSeconds })).Credentials!;
+
+beforeEach(async () => {
+  node = new IamNode();
+  alice = await node.createUser("alice", allow("dynamodb:GetItem"));
+});
+
+test("temporary credentials have the current permissions of their user, on any node, until they expire (U9)", async () => {
+  const session = await sessionOf(alice, 900);
+  expect(new IamNode(node.group).find(session)).toMatchObject({
+    secretAccessKey: session.SecretAccessKey,
+    expiresAtMs: node.clock.nowMs + 900_000,
+    principal: { kind: "user", arn: `${ARN}:user/alice`, issuedAtMs: node.clock.nowMs },
+  });
+  expect(node.permissions(session)).toEqual(["Get"]);
+  await node.iam.putUserPolicy({
+    UserName: "alice",
+    PolicyName: "own",
+    PolicyDocument: allow("dynamodb:PutItem"),
+  });
+  expect(node.permissions(session)).toEqual(["Put"]);
+});
+
+test("they end with the access key that asked for them", async () => {
+  const session = await sessionOf(alice);
+  await node.iam.updateAccessKey({ UserName: "alice", AccessKeyId: alice.AccessKeyId, Status: "Inactive" });
+  expect(node.find(session)).toBeUndefined();
+});
+
+test("the administrator gets them too", async () => {
+  const session = await sessionOf({ AccessKeyId: administratorKey(SECRET).accessKeyId });
+  expect(node.find(session)?.principal.kind).toBe("administrator");
+});
+
+test("they cannot be renewed with themselves, last longer than 12 hours, or claim MFA", async () => {
+  expect(await outcome(sessionOf(await sessionOf(alice)))).toBe("403 AccessDenied");
+  expect(await outcome(sessionOf(alice, 43_201))).toBe("400 ValidationError");
+  expect(await outcome(node.stsAs(alice).getSessionToken({ TokenCode: "123456" }))).toMatch(/^400 /);
+});
+
+test("the audit log gets the id of the new key", async () => {
+  const response = await node.handle({ Action: "GetSessionToken" }, alice);
+  expect(response).toMatchObject({ isChange: true, service: "sts" });
+  expect(response.auditParameters).toEqual({ accessKeyId: expect.stringMatching(/^ASIA/) as string });
+});
