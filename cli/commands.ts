@@ -3,6 +3,7 @@ import { InvalidArgumentError, type Command } from "commander";
 import { addAutoscaleCommand } from "./autoscale/command.js";
 import { CommandError, type CommandContext } from "./command-context.js";
 import { withConnectionOptions } from "./connection-flags.js";
+import type { ConsoleOptions } from "./console-link.js";
 import type { DrainOptions } from "./drain.js";
 import { durationOption } from "./duration.js";
 import type * as handlers from "./handlers.js";
@@ -28,6 +29,17 @@ export function addClusterCommands(program: Command, context: CommandContext): v
     );
 
   addInspectCommands(add, context, report);
+
+  add("console", "print a link to the web console; for a secured cluster, it signs you in")
+    .summary("print a link to the web console")
+    .addOption(
+      durationOption("--duration", "how long you stay signed in, from 15m to 12h", {
+        defaultMs: 3_600_000,
+        minMs: 900_000,
+      }),
+    )
+    .option("--open", "also open it in a browser")
+    .action((options: ConsoleOptions) => run(({ showConsoleLink }) => showConsoleLink(options, context)));
 
   add("drain", "prepare a node to stop: other nodes take over as leaders, and it reports not ready")
     .addOption(durationOption("--timeout", "how long to wait for the handover", { defaultMs: 60_000 }))

@@ -451,6 +451,7 @@ class CoveyNode implements RunningNode {
       services,
       transport: this.#transport,
       metrics: this.#metrics,
+      drain: this.#drain,
       members: () => this.#members(),
       waitingFor: () => this.#waitingFor(),
       isDiskStalled: () => this.#disk!.stalled,

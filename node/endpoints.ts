@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { IamApi } from "../access/iam/iam-api.js";
 import { createAdminHandlers } from "./admin/admin-handlers.js";
 import { createAdminServer } from "./admin/admin-server.js";
-import { consoleDataRefusal } from "./admin/console-data.js";
+import { consoleDataRefusal, consoleUrl } from "./admin/console-access.js";
 import { ConsoleFiles } from "./admin/console-files.js";
 import { DevMode } from "./composition/dev-mode.js";
 import type { GatedDatabase } from "./composition/gated-database.js";
@@ -206,6 +206,7 @@ export class Endpoints {
       iam: identities && new IamApi({ identities, clock, agreedMs }),
       pageGuard: new PageGuard({ hosts: hostsOf(config), origins: config.allowedOrigins }),
       liveNodes: () => status.liveEndpoints(),
+      consoleUrl: (host) => this.#ports && consoleUrl(config, this.#ports.adminPort, host),
     });
     const { port } = await server.start(config.httpHost, config.httpPort);
     let ended: Promise<void> | undefined;

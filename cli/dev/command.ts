@@ -97,6 +97,9 @@ function resolveDevConfig(sources: ConfigSources, isMemory: boolean): ResolvedCo
     config: {
       ...config,
       isDev: true,
+      // In a container, the browser's connections do not come from loopback.
+      consoleData:
+        config.explicit.consoleData ?? (config.adminHost === httpHost ? "all" : config.consoleData),
       advertiseHost:
         advertiseHost === DEFAULTS.gossipHost && !isWildcard(httpHost) ? httpHost : advertiseHost,
       dataDirectory: isMemory ? createTemporaryDirectory() : config.dataDirectory,
@@ -108,12 +111,14 @@ function resolveDevConfig(sources: ConfigSources, isMemory: boolean): ResolvedCo
 function banner(config: NodeConfig, ports: Ports, isMemory: boolean, samples: string | undefined): string {
   const scheme = config.tls ? "https" : "http";
   const endpoint = endpointOf(config, ports);
+  const admin = `${scheme}://${localAddressOf(config.adminHost, ports.adminPort)}`;
   const exposed = exposedHost(config);
   const isOpen = config.auth !== "verify";
   const lines = [
     `DynamoDB  ${endpoint}`,
     `gRPC      ${localAddressOf(config.grpcHost, ports.grpcPort)}`,
-    `admin     ${scheme}://${localAddressOf(config.adminHost, ports.adminPort)}`,
+    `admin     ${admin}`,
+    `console   ${admin}/`,
     `data      ${isMemory ? "discarded when the node stops" : resolve(config.dataDirectory)}`,
   ];
   if (samples !== undefined) lines.push(samples.startsWith("warning") ? samples : `samples   ${samples}`);

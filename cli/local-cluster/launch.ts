@@ -75,6 +75,11 @@ export async function launch(
     );
   }
   for (const line of [...addressTable(plans, origin), ...lines]) host.line(line);
+  const signIn =
+    options.secure === true
+      ? "; for a link that signs you in, export the variables above and run `covey console`"
+      : "";
+  host.line(`the console is at ${origin}:${plans[0]!.adminPort}/${signIn}`);
   host.line(`to get the \`covey\` command, run here: npm pack && npm install -g ./covey-${VERSION}.tgz`);
   const credentials = options.secure === true ? "the credentials above" : "any credentials";
   host.line(

@@ -89,6 +89,7 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     locate: (input) => monitor().locate(input),
     drain: ({ timeoutMs }) => services.drain.begin(timeoutMs),
     undrain: () => services.drain.end(),
+    drainMember: (input) => monitor().drainMember(input),
     topology: () => topology().view(),
     plan: async (change) => {
       const plan = await topology().plan(change);

@@ -8,6 +8,7 @@ import type { Metrics } from "../metrics/metrics.js";
 import { ClusterMonitor, type ClusterMonitorOptions } from "../monitor/cluster-monitor.js";
 import { VERSION } from "../version.js";
 import type { ClusterServices } from "./cluster-services.js";
+import type { Drain } from "./drain.js";
 import { cpuUsage, diskUsage, replicasWithoutVote, type DiskUsage } from "./node-load.js";
 import type { ProcessContext } from "./process-context.js";
 
@@ -15,11 +16,13 @@ import type { ProcessContext } from "./process-context.js";
 const DISK_AVAILABLE_SHARE_MIN = 0.1;
 /** Under load, a healthy replica often lacks a few entries that are on their way to it. */
 const ENTRIES_IN_FLIGHT_MAX = 100;
+const HANDOVER_TIMEOUT_MS = 60_000;
 
 export interface NodeMonitorOptions extends ProcessContext {
   readonly services: ClusterServices;
   readonly transport: Transport;
   readonly metrics: Metrics;
+  readonly drain: Drain;
   readonly members: () => readonly Member[];
   readonly waitingFor: () => string;
   readonly isDiskStalled: () => boolean;
@@ -126,6 +129,14 @@ class OwnReport implements Own {
       );
       return { partition: replica.partition, round: replica.consensus.promised.round, hints };
     });
+  }
+
+  setDraining(draining: boolean): boolean {
+    const { drain, logger } = this.#options;
+    if (draining)
+      drain.begin(HANDOVER_TIMEOUT_MS).catch((err: unknown) => logger.error({ err }, "the drain failed"));
+    else drain.end();
+    return drain.isDraining;
   }
 
   #led() {

@@ -398,7 +398,9 @@ export type NodeConfig = Readonly<Omit<Given, Derived> & { [K in Derived]-?: Non
   /** Set by `covey dev`; see `node/composition/dev-mode.ts`. */
   readonly isDev?: boolean;
   /** The values that the operator set, without defaults. */
-  readonly explicit: Readonly<Pick<Given, "partitions" | "replicationFactor" | keyof ArnScope>>;
+  readonly explicit: Readonly<
+    Pick<Given, "partitions" | "replicationFactor" | "consoleData" | keyof ArnScope>
+  >;
 };
 
 /** Fills in the defaults that depend on other settings. */
@@ -428,6 +430,7 @@ export function withDerivedSettings(given: Given, hostName: string): NodeConfig 
     explicit: {
       partitions: given.partitions,
       replicationFactor: given.replicationFactor,
+      consoleData: given.consoleData,
       region: given.region,
       accountId: given.accountId,
     },

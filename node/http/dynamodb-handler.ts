@@ -26,6 +26,7 @@ import type { Authentication, Connection, Gate, GateRequest } from "../security/
 import { ownerOf, type AuthContext } from "../security/auth-context.js";
 import type { RequestTracer } from "../tracing/request-tracer.js";
 import { acceptedCoding } from "./accepted-coding.js";
+import { browserPage, NAVIGATION_HEADER } from "./browser-page.js";
 import { compressBody, decodeBody } from "./compression.js";
 import { DEFAULT_JSON_TYPE, JSON_1_1, jsonType } from "./content-type.js";
 import { corsHeaders, preflightHeaders } from "./cors.js";
@@ -67,6 +68,8 @@ export interface HandlerOptions {
   readonly pageGuard: PageGuard;
   /** Returns the addresses of the live DynamoDB endpoints, for `GET /localnodes`. */
   readonly liveNodes: () => readonly string[];
+  /** Returns the console's URL for a browser that sent this `Host` header, or undefined if it is not served yet. */
+  readonly consoleUrl?: (host: string) => string | undefined;
 }
 
 /** Another port that passes requests to the handler. It has its own connections, and never allows other origins. */
@@ -397,6 +400,10 @@ export class DynamoDbHandler {
   #plainResponse(request: IncomingMessage, headers: RequestHeaders): HttpResponse | undefined {
     const path = request.url ?? "/";
     const isRead = request.method === "GET" || request.method === "HEAD";
+    if (isRead && path === "/" && NAVIGATION_HEADER in request.headers) {
+      const consoleUrl = this.#options.consoleUrl?.(headers.host ?? "");
+      if (consoleUrl !== undefined) return browserPage(consoleUrl);
+    }
     // Skip the host check, because load balancers use their own host names and this page reveals nothing. The trailing
     // space matches DynamoDB.
     if (isRead && path === "/") return text(200, "text/plain", `healthy: ${headers.host ?? ""} `);

@@ -1,6 +1,7 @@
 /** Serves the admin routes under `/cluster`: it polls all nodes, and keeps the last hour. See README.md. */
 import { refusalOf } from "../../access/policies/authorizer.js";
 import type { Caller } from "../../access/principal.js";
+import { CoveyError } from "../../core/errors.js";
 import type { NodeId } from "../../core/ids.js";
 import type { Inspector } from "../../database/inspector.js";
 import type { ItemStats } from "../../database/records/table-statistics-record.js";
@@ -28,6 +29,7 @@ const PAST_MS_MIN = 2_000;
 const PAST_TIMEOUT_MS = 10_000;
 /** For how long a node keeps trying to get a history. */
 const PAST_ATTEMPTS_MS = 60_000;
+const DRAIN_TIMEOUT_MS = 8_000;
 
 export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "answers"> {
   readonly inspector: Inspector;
@@ -42,6 +44,8 @@ export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "answers"> 
     reading(): Omit<Reading, "accesses" | "historyMs">;
     usage(): Answer<"usage">;
     leading(): Answer<"leading">;
+    /** Does not wait for the handover. */
+    setDraining(draining: boolean): boolean;
   };
 }
 
@@ -80,6 +84,8 @@ export class ClusterMonitor {
         reading: () => ({ ...own.reading(), accesses: this.#ownAccesses(), historyMs: this.#historyMs }),
         usage: () => own.usage(),
         leading: () => own.leading(),
+        drain: () => own.setDraining(true),
+        undrain: () => own.setDraining(false),
         hot: () => hotAnswerOf(inspector.traffic.report()),
         past: () => ({
           historyMs: this.#historyMs,
@@ -257,6 +263,22 @@ export class ClusterMonitor {
       return { nodeId, name, zone };
     });
     return { ...place, replicas, leader };
+  }
+
+  /** Rejects with CoveyError if there is no such member, or it does not answer. */
+  async drainMember({ node, draining }: ParsedInput<"drainMember">): Promise<RouteOutput<"drainMember">> {
+    const { members } = this.#options.topology();
+    const [member, ...others] = members.filter(({ nodeId, name }) => nodeId === node || name === node);
+    if (member === undefined || others.length > 0)
+      throw new CoveyError("ResourceNotFoundException", "no single member has this id or name");
+    const [answer] = (
+      await this.#poll.ask(draining ? "drain" : "undrain", [member.nodeId], DRAIN_TIMEOUT_MS)
+    ).values();
+    if (answer !== undefined) return { draining: answer };
+    throw new CoveyError(
+      "InternalServerError",
+      `${member.name} did not answer, but may have got the request`,
+    );
   }
 
   get #historyMs(): number {

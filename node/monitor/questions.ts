@@ -46,6 +46,9 @@ export const ANSWERS = {
       traffic.extend({ tableId: count, indexId: count, partition: count, values: z.array(z.string()) }),
     ),
   }),
+  /** These two change the node. They answer whether it is draining now. */
+  drain: z.boolean(),
+  undrain: z.boolean(),
   /** The node's history of the cluster, for a node that has just started. */
   past: z.object({
     historyMs: count,

@@ -198,6 +198,18 @@ export const ADMIN_ROUTES = {
     output: node.drainState,
     audit: "body",
   },
+  drainMember: {
+    method: "POST",
+    path: "/cluster/drain",
+    permission: "covey:ChangeTopology",
+    description: "Starts or ends the drain of any member, without waiting for the handover.",
+    input: z.strictObject({
+      node: z.string().max(255).describe("A node's id or name."),
+      draining: z.boolean(),
+    }),
+    output: z.object({ draining: z.boolean() }),
+    audit: "body",
+  },
   topology: {
     method: "GET",
     path: "/topology",

@@ -98,6 +98,7 @@ describe("a cluster that starts well", () => {
     await host.shown(/^covey ready/);
     expect(host.lines.at(-1)).toContain(`http://127.0.0.1:${opts.httpPort}`);
     expect(host.lines.at(-2)).toMatch(/npm pack && npm install -g \.\/covey-\d+\.\d+\.\d+.*\.tgz$/);
+    expect(host.lines).toContain(`the console is at http://127.0.0.1:${opts.adminPort}/`);
     expect(host.lines.find((line) => line.startsWith("node-2"))).toMatch(
       new RegExp(`http://127.0.0.1:${opts.httpPort + 1} .*127.0.0.1:${opts.grpcPort + 1} `),
     );

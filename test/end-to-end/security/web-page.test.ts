@@ -52,6 +52,20 @@ describe("a web page", needs("chromium"), () => {
     expect(await browser.run(origin, opaque)).toBe(NO_ACCESS);
   });
 
+  it("reaches no data through the admin port, even if the DynamoDB port allows its origin", async () => {
+    const admin = nodes.admin[0]!;
+    expect(await browser.run(browser.origin("localhost"), listTables(admin))).toBe(NO_ACCESS);
+    // A browser would send this request without asking, and only hide the response.
+    const headers = { ...signedRequest("DeleteTable"), origin: browser.origin("localhost") };
+    const response = await fetch(admin, {
+      method: "POST",
+      headers,
+      body: JSON.stringify({ TableName: TABLE }),
+    });
+    expect(await response.text()).toContain("AccessDeniedException");
+    expect(response.headers.has("access-control-allow-origin")).toBe(false);
+  });
+
   it("whose host name is pointed at the node does neither", async () => {
     const [http, admin] = [portOf(nodes.http[0]!), portOf(nodes.admin[0]!)];
     expect(await browser.runRebound(http, listTables(""))).toMatch(
@@ -59,6 +73,9 @@ describe("a web page", needs("chromium"), () => {
     );
     expect(await browser.runRebound(admin, planRebalance(""))).toMatch(
       /^403 .*AccessDeniedException.*allowedHosts/,
+    );
+    expect(await browser.runRebound(admin, listTables("/"))).toMatch(
+      /^400 .*AccessDeniedException.*allowedHosts/,
     );
   });
 });

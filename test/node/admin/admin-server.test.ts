@@ -51,7 +51,7 @@ it("serves a GET route, and its headers for HEAD", async () => {
   expect([head.status, head.headers.get("content-length"), await head.text()]).toEqual([200, "12", ""]);
 });
 
-it.each(["/", "/constructor", "/readyz/", "//", "/topology/constructor"])(
+it.each(["/index.html", "/constructor", "/readyz/", "//", "/topology/constructor"])(
   "responds to %s with 404 and the known paths",
   async (path) => {
     const response = await fetch((await startAdminServer()).base + path);

@@ -42,6 +42,7 @@ const EXPECTED: Record<RouteName, Expected> = {
   topology: { action: "Read" },
   drain: { action: "ChangeTopology", input: {}, audit: "body" },
   undrain: { action: "ChangeTopology", input: {}, audit: "body" },
+  drainMember: { action: "ChangeTopology", input: { node: "a", draining: true }, audit: "body" },
   plan: { action: "ChangeTopology", input: { change: "rebalance" } },
   commit: { action: "ChangeTopology", input: { change: "rebalance", planId: "1" }, audit: "body" },
   cancel: { action: "ChangeTopology", input: {}, audit: "body" },

@@ -18,7 +18,8 @@ export function adminReference(): string {
 <!-- Generated from node/admin/api/routes.ts: npx vitest run test/node/admin/reference.test.ts -u -->
 
 Every node serves these routes on its admin port. \`covey admin PATH\` sends a signed GET, and \`covey admin PATH JSON\` a
-signed POST. [operations.md](operations.md) shows how to use them.
+signed POST. [operations.md](operations.md) shows how to use them. The port also serves [the console](console.md):
+its files at \`/\` and \`/assets\`, and the DynamoDB, Streams, IAM and STS APIs at \`POST /\`.
 
 | route | permission | audited |
 | --- | --- | --- |

@@ -59,6 +59,7 @@ async function start() {
       isStarting: () => false,
       clockOffsets: () => new Map(),
       own: {
+        setDraining: (draining) => draining,
         reading: () => ({
           ...{ run, uptimeMs: uptimeMs(), cpuMs: uptimeMs() / 2, mainThreadMs: 0 },
           ...{ errors: 0, clientErrors: 0, throttles: 0, memoryBytes: 1, diskBytesUsed: 1 },

@@ -1,0 +1,57 @@
+/** `covey console` prints the console's address. For a secured cluster, the address also signs the user in. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { textOf } from "../client/dynamodb/iam.js";
+import { AdminClient } from "./admin/admin-client.js";
+import { CommandError, type CommandContext } from "./command-context.js";
+import { Connection, type ConnectionOptions } from "./connection.js";
+import { IamClient } from "./identities/iam-client.js";
+
+export interface ConsoleOptions extends ConnectionOptions {
+  readonly admin: string;
+  /** In milliseconds. */
+  readonly duration: number;
+  readonly open?: true;
+}
+
+export async function showConsoleLink(
+  options: ConsoleOptions,
+  { print }: Pick<CommandContext, "print">,
+): Promise<void> {
+  const connection = Connection.of(options);
+  const { verifiesSignatures } = await new AdminClient(options.admin, connection).call("authentication");
+  const link = new URL("/", await connection.originOf(options.admin));
+  if (verifiesSignatures) {
+    const credentials = await temporaryCredentials(connection, options);
+    // A browser never sends the fragment to a server.
+    link.hash = `/sign-in?${new URLSearchParams(credentials).toString()}`;
+  }
+  print(`${link.href}\n`);
+  if (options.open) await openInBrowser(link.href);
+}
+
+async function temporaryCredentials(
+  connection: Connection,
+  { admin, duration }: ConsoleOptions,
+): Promise<Record<string, string>> {
+  const { credentials } = await connection.settings();
+  const sessionToken = credentials?.sessionToken;
+  if (sessionToken !== undefined) return { ...credentials, sessionToken };
+  const DurationSeconds = String(Math.floor(duration / 1_000));
+  const xml = await new IamClient(admin, connection).call("GetSessionToken", { DurationSeconds }, "sts");
+  return {
+    accessKeyId: textOf(xml, "AccessKeyId"),
+    secretAccessKey: textOf(xml, "SecretAccessKey"),
+    sessionToken: textOf(xml, "SessionToken"),
+  };
+}
+
+async function openInBrowser(link: string): Promise<void> {
+  const opener =
+    process.env["BROWSER"] || { darwin: "open", win32: "explorer" }[process.platform as string] || "xdg-open";
+  const child = spawn(opener, [link], { detached: true, stdio: "ignore" });
+  await once(child, "spawn").catch(() => {
+    throw new CommandError(`cannot run ${opener}: open the link yourself, or set BROWSER`);
+  });
+  child.unref();
+}

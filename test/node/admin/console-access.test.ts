@@ -1,0 +1,49 @@
+import { expect, it } from "vitest";
+import { consoleDataRefusal, consoleUrl } from "../../../node/admin/console-access.js";
+import { resolveConfig } from "../../../node/config/resolve.js";
+import { PageGuard } from "../../../node/page-guard.js";
+
+const OPEN = { COVEY_INSECURE: "true" };
+const SECURED = { COVEY_CLUSTER_SECRET_FILE: "secret" };
+
+it.each([
+  ["an open node that exposes only its admin port", { ...OPEN, COVEY_ADMIN_HOST: "10.0.0.1" }, false],
+  ["an open node that exposes all ports", { ...OPEN, COVEY_HOST: "10.0.0.1" }, false],
+  ["a secured node that exposes only its admin port", { ...SECURED, COVEY_ADMIN_HOST: "10.0.0.1" }, false],
+  ["a secured node that exposes all ports", { ...SECURED, COVEY_HOST: "10.0.0.1" }, true],
+  ["an open node that is told to", { ...OPEN, COVEY_HOST: "10.0.0.1", COVEY_CONSOLE_DATA: "all" }, true],
+])("whether another machine gets data from the admin port of %s", (_, environment, isServed) => {
+  const { config } = resolveConfig({ flags: {}, environment: { COVEY_DATA: "data", ...environment } });
+  expect(consoleDataRefusal(config.consoleData, "10.0.0.2") === undefined).toBe(isServed);
+  for (const local of ["127.0.0.1", "::1", "::ffff:127.0.0.1"])
+    expect(consoleDataRefusal(config.consoleData, local)).toBeUndefined();
+});
+
+it("serves no data with consoleData = none, or to a client whose address is unknown", () => {
+  expect(consoleDataRefusal("none", "127.0.0.1")).toContain("consoleData");
+  expect(consoleDataRefusal("local", undefined)).toContain("consoleData");
+});
+
+it.each([
+  ["0.0.0.0", "db.example:8000", "https://db.example:8080/"],
+  ["10.0.0.1", "[fd00::1]:8000", "https://[fd00::1]:8080/"],
+  ["::1", "db.example", "https://[::1]:8080/"],
+])("the console of a node with adminHost %s, for a browser that asked for %s", (adminHost, host, url) => {
+  expect(consoleUrl({ tls: true, adminHost, httpHost: "10.0.0.1" }, 8080, host)).toBe(url);
+});
+
+it.each([
+  ["its own page", { host: "localhost:8080", origin: "http://localhost:8080" }, true],
+  ["its own page behind a proxy", { host: "db.example", origin: "https://db.example" }, true],
+  ["a page on another port", { host: "localhost:8080", origin: "http://localhost:3000" }, false],
+  [
+    "a page with the other scheme",
+    { host: "db.example", origin: "http://db.example", fetchSite: "cross-site" },
+    false,
+  ],
+  ["a sandboxed page", { host: "localhost:8080", origin: "null" }, false],
+  ["a rebound name that only * allows", { host: "evil.example", origin: "http://evil.example" }, false],
+])("whether the admin port accepts %s", (_, source, isAccepted) => {
+  const guard = new PageGuard({ hosts: ["*"], origins: [], ownHosts: ["db.example"] });
+  expect(guard.refusal(source) === undefined).toBe(isAccepted);
+});
