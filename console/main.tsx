@@ -1,5 +1,6 @@
 /** The console's entry point. */
 import "./api/no-eval.js";
+import "@fontsource-variable/inter/wght.css";
 import "@mantine/core/styles.css";
 import "@mantine/notifications/styles.css";
 import "./app/theme.css";

@@ -76,6 +76,11 @@ export class BenchCluster {
     return this.#children.map(({ plan }) => `${LOCAL_HOST}:${plan.grpcPort}`);
   }
 
+  /** host:port of each node's admin port. */
+  get adminAddresses(): string[] {
+    return this.#children.map(({ plan }) => `${LOCAL_HOST}:${plan.adminPort}`);
+  }
+
   get processIds(): number[] {
     return this.#children.map((child) => child.pid!);
   }

@@ -13,6 +13,7 @@ import {
 } from "../../node/admin/api/routes.js";
 import type { Connection } from "./connection.js";
 import type { Credentials } from "./credentials.js";
+import { isDenied } from "./errors.js";
 
 export interface AdminApi {
   /** The input of a GET route is `undefined`. Rejects with ResponseError, or with ApiError if there was no response. */
@@ -65,6 +66,12 @@ export function useClients(): Clients {
   return use(ClientsContext)!;
 }
 
+/** Returns a `refetchInterval` that stops after a refusal, because each refusal is a line in the audit log. */
+export function pollEvery(intervalMs: number | undefined) {
+  return ({ state }: { readonly state: { readonly error: Error | null } }) =>
+    !isDenied(state.error) && intervalMs;
+}
+
 /** Reads an admin route under the query key `["admin", name, input]`. Polling pauses while the tab is hidden. */
 export function useAdmin<Name extends RouteName>(
   name: Name,
@@ -75,6 +82,7 @@ export function useAdmin<Name extends RouteName>(
   return useQuery({
     queryKey: ["admin", name, input],
     queryFn: ({ signal }) => admin.call(name, input, signal),
-    ...options,
+    enabled: options.enabled,
+    refetchInterval: pollEvery(options.refetchInterval),
   });
 }

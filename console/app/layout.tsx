@@ -1,14 +1,12 @@
-/** The frame around every page: header, navigation, and the notice that the node is gone. */
+/** The frame around every page: header and navigation. */
 import {
   ActionIcon,
-  Alert,
   AppShell,
   Badge,
   Box,
   Burger,
   Button,
   Group,
-  Loader,
   Menu,
   NavLink,
   Text,
@@ -34,6 +32,7 @@ import type { Connection } from "../api/connection.js";
 import { Page } from "../components/page.js";
 import { Empty, Loading } from "../components/states.js";
 import { Logo } from "./logo.js";
+import { NodeGone } from "./node-gone.js";
 import { PageBoundary } from "./page-boundary.js";
 import { PAGES, SECTIONS } from "./pages.js";
 
@@ -129,23 +128,13 @@ export function Layout({ connection, isReachable, isSignedIn }: LayoutProps) {
       </AppShell.Navbar>
       <AppShell.Main ref={main} tabIndex={-1}>
         <Box maw={1500} mx="auto">
-          {!isReachable && (
-            <Alert
-              color="yellow"
-              mb="md"
-              pos="sticky"
-              top={60}
-              style={{ zIndex: 50 }}
-              icon={<Loader size={16} color="yellow" />}
-              title={`${location.host} is not responding`}
-            >
-              What you see may be out of date. This page will continue when the node is back. Every other node
-              serves the console too.
-            </Alert>
-          )}
-          <PageBoundary key={path} connection={connection}>
-            <Suspense fallback={<Loading />}>{current ? <current.Component /> : <NotFound />}</Suspense>
-          </PageBoundary>
+          {!isReachable && <NodeGone />}
+          <Box style={{ filter: isReachable ? undefined : "grayscale(1)" }}>
+            {" "}
+            <PageBoundary key={path} connection={connection}>
+              <Suspense fallback={<Loading />}>{current ? <current.Component /> : <NotFound />}</Suspense>
+            </PageBoundary>
+          </Box>
         </Box>
       </AppShell.Main>
     </AppShell>
@@ -174,6 +163,11 @@ function UserMenu({ connection }: { readonly connection: Connection }) {
     queryKey: ["caller"],
     queryFn: async () => textOf(await iam.call("GetCallerIdentity", {}, "sts"), "Arn"),
   });
+  const signOut = (): void => {
+    connection.signOut();
+    // End whatever still runs in the background for this user, such as an import.
+    location.reload();
+  };
   const name = arn?.replace(/^.*:([\w-]+\/)?/, "").replace(/^root$/, "administrator") ?? "Signed in";
   return (
     <Menu position="bottom-end">
@@ -184,7 +178,7 @@ function UserMenu({ connection }: { readonly connection: Connection }) {
       </Menu.Target>
       <Menu.Dropdown maw="90vw">
         <Menu.Label style={{ overflowWrap: "anywhere" }}>{arn}</Menu.Label>
-        <Menu.Item leftSection={<SignOutIcon />} onClick={() => connection.signOut()}>
+        <Menu.Item leftSection={<SignOutIcon />} onClick={signOut}>
           Sign out
         </Menu.Item>
       </Menu.Dropdown>

@@ -1,5 +1,5 @@
 /** The pages, in the order of the navigation. Each is loaded when it is first opened. */
-import { MeterIcon, type Icon } from "@primer/octicons-react";
+import { FlameIcon, IssueDraftIcon, MeterIcon, type Icon } from "@primer/octicons-react";
 import { lazy, type ComponentType } from "react";
 
 export const SECTIONS = ["Cluster", "Data", "Account"] as const;
@@ -12,7 +12,11 @@ export interface PageEntry {
 }
 
 export const PAGES: Readonly<Record<(typeof SECTIONS)[number], readonly PageEntry[]>> = {
-  Cluster: [page("/", "Overview", MeterIcon, () => import("../pages/overview/page.js"))],
+  Cluster: [
+    page("/", "Overview", MeterIcon, () => import("../pages/overview/page.js")),
+    page("/ring", "Ring", IssueDraftIcon, () => import("../pages/ring/page.js")),
+    page("/hot-spots", "Hot spots", FlameIcon, () => import("../pages/hot-spots/page.js")),
+  ],
   Data: [],
   Account: [],
 };

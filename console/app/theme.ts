@@ -17,7 +17,7 @@ export const theme = createTheme({
   defaultRadius: "md",
   cursorType: "pointer",
   respectReducedMotion: true,
-  fontFamily: 'Inter, system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, sans-serif',
+  fontFamily: '"Inter Variable", system-ui, sans-serif',
   headings: {
     fontWeight: "650",
     sizes: {
@@ -33,7 +33,7 @@ export const theme = createTheme({
     Drawer: { defaultProps: { position: "right", closeButtonProps: { "aria-label": "Close" } } },
     Modal: { defaultProps: { centered: true, closeButtonProps: { "aria-label": "Close" } } },
     Notification: { defaultProps: { withBorder: true, closeButtonProps: { "aria-label": "Close" } } },
-    Table: { defaultProps: { verticalSpacing: "xs", tabularNums: true } },
+    Table: { defaultProps: { verticalSpacing: "xs" } },
     Text: { defaultProps: { size: "sm" } },
     Tooltip: { defaultProps: { withArrow: true, events: { hover: true, focus: true, touch: true } } },
   },
@@ -58,6 +58,8 @@ export const colorVariables: CSSVariablesResolver = ({ colors }) => {
     dark: {
       "--mantine-color-error": colors.red[4],
       "--mantine-color-placeholder": "#8a96a2",
+      "--mantine-color-gray-light": colors.dark[5],
+      "--mantine-color-yellow-light": `color-mix(in srgb, ${colors.yellow[6]} 16%, ${colors.dark[8]})`,
       "--covey-page": colors.dark[8],
     },
   };

@@ -23,3 +23,8 @@ export function formatPercent(share: number): string {
 export function formatTime(atMs: number): string {
   return new Date(atMs).toLocaleTimeString(undefined, { hour12: false });
 }
+
+/** Returns, for example, "0.42 ms" or "1.2 s". */
+export function formatLatency(ms: number): string {
+  return ms < 1_000 ? `${formatCompact(ms)} ms` : `${formatCompact(ms / 1_000)} s`;
+}

@@ -2,17 +2,19 @@
 import { Button, Group, Stack, Text, type ButtonProps } from "@mantine/core";
 import { BeakerIcon, PlayIcon, SquareFillIcon } from "@primer/octicons-react";
 import { useMutation, useMutationState, useQueryClient } from "@tanstack/react-query";
+import { SAMPLES } from "../../client/dynamodb/samples/data.js";
 import type { LoadedSamples } from "../../client/dynamodb/samples/load.js";
-import { useClients } from "../api/clients.js";
+import { useAdmin, useClients } from "../api/clients.js";
 import { ErrorState, notify } from "./states.js";
 
 const LIVE_LOAD = ["liveLoad"];
+const LOAD_SAMPLES = ["loadSamples"];
 
 type Props = Pick<ButtonProps, "variant" | "size">;
 
 /** The button "Load sample data", for empty states. */
 export function LoadSamplesButton(props: Props) {
-  const load = useMutation({ mutationFn: useLoadSamples() });
+  const load = useMutation({ mutationKey: LOAD_SAMPLES, mutationFn: useLoadSamples() });
   return (
     <Stack gap="xs" align="center">
       <Button {...props} leftSection={<BeakerIcon />} loading={load.isPending} onClick={() => load.mutate()}>
@@ -56,6 +58,18 @@ export function LiveLoadButton({ variant = "default", size }: Props) {
       {latest?.error && <ErrorState error={latest.error} />}
     </Stack>
   );
+}
+
+/** Whether the samples are being loaded, or that failed. Their button must then stay, even though tables exist. */
+export function useIsLoadingSamples(): boolean {
+  const latest = useMutationState({ filters: { mutationKey: LOAD_SAMPLES } }).at(-1);
+  return latest !== undefined && latest.status !== "success";
+}
+
+/** Offers the live load, but only in a cluster that has the sample tables. */
+export function LiveLoadOffer(props: Props) {
+  const names = useAdmin("tables", undefined).data?.tables.map(({ name }) => name);
+  return SAMPLES.every(({ name }) => names?.includes(name)) && <LiveLoadButton {...props} />;
 }
 
 /** Both buttons, with a sentence about what they do. */

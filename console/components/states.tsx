@@ -37,7 +37,7 @@ export function Empty({ icon: Icon, title, children, action }: EmptyProps) {
         </Text>
       )}
       {action && (
-        <Group mt="sm" justify="center" gap="xs">
+        <Group mt="sm" justify="center" align="flex-start" gap="xs">
           {action}
         </Group>
       )}

@@ -1,16 +1,119 @@
-import { Text } from "@mantine/core";
+/** The cluster at a glance: health, load, nodes, tables and events. */
+import { Alert, Box, Card, Grid, Group, Stack, Text, ThemeIcon } from "@mantine/core";
+import { AlertIcon, CheckIcon, XIcon } from "@primer/octicons-react";
+import type { RouteOutput } from "../../../node/admin/api/routes.js";
+import { healthOf } from "../../../node/admin/api/summary.js";
 import { useAdmin } from "../../api/clients.js";
-import { counted } from "../../components/format.js";
-import { Page, Panel } from "../../components/page.js";
+import { SLOW, useCluster, type Cluster } from "../../api/cluster.js";
+import { counted, formatBytes, formatCompact } from "../../components/format.js";
+import { Moves } from "../../components/moves.js";
+import { Page } from "../../components/page.js";
+import { LiveLoadOffer, useIsLoadingSamples } from "../../components/samples.js";
 import { Loaded } from "../../components/states.js";
+import { Events } from "./events.js";
+import { ChartSwitch, LoadCharts } from "./load-charts.js";
+import { NodeTable } from "./node-table.js";
+import { TableList, Welcome } from "./tables.js";
+
+const LEVELS = {
+  healthy: { color: "teal", Icon: CheckIcon },
+  degraded: { color: "yellow", Icon: AlertIcon },
+  unavailable: { color: "red", Icon: XIcon },
+};
 
 export default function OverviewPage() {
-  const status = useAdmin("status", undefined, { refetchInterval: 2_000 });
+  const cluster = useCluster();
+  const tables = useAdmin("tables", undefined, SLOW);
+  const isEmpty = useIsLoadingSamples() || tables.data?.tables.length === 0;
+  const hasSeveralNodes = (cluster.data?.nodes.length ?? 0) > 1;
   return (
-    <Page title="Overview">
-      <Panel title="Nodes">
-        <Loaded query={status}>{({ members }) => <Text>{counted(members.length, "node")}</Text>}</Loaded>
-      </Panel>
+    <Page
+      title="Overview"
+      actions={
+        <>
+          <LiveLoadOffer size="xs" />
+          {hasSeveralNodes && <ChartSwitch />}
+        </>
+      }
+    >
+      <Loaded query={cluster} height={400}>
+        {(cluster) => (
+          <>
+            <Health cluster={cluster} tables={tables.data?.tables} />
+            {cluster.topology.warnings.map((warning) => (
+              <Alert key={warning} color={hasSeveralNodes ? "yellow" : "gray"} icon={<AlertIcon />} py="xs">
+                {warning}
+              </Alert>
+            ))}
+            <Moves topology={cluster.topology} />
+            {isEmpty && <Welcome />}
+            <LoadCharts cluster={cluster} />
+            <NodeTable cluster={cluster} />
+            <Grid>
+              {!isEmpty && (
+                <Grid.Col span={{ base: 12, md: 6 }}>
+                  <TableList query={tables} />
+                </Grid.Col>
+              )}
+              <Grid.Col span={{ base: 12, md: isEmpty ? 12 : 6 }}>
+                <Events />
+              </Grid.Col>
+            </Grid>
+          </>
+        )}
+      </Loaded>
     </Page>
+  );
+}
+
+function Health({
+  cluster,
+  tables,
+}: {
+  readonly cluster: Cluster;
+  readonly tables?: RouteOutput<"tables">["tables"];
+}) {
+  const { nodes, topology } = cluster;
+  const { level, sentence } = healthOf(cluster, topology);
+  const { color, Icon } = LEVELS[level];
+  const sum = (field: "items" | "bytes") => tables?.reduce((total, table) => total + table[field], 0) ?? 0;
+  const totals = {
+    Tables: tables && formatCompact(tables.length),
+    Items: tables && formatCompact(sum("items")),
+    Data: tables && formatBytes(sum("bytes")),
+  };
+  const replicas = Math.max(...topology.partitions.map(({ replicas }) => replicas.length));
+  const zones = new Set(nodes.map(({ zone }) => zone)).size;
+  return (
+    <Card>
+      <Group justify="space-between" gap="md">
+        <Group wrap="nowrap" flex="1 1 320px">
+          <ThemeIcon color={color} variant="light" size={44} radius="xl">
+            <Icon size={24} />
+          </ThemeIcon>
+          <Box miw={0} style={{ overflowWrap: "anywhere" }}>
+            <Text size="md" fw={600} role="status">
+              {sentence}
+            </Text>
+            <Text c="dimmed">
+              {counted(topology.partitions.length, "partition")} with {counted(replicas, "replica")} in{" "}
+              {counted(zones, "zone")}
+            </Text>
+          </Box>
+        </Group>
+        <Group gap={40} px={4}>
+          {Object.entries(totals).map(([label, value]) => (
+            <Stack key={label} gap={0}>
+              <Text size="xs" c="dimmed" fw={600}>
+                {label}
+              </Text>
+              <Text size="lg" fw={650}>
+                {value ?? "–"}
+              </Text>
+            </Stack>
+          ))}
+        </Group>
+      </Group>
+    </Card>
   );
 }

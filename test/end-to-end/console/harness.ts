@@ -58,7 +58,7 @@ export function useConsole(cluster: "dev" | LocalNodesOptions): ConsoleFixture {
     browser = await chromium.launch({ executablePath, args: ["--disable-gpu"] });
     if (cluster === "dev") dev = await builtTesting().startCovey();
     else nodes = await LocalNodes.start(cluster);
-    sdk = new DynamoDBClient(sdkConfig());
+    sdk = new DynamoDBClient({ ...sdkConfig(), maxAttempts: 10 });
   });
   afterAll(async () => {
     sdk?.destroy();

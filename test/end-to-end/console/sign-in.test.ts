@@ -1,19 +1,157 @@
-import { describe, it } from "vitest";
+/** How a secured node serves the console, and how users sign in to it. */
+import { execFile } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import type { IncomingMessage } from "node:http";
+import { get } from "node:https";
+import { dirname, join } from "node:path";
+import { text } from "node:stream/consumers";
+import { promisify } from "node:util";
+import { IAM } from "@aws-sdk/client-iam";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { needs } from "../../harness/requirements.js";
+import { MAIN } from "../../support/local-nodes.js";
 import { expectAccessible, saveScreenshots, signIn, useConsole } from "./harness.js";
+
+const FIRST_PAGE_BYTES_MAX = 400_000;
+const HEALTHY = "The node is up and all data is available.";
 
 describe("the console of a secured cluster", needs("chromium"), () => {
   const covey = useConsole({ count: 1, security: "full" });
 
-  it("explains a wrong secret, and accepts the right one", async () => {
+  async function consoleCommand(environment: Record<string, string>, ...flags: string[]): Promise<string> {
+    const { admin, secretFile } = covey.nodes;
+    const args = [MAIN, "console", "--admin", new URL(admin[0]!).host, "--cluster-secret-file", secretFile];
+    const env = { ...process.env, ...environment };
+    return (await promisify(execFile)(process.execPath, [...args, ...flags], { env })).stdout.trim();
+  }
+
+  async function fetchRaw(origin: string, path: string, headers = {}) {
+    const request = get(origin, { path, headers, ca: covey.nodes.ca, agent: false });
+    const [response] = (await once(request, "response")) as [IncomingMessage];
+    return { status: response.statusCode, headers: response.headers, text: await text(response) };
+  }
+
+  it("explains a wrong secret, accepts the right one, and forgets it on signing out", async () => {
     const page = await covey.open("/", { as: "nobody" });
-    await signIn(page, { ...covey.nodes.credentials, secretAccessKey: "wrong" });
+    const { credentials } = covey.nodes;
+    const sent: string[] = [];
+    page.on("request", (request) =>
+      sent.push(JSON.stringify([request.url(), request.headers(), request.postData()])),
+    );
+    await signIn(page, { ...credentials, secretAccessKey: "wrong" });
     await page.getByText("The secret does not match the access key.").waitFor();
     await expectAccessible(page);
     await saveScreenshots(page, "sign-in");
+    await signIn(page, credentials);
+    await page.getByText(HEALTHY).waitFor();
+    await page.getByText("This cluster has no tables yet").waitFor();
+    await page.waitForFunction("document.fonts.status === 'loaded'");
+    const bytes = await page.evaluate<number>(`performance.getEntries()
+      .filter(({ initiatorType }) => initiatorType !== "fetch")
+      .reduce((sum, { encodedBodySize = 0 }) => sum + encodedBodySize, 0)`);
+    expect(bytes).toBeGreaterThan(FIRST_PAGE_BYTES_MAX / 4);
+    expect(bytes).toBeLessThan(FIRST_PAGE_BYTES_MAX);
+    expect(sent.join()).not.toContain(credentials.secretAccessKey);
+    await saveScreenshots(page, "overview-empty");
+
+    await page.getByRole("button", { name: "administrator" }).click();
+    await page.getByRole("menuitem", { name: "Sign out" }).click();
+    await page.getByLabel("Access key ID").waitFor();
+    expect(
+      await page.evaluate("JSON.stringify([sessionStorage, localStorage, document.cookie])"),
+    ).not.toContain(credentials.accessKeyId);
+  });
+
+  it("signs a user in with a link, names the missing permission, and explains why the session ended", async () => {
+    const iam = new IAM(covey.sdkConfig);
+    onTestFinished(() => iam.destroy());
+    await iam.createUser({ UserName: "ada" });
+    const { AccessKeyId, SecretAccessKey } = (await iam.createAccessKey({ UserName: "ada" })).AccessKey!;
+    const link = await consoleCommand({
+      COVEY_ACCESS_KEY_ID: AccessKeyId!,
+      COVEY_SECRET_ACCESS_KEY: SecretAccessKey!,
+    });
+    expect(link).toContain(`${covey.nodes.admin[0]}/#/sign-in?accessKeyId=ASIA`);
+    expect(decodeURIComponent(link)).not.toContain(SecretAccessKey);
+
+    const page = await covey.open(new URL(link).hash.slice(1), { as: "nobody" });
+    await page.getByRole("button", { name: "ada" }).waitFor();
+    expect(page.url()).toBe(`${covey.nodes.admin[0]}/#/`);
+    await page.getByText("You need the permission covey:Read").waitFor();
+    await saveScreenshots(page, "overview-denied");
+    await iam.deleteAccessKey({ UserName: "ada", AccessKeyId });
+    await page.reload();
+    await page.getByText("The cluster does not know this access key.").waitFor();
+  });
+
+  it("returns to the form when the credentials expire", async () => {
+    const page = await covey.open();
+    // The shortest session lasts 15 minutes, so send the node's refusal in its place.
+    const error = {
+      code: "ExpiredTokenException",
+      message: "The security token included in the request is expired",
+    };
+    await page.route("**/cluster/*", (route) => route.fulfill({ status: 403, json: { error } }));
+    await page.getByText("Your temporary credentials have expired.").waitFor();
+  });
+
+  it("stops polling in a hidden tab", async () => {
+    const page = await covey.open("/", { as: "nobody" });
+    await page.clock.install();
     await signIn(page, covey.nodes.credentials);
-    await page.getByRole("button", { name: "administrator" }).waitFor();
-    await page.getByText("1 node").first().waitFor();
-    await saveScreenshots(page, "overview");
+    await page.getByText(HEALTHY).waitFor();
+    // Count a poll when it builds its URL, which it does at once. Its request leaves only after it has been signed.
+    await page.evaluate(`globalThis.polls = 0;
+      globalThis.URL = new Proxy(URL, { construct: (type, [url]) => ((polls += /topology$/.test(url)), new type(url)) });
+      Object.defineProperty(document, "visibilityState", { value: "hidden", configurable: true }); 0`);
+    await page.clock.runFor(6_000);
+    expect(await page.evaluate("polls")).toBe(0);
+    await page.evaluate("delete document.visibilityState");
+    await expect.poll(() => page.evaluate("polls")).toBeGreaterThan(0);
+  });
+
+  it("says so if covey console --open finds no browser", async () => {
+    await expect(consoleCommand({ BROWSER: "/no/browser" }, "--open")).rejects.toThrow(
+      "cannot run /no/browser",
+    );
+  });
+
+  it("is served with a strict policy, and no other file is", async () => {
+    const admin = covey.nodes.admin[0]!;
+    const { headers, text } = await fetchRaw(admin, "/");
+    expect(headers).toMatchObject({ "cache-control": "no-cache", "x-content-type-options": "nosniff" });
+    expect(headers["content-security-policy"]).toMatch(
+      /default-src 'none'; script-src 'self';.*frame-ancestors 'none'/,
+    );
+    const script = await fetchRaw(admin, /src="(.*?)"/.exec(text)![1]!, { "accept-encoding": "gzip" });
+    expect(script.headers).toMatchObject({
+      "content-encoding": "gzip",
+      "cache-control": "max-age=31536000, immutable",
+    });
+    for (const path of ["../../covey.cjs", "..%2f..%2fcovey.cjs", "../index.html", ""])
+      expect((await fetchRaw(admin, `/assets/${path}`)).status).toBe(404);
+    const notices = readFileSync(join(dirname(MAIN), "THIRD-PARTY-NOTICES.txt"), "utf8");
+    for (const name of ["react-dom", "@mantine/core", "uplot", "@fontsource-variable/inter"])
+      expect(notices).toContain(`\n${name} `);
+  });
+
+  it("serves no data without a signature", async () => {
+    const page = await covey.open("/", { as: "nobody" });
+    const headers = {
+      "content-type": "application/x-amz-json-1.0",
+      "x-amz-target": "DynamoDB_20120810.ListTables",
+    };
+    const init = JSON.stringify({ method: "POST", headers, body: "{}" });
+    expect(await page.evaluate(`fetch("/", ${init}).then((response) => response.text())`)).toContain(
+      "MissingAuthenticationToken",
+    );
+  });
+
+  it("is linked from the page that a browser gets from the DynamoDB port", async () => {
+    const { http, admin } = covey.nodes;
+    expect((await fetchRaw(http[0]!, "/", { "upgrade-insecure-requests": "1" })).text).toContain(
+      `href="${admin[0]}/"`,
+    );
   });
 });

@@ -1,0 +1,163 @@
+/**
+ * The ring. Each partition is a slice, and each node a track that is filled where it holds a replica. In a cluster with
+ * too many nodes for that, a slice shows only its own replicas.
+ */
+import { useMemo, type CSSProperties, type KeyboardEvent, type MouseEvent } from "react";
+import type { ClusterNode } from "../../api/cluster.js";
+import { counted } from "../../components/format.js";
+import { nodeColor } from "../../components/nodes.js";
+import { cellPath, pointAt, turnAt } from "./geometry.js";
+import { formatToken, MARKS, TOKENS, type Partition, type Replica } from "./partitions.js";
+
+const HALF = 300;
+const OUTER = 256;
+const INNER_MIN = 112;
+const TRACK_MAX = 40;
+const NODE_TRACKS_MAX = 12;
+const LABELS_MAX = 8;
+const DIMMED = "var(--mantine-color-dimmed)";
+const TEXT = "var(--mantine-color-text)";
+const KEY_STEPS: Readonly<Record<string, number>> = {
+  ArrowRight: 1,
+  ArrowUp: 1,
+  ArrowLeft: -1,
+  ArrowDown: -1,
+};
+
+/** How each role is painted in its node's color. The legend uses the same styles. */
+export const ROLE_STYLES: Readonly<Record<Replica["role"], CSSProperties>> = {
+  leader: { fill: "currentColor" },
+  follower: { fill: "currentColor", fillOpacity: 0.3 },
+  incoming: { fill: "none", stroke: "currentColor", strokeDasharray: "3 2" },
+};
+export const DOWN_COLOR = "#8a96a2";
+
+interface Props {
+  readonly nodes: readonly ClusterNode[];
+  readonly partitions: readonly Partition[];
+  /** The partition to outline. */
+  readonly current: number | undefined;
+  /** The token of the key that is followed. */
+  readonly token: number | undefined;
+  readonly onPoint: (partition: number | undefined) => void;
+  readonly onSelect: (partition: number) => void;
+}
+
+export function RingPicture({ nodes, partitions, current, token, onPoint, onSelect }: Props) {
+  const count = partitions.length;
+  const { layers, inner } = useMemo(() => layersOf(nodes, partitions), [nodes, partitions]);
+  const partitionAt = ({ currentTarget, clientX, clientY }: MouseEvent): number | undefined => {
+    const { left, top, width, height } = currentTarget.getBoundingClientRect();
+    const [x, y] = [((clientX - left) / width - 0.5) * 2 * HALF, ((clientY - top) / height - 0.5) * 2 * HALF];
+    const radius = Math.hypot(x, y);
+    return radius < inner || radius > HALF ? undefined : Math.floor(turnAt(x, y) * count);
+  };
+  const onClick = (event: MouseEvent): void => {
+    const partition = partitionAt(event);
+    if (partition !== undefined) onSelect(partition);
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const step = KEY_STEPS[event.key];
+    if (step === undefined) return;
+    event.preventDefault();
+    onPoint(undefined);
+    onSelect(current === undefined ? 0 : (current + step + count) % count);
+  };
+  const labelStep = Math.ceil(count / LABELS_MAX);
+  const caption =
+    current === undefined ? counted(nodes.length, "node") : formatToken((current * TOKENS) / count);
+  const [tail, head] = [inner - 10, OUTER + 20].map((radius) => pointAt((token ?? 0) / TOKENS, radius));
+
+  return (
+    <svg
+      viewBox={`${-HALF} ${-HALF} ${2 * HALF} ${2 * HALF}`}
+      className="mantine-focus-auto"
+      style={{
+        display: "block",
+        width: "100%",
+        maxWidth: 600,
+        margin: "auto",
+        borderRadius: "50%",
+        cursor: "pointer",
+      }}
+      role="slider"
+      tabIndex={0}
+      aria-label="Partition"
+      aria-valuemin={0}
+      aria-valuemax={count - 1}
+      aria-valuenow={current ?? 0}
+      textAnchor="middle"
+      dominantBaseline="central"
+      onMouseMove={(event) => onPoint(partitionAt(event))}
+      onMouseLeave={() => onPoint(undefined)}
+      onClick={onClick}
+      onKeyDown={onKeyDown}
+    >
+      {layers.map(({ name, style, path }) => (
+        <path key={name} d={path} style={style} />
+      ))}
+      {partitions.map(
+        (_, id) =>
+          id % labelStep === 0 && (
+            <text key={id} {...pointAt((id + 0.5) / count, OUTER + 28)} fontSize={13} fill={DIMMED}>
+              {id}
+            </text>
+          ),
+      )}
+      {current !== undefined && count > 1 && (
+        <path
+          d={cellPath(current, count, inner - 2, OUTER + 3)}
+          fill="none"
+          stroke={TEXT}
+          strokeWidth={2}
+          strokeLinejoin="round"
+        />
+      )}
+      {token !== undefined && (
+        <g stroke={TEXT} fill={TEXT}>
+          <line x1={tail!.x} y1={tail!.y} x2={head!.x} y2={head!.y} strokeWidth={1.5} strokeDasharray="4 3" />
+          <circle cx={head!.x} cy={head!.y} r={5} />
+        </g>
+      )}
+      <text y={-40} fontSize={15} fill={DIMMED}>
+        {current === undefined ? "Partitions" : "Partition"}
+      </text>
+      <text fontSize={52} fontWeight={650} fill={TEXT}>
+        {current ?? count}
+      </text>
+      <text y={40} fontSize={15} fill={DIMMED}>
+        {current === undefined ? "on" : "from"} {caption}
+      </text>
+    </svg>
+  );
+}
+
+/** Returns one path for each node and role and for each mark, so that a thousand partitions need few elements. */
+function layersOf(nodes: readonly ClusterNode[], partitions: readonly Partition[]) {
+  const hasNodeTracks = nodes.length <= NODE_TRACKS_MAX;
+  const tracks = hasNodeTracks
+    ? nodes.length
+    : Math.max(...partitions.map(({ replicas }) => replicas.length));
+  const width = Math.min(TRACK_MAX, (OUTER - INNER_MIN) / tracks);
+  const indexes = new Map(nodes.map(({ nodeId }, index) => [nodeId, index]));
+  const layers = new Map<string, { name: string; style: CSSProperties; path: string }>();
+  const add = (name: string, style: CSSProperties, path: string): void => {
+    layers.set(name, { name, style, path: (layers.get(name)?.path ?? "") + path });
+  };
+  partitions.forEach(({ replicas, mark }, id) => {
+    const cell = (track: number): string =>
+      cellPath(id, partitions.length, OUTER - (track + 1) * width + 2.5, OUTER - track * width);
+    const empty = new Set(Array.from({ length: tracks }, (_, track) => track));
+    replicas.forEach(({ nodeId, role }, position) => {
+      const index = indexes.get(nodeId);
+      if (index === undefined) return;
+      const track = hasNodeTracks ? index : position;
+      const color = nodes[index]!.reachable ? nodeColor(index) : DOWN_COLOR;
+      empty.delete(track);
+      add(`${nodeId} ${role}`, { ...ROLE_STYLES[role], color }, cell(track));
+    });
+    for (const track of empty) add("empty", { fill: DOWN_COLOR, fillOpacity: 0.06 }, cell(track));
+    if (mark) add(mark, { fill: MARKS[mark].color }, cellPath(id, partitions.length, OUTER + 6, OUTER + 12));
+  });
+  return { layers: [...layers.values()], inner: OUTER - tracks * width };
+}
