@@ -67,7 +67,7 @@ const browserCode = [
   "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",
   "^cli/format[.]ts$",
 ];
-const browserPackages = ["zod", "lossless-json", "csv-stringify"].map((name) => `node_modules/${name}`);
+const browserPackages = ["zod", "lossless-json"].map((name) => `node_modules/${name}`);
 
 const inside = (...folders) => `^(${folders.join("|")})/`;
 
@@ -103,7 +103,12 @@ export default {
       name: "browser-code-imports-only-browser-code",
       severity: "error",
       from: { path: browserCode },
-      to: { pathNot: [...browserCode, inside(...browserPackages, "node_modules/@aws-sdk")] },
+      to: {
+        pathNot: [
+          ...browserCode,
+          inside(...browserPackages, "node_modules/@aws-sdk", "csv-stringify/browser"),
+        ],
+      },
     },
     {
       name: "browser-code-imports-only-types-of-the-aws-sdk",

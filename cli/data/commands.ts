@@ -9,8 +9,12 @@ import type { SampleOptions } from "./sample.js";
 import type { Session } from "./session.js";
 import type { SqlOptions } from "./sql/execute.js";
 import type { TableOptions } from "./tables.js";
+import type { ExportOptions } from "./transfer/export.js";
+import type { ImportOptions } from "./transfer/import.js";
+import type { TailOptions } from "./transfer/tail.js";
 
 const STREAM_VIEWS = ["keys-only", "new-image", "old-image", "new-and-old-images"];
+const LIMIT_MAX = 999_999_999;
 const KEY = "partition key, then the sort key if the table has one; binary values in base64";
 
 type Run = (
@@ -35,6 +39,7 @@ export function addDataCommands(
     .description("list, create, describe, update, empty and delete tables");
   addTableCommands(table, run);
   addItemCommands(program, run);
+  addTransferCommands(program, run);
   addSqlCommand(program, run);
   addSampleCommand(program, run);
 }
@@ -183,6 +188,72 @@ function addSampleCommand(program: Command, run: Run): void {
     .action((options: SampleOptions) => run(options, ({ sample }, session) => sample(session, options)));
 }
 
+function addTransferCommands(program: Command, run: Run): void {
+  const pathOf = (file: string | undefined): string | undefined => (file === "-" ? undefined : file);
+  const format = (otherwise: string): Option =>
+    new Option("--format <format>", `default: csv for a .csv file, otherwise ${otherwise}`).choices([
+      "dynamodb-json",
+      "jsonl",
+      "csv",
+    ]);
+  const timeout = (): Option =>
+    durationOption("--timeout", "how long to keep trying when requests fail", { defaultMs: 120_000 });
+  const resumable = (command: Command, parallel: number): Command =>
+    command
+      .option("--parallel <requests>", "how many requests to have in flight", wholeNumber(256), parallel)
+      .option("--checkpoint <file>", "where to record progress; default: beside the file")
+      .option("--restart", "start over instead of resuming")
+      .addOption(yesOption())
+      .addOption(timeout());
+
+  resumable(
+    add(program, "export <table> [file]", "write all items to a file; not a snapshot", [
+      "covey export chat chat.json.gz",
+      "covey export chat chat.csv --escape-formulas",
+      "covey export chat --format jsonl | head -3",
+    ])
+      .addHelpText(
+        "after",
+        "\nWithout a file, it writes to standard output. Only dynamodb-json keeps all types.",
+      )
+      .addOption(format("dynamodb-json"))
+      .option("--gzip", "compress; the default for a .gz file")
+      .addOption(attributesOption())
+      .option("--escape-formulas", "in CSV, put ' before text that a spreadsheet would run"),
+    8,
+  ).action((name: string, file: string | undefined, options: ExportOptions) =>
+    run(options, ({ exportItems }, session) => exportItems(session, name, pathOf(file), options)),
+  );
+
+  resumable(
+    add(program, "import <table> [file]", "load items from a file, replacing any with the same key", [
+      "covey import chat chat.json.gz",
+      "covey import chat chat.csv --types likes:N,pinned:BOOL",
+      `echo '{"chat_id": "garden", "message_id": 9}' | covey import chat`,
+    ])
+      .addHelpText("after", "\nWithout a file, it reads standard input. It unpacks gzip by itself.")
+      .addOption(format("either kind of JSON"))
+      .option("--types <name:type,...>", "in CSV, the columns that are not strings: N, B, BOOL or JSON")
+      .option("--rejects <file>", "where to write bad lines; default: FILE.rejects.jsonl"),
+    16,
+  ).action((name: string, file: string | undefined, options: ImportOptions) =>
+    run(options, ({ importItems }, session) => importItems(session, name, pathOf(file), options)),
+  );
+
+  add(program, "tail <table>", "print a table's changes as they happen", [
+    "covey tail chat",
+    "covey tail chat --from-start --limit 2 --output jsonl",
+  ])
+    .option("--from-start", "start with the oldest change that the stream still has")
+    .option("--limit <changes>", "stop after this many changes", wholeNumber(LIMIT_MAX))
+    .addOption(outputOption().choices(["jsonl"]))
+    .addOption(typedOption())
+    .addOption(timeout())
+    .action((name: string, options: TailOptions) =>
+      run(options, ({ tail }, session) => tail(session, name, options)),
+    );
+}
+
 function add(parent: Command, usage: string, description: string, examples: readonly string[]): Command {
   const command = parent.command(usage).description(description).optionsGroup("Connection:");
   command
@@ -198,19 +269,20 @@ function add(parent: Command, usage: string, description: string, examples: read
 }
 
 function reading(command: Command): Command {
-  return command
-    .option("--attributes <name,...>", "read only these attributes", (text) =>
-      text.split(",").map((name) => name.trim()),
-    )
-    .addOption(outputOption())
-    .addOption(typedOption());
+  return command.addOption(attributesOption()).addOption(outputOption()).addOption(typedOption());
 }
 
 function paging(command: Command): Command {
   return reading(command)
     .option("--index <name>", "read this index instead of the table")
-    .option("--limit <items>", "stop after this many items", parseLimit)
+    .option("--limit <items>", "stop after this many items", wholeNumber(LIMIT_MAX))
     .option("--consistent", "use strongly consistent reads");
+}
+
+function attributesOption(): Option {
+  return new Option("--attributes <name,...>", "read only these attributes").argParser((text) =>
+    text.split(",").map((name) => name.trim()),
+  );
 }
 
 function outputOption(): Option {
@@ -229,8 +301,9 @@ function collect(value: string, earlier: readonly string[] = []): string[] {
   return [...earlier, value];
 }
 
-function parseLimit(text: string): number {
-  if (!/^[1-9]\d{0,8}$/.test(text))
-    throw new InvalidArgumentError("It must be a whole number from 1 to 999999999.");
-  return Number(text);
+function wholeNumber(max: number): (text: string) => number {
+  return (text) => {
+    if (/^[1-9]\d*$/.test(text) && Number(text) <= max) return Number(text);
+    throw new InvalidArgumentError(`It must be a whole number from 1 to ${max}.`);
+  };
 }

@@ -5,3 +5,6 @@ export { sample, sampleNewNode } from "./sample.js";
 export { withSession } from "./session.js";
 export { sql } from "./sql/command.js";
 export * as tables from "./tables.js";
+export { exportItems } from "./transfer/export.js";
+export { importItems } from "./transfer/import.js";
+export { tail } from "./transfer/tail.js";

@@ -3,6 +3,7 @@
  * `__proto__`.
  */
 import { randomUUID } from "node:crypto";
+import { setMaxListeners } from "node:events";
 import http from "node:http";
 import https from "node:https";
 import {
@@ -22,6 +23,8 @@ const CONNECT_TIMEOUT_MS = 5_000;
 const RESPONSE_TIMEOUT_MS = 60_000;
 const ATTEMPTS_MIN = 3;
 const PAUSE_MS_MAX = 2_000;
+/** How long a batch is retried under one id. A new id no longer protects it from a delayed earlier attempt. */
+const RENEW_CALL_MS = 30_000;
 const READS = /^((Batch|Transact)?Get|Query|Scan|List|Describe)/;
 /** Socket errors that occur before a request is sent. */
 export const NOT_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|EHOSTUNREACH|ENETUNREACH|ConnectTimeout)$/;
@@ -37,7 +40,6 @@ export interface Endpoint {
 
 /** How long a call keeps trying. Without it, a call makes three attempts, as the AWS SDK does. */
 export interface Patience {
-  /** At most five minutes, because Covey recognizes a repeated write only for ten. */
   readonly forMs: number;
   /** Called before each attempt after the third. */
   readonly onRetry: (error: ApiError) => void;
@@ -61,16 +63,18 @@ export class HttpApi implements DynamoApi {
     signal?: AbortSignal,
   ): Promise<Output<Name>> {
     const { clock } = this.#endpoint;
-    const callId = randomUUID();
+    // Parallel calls share one signal.
+    if (signal) setMaxListeners(0, signal);
+    let call = { id: randomUUID(), attempts: 0, beganAtMs: clock.monotonicMs() };
     const hasToken = name === "TransactWriteItems" || name === "ExecuteTransaction";
     const body = Buffer.from(
-      JSON.stringify(hasToken ? { ClientRequestToken: callId, ...(input as object) } : input),
+      JSON.stringify(hasToken ? { ClientRequestToken: call.id, ...(input as object) } : input),
     );
     const deadlineMs = clock.monotonicMs() + (this.#patience?.forMs ?? 0);
     let isUncertain = false;
     for (let attempt = 1; ; attempt++) {
       try {
-        return await this.#send<Name>(requestHeaders(name, callId, attempt), body, signal);
+        return await this.#send<Name>(requestHeaders(name, call.id, ++call.attempts), body, signal);
       } catch (error) {
         signal?.throwIfAborted();
         if (!(error instanceof ApiError)) throw error;
@@ -79,6 +83,14 @@ export class HttpApi implements DynamoApi {
         if (isLast || !error.isTransient)
           // A later attempt that was refused says nothing about an earlier one.
           throw isUncertain ? new UncertainWrite(error.code, error.message, error) : error;
+        // A busy partition may have forgotten whether it applied a write, and then answers every retry with a 500. A
+        // batch only puts and deletes, so it can go on as a new call.
+        if (
+          name === "BatchWriteItem" &&
+          error.status === 500 &&
+          clock.monotonicMs() - call.beganAtMs >= RENEW_CALL_MS
+        )
+          call = { id: randomUUID(), attempts: 0, beganAtMs: clock.monotonicMs() };
         if (attempt >= ATTEMPTS_MIN) this.#patience?.onRetry(error);
         await pause(clock, Math.min(25 * 2 ** attempt, PAUSE_MS_MAX) * (0.5 + Math.random() / 2), signal);
       }

@@ -52,7 +52,11 @@ export function escapeControls(text: string): string {
   );
 }
 
-async function print(context: DataContext, chunks: AsyncIterable<string> | Iterable<string>): Promise<void> {
+/** Writes each chunk before it asks for the next, and returns early if the reader closes the pipe. */
+export async function print(
+  context: DataContext,
+  chunks: AsyncIterable<string | Uint8Array> | Iterable<string>,
+): Promise<void> {
   const stream = context.stdout();
   // The write callback gets the error too. Without a listener, the event would end the process.
   if (!stream.listeners("error").includes(ignore)) stream.on("error", ignore);

@@ -117,6 +117,7 @@ function describe({ code, status, message: full }: ApiError, endpoint: string): 
       : `${endpoint} is not a DynamoDB endpoint (HTTP ${status}); check the port`;
   if (/^(UnrecognizedClient|InvalidSignature)/.test(code))
     return `${code}: ${message}; check --profile or AWS_ACCESS_KEY_ID, or pass --cluster-secret-file`;
+  if (status === 200) return message;
   if (status !== 0) return `${code}: ${message}`;
   if (NOT_CONNECTED.test(code))
     return `cannot reach ${endpoint} (${code}); start "covey dev", or pass --endpoint`;

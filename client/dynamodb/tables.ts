@@ -1,13 +1,21 @@
 /** Lists, creates, changes and empties tables. Every function that sends a request rejects with ApiError if it fails. */
-import { hasCode, type DynamoApi, type Input, type Item, type Output, type TableDescription } from "./api.js";
+import {
+  ApiError,
+  hasCode,
+  type DynamoApi,
+  type Input,
+  type Item,
+  type Output,
+  type TableDescription,
+} from "./api.js";
+import { BatchWriter } from "./batch-write.js";
 import { keySchemaOf, type KeyAttribute } from "./keys.js";
+import { sleep } from "./sleep.js";
 import { InputError } from "./values.js";
 
 export const STREAM_VIEWS = ["KEYS_ONLY", "NEW_IMAGE", "OLD_IMAGE", "NEW_AND_OLD_IMAGES"] as const;
 export type StreamView = (typeof STREAM_VIEWS)[number];
 
-/** The most items that BatchWriteItem takes. */
-const BATCH_ITEMS = 25;
 const BATCHES_IN_FLIGHT = 8;
 
 /** An index with all attributes. */
@@ -126,7 +134,7 @@ export async function setTtl(
 /**
  * Deletes the items rather than the table, so that its settings, tags, policy and stream stay. This is not atomic, and
  * items that are written meanwhile may remain. Resolves to the number of items deleted, which `onProgress` also gets
- * after each batch. Also rejects with WaitTimeout.
+ * after each one.
  */
 export async function emptyTable(
   api: DynamoApi,
@@ -142,6 +150,12 @@ export async function emptyTable(
     ExpressionAttributeNames: names,
   };
   let count = 0;
+  const onDone = (_entry: unknown, refusal: string | undefined): void => {
+    if (refusal !== undefined) throw new ApiError("ValidationException", refusal, { status: 400 });
+    count++;
+    onProgress?.(count);
+  };
+  const writer = new BatchWriter(api, table, { ...waiting, parallel: BATCHES_IN_FLIGHT, onDone });
   let ExclusiveStartKey: Item | undefined;
   do {
     const { Items: keys = [], LastEvaluatedKey } = await api.call(
@@ -149,16 +163,8 @@ export async function emptyTable(
       { ...scan, ExclusiveStartKey },
       waiting.signal,
     );
-    const deleteRest = async (): Promise<void> => {
-      while (keys.length > 0) {
-        const batch = keys.splice(-BATCH_ITEMS);
-        await deleteBatch(api, TableName, batch, waiting);
-        count += batch.length;
-        onProgress?.(count);
-      }
-    };
-    // After a failure, take the remaining keys away, so that the other workers stop too.
-    await Promise.all(Array.from({ length: BATCHES_IN_FLIGHT }, deleteRest)).finally(() => keys.splice(0));
+    await writer.add(keys.map((Key) => ({ write: { DeleteRequest: { Key } } })));
+    await writer.finish();
     ExclusiveStartKey = LastEvaluatedKey;
   } while (ExclusiveStartKey !== undefined);
   return count;
@@ -192,37 +198,6 @@ export function isSettled({ TableStatus, GlobalSecondaryIndexes = [] }: TableDes
   return (
     TableStatus === "ACTIVE" && GlobalSecondaryIndexes.every(({ IndexStatus }) => IndexStatus === "ACTIVE")
   );
-}
-
-/** Resolves after `ms`. Rejects with the signal's reason if it aborts first. */
-export async function sleep(ms: number, signal?: AbortSignal): Promise<void> {
-  signal?.throwIfAborted();
-  await new Promise<void>((resolve) => {
-    const finish = (): void => {
-      clearTimeout(timer);
-      signal?.removeEventListener("abort", finish);
-      resolve();
-    };
-    const timer = setTimeout(finish, ms);
-    signal?.addEventListener("abort", finish);
-  });
-  signal?.throwIfAborted();
-}
-
-async function deleteBatch(
-  api: DynamoApi,
-  name: string,
-  keys: readonly Item[],
-  waiting: Waiting,
-): Promise<void> {
-  let RequestItems: NonNullable<Input<"BatchWriteItem">["RequestItems"]> = {
-    [name]: keys.map((Key) => ({ DeleteRequest: { Key } })),
-  };
-  await until(waiting, `table "${name}" to accept more deletes`, async () => {
-    RequestItems =
-      (await api.call("BatchWriteItem", { RequestItems }, waiting.signal)).UnprocessedItems ?? {};
-    return Object.keys(RequestItems).length === 0;
-  });
 }
 
 /** Repeats `isDone` with growing pauses until it returns true. */

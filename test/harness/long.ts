@@ -57,6 +57,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "runs 10,000 index queries and 500 deletions of a table against covey dev",
     command: endToEnd("api/dev.test.ts"),
   },
+  transfer: {
+    summary: "imports a million items while the import and two nodes are killed, and exports them",
+    command: endToEnd("faults/import-export.test.ts"),
+  },
   handoff: {
     summary: "keeps a replica away for a minute under full load and times its recovery",
     command: endToEnd("faults/handoff.test.ts"),

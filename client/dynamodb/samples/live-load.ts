@@ -7,7 +7,7 @@
  */
 import { nextInteger, SeededRandom, type Random } from "../../../core/random.js";
 import { ApiError, type DynamoApi, type Input, type Item } from "../api.js";
-import { sleep } from "../tables.js";
+import { sleep } from "../sleep.js";
 import {
   cartLines,
   CHATS,

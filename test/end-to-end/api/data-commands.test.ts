@@ -69,6 +69,8 @@ it("runs every example in the help", async () => {
   const { program, chunks } = createProgram({});
   const printed: Record<string, string> = {};
   for (const command of program.commands.flatMap((one) => (one.commands.length > 0 ? one.commands : [one]))) {
+    // Their examples need files and pipes, so transfer.test.ts runs them in a shell.
+    if (["export", "import", "tail"].includes(command.name())) continue;
     command.outputHelp();
     const examples =
       chunks
@@ -203,6 +205,17 @@ it("keeps an attribute named __proto__", async () => {
   await covey(`put odd '{"id": 1, "__proto__": 2, "m": {"__proto__": 3}}'`);
   expect(await covey("scan odd")).toContain('"__proto__":2');
   expect(await covey("scan odd --attributes m")).toBe('{"m":{"__proto__":3}}\n');
+});
+
+it("shows on a terminal what each change did to an item", async () => {
+  await covey("table create watched --key id:N --stream new-and-old-images");
+  await covey(`put watched '{"id": 1, "same": 0, "n": 1}'`);
+  await covey(String.raw`put watched '{"id": 1, "same": 0, "n": 2, "s\u001b": "x"}'`);
+  const output = await covey("tail watched --from-start --limit 2", { isTTY: true });
+  expect(output.split(/^\d\d:\d\d:\d\d {2}/m).slice(1)).toEqual([
+    "INSERT  id=1  n: 1, same: 0\n",
+    'MODIFY  id=1  n: 1 → 2, s\\u001b: (none) → "x"\n',
+  ]);
 });
 
 it("applies each change of a table", async () => {

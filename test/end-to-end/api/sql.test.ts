@@ -8,7 +8,7 @@ import { stripVTControlCharacters } from "node:util";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { sql } from "../../../cli/data/sql/command.js";
 import type { DynamoApi } from "../../../client/dynamodb/api.js";
-import { sleep } from "../../../client/dynamodb/tables.js";
+import { sleep } from "../../../client/dynamodb/sleep.js";
 import { SystemClock } from "../../../core/system.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { startDevNode, type DevNode } from "../support/dev-node.js";

@@ -1,0 +1,133 @@
+/** What import, export and tail share: they stop on Ctrl-C, outlast the restart of a node, and show their progress. */
+import { SingleBar } from "cli-progress";
+import { ApiError, type DynamoApi } from "../../../client/dynamodb/api.js";
+import { CommandError, EXIT_TIMEOUT } from "../../command-context.js";
+import { formatDuration } from "../../format.js";
+import type { DataOptions } from "../context.js";
+import { escapeControls } from "../output.js";
+import { explain, type Session } from "../session.js";
+
+/** As shells report a command that Ctrl-C ended. */
+const EXIT_INTERRUPTED = 130;
+const SIGNALS = ["SIGINT", "SIGTERM"] as const;
+const REDRAW_MS = 250;
+const RETRY_NOTE_MS = 15_000;
+
+export interface JobOptions extends DataOptions {
+  /** How long a request keeps trying, in milliseconds. */
+  readonly timeout: number;
+}
+
+export class Job {
+  /** Its calls keep trying for `--timeout`. */
+  readonly api: DynamoApi;
+  readonly #session: Session;
+  readonly #stopper = new AbortController();
+  readonly #startedAtMs: number;
+  #bar: SingleBar | undefined;
+  #drawnAtMs = -Infinity;
+  #retryNotedAtMs = -Infinity;
+
+  constructor(session: Session, { timeout }: JobOptions) {
+    this.#session = session;
+    this.#startedAtMs = session.clock.monotonicMs();
+    const onRetry = ({ code }: ApiError): void => {
+      if (this.#elapsedMs - this.#retryNotedAtMs < RETRY_NOTE_MS) return;
+      this.#retryNotedAtMs = this.#elapsedMs;
+      this.note(`${session.endpoint} fails with ${code}; retrying for up to ${formatDuration(timeout)}`);
+    };
+    this.api = session.patientApi({ forMs: timeout, onRetry });
+  }
+
+  /** Aborts on Ctrl-C, and when `run` ends. */
+  get signal(): AbortSignal {
+    return this.#stopper.signal;
+  }
+
+  /** Rejects with CommandError for an expected failure, whose message ends with the result of `onFailure`. */
+  async run(work: () => Promise<void>, onFailure: () => string = () => ""): Promise<void> {
+    const interrupt = (): void => this.#stopper.abort(new CommandError("interrupted", EXIT_INTERRUPTED));
+    for (const name of SIGNALS) process.once(name, interrupt);
+    try {
+      await work();
+    } catch (error) {
+      const failure = this.signal.aborted ? this.signal.reason : this.#explain(error);
+      if (!(failure instanceof CommandError)) throw failure;
+      throw new CommandError(failure.message + onFailure(), failure.exitCode);
+    } finally {
+      for (const name of SIGNALS) process.off(name, interrupt);
+      this.#stopper.abort();
+      this.#bar?.stop();
+      this.#bar = undefined;
+    }
+  }
+
+  /** Prints one line on standard error, above the bar. */
+  note(line: string): void {
+    if (this.#bar) process.stderr.write("\r\x1b[K");
+    this.#session.note(escapeControls(line));
+  }
+
+  /** Shows how many items this run has moved, if standard error is a terminal. `share` is from 0 to 1, if known. */
+  show(items: number, share: number | undefined): void {
+    if (!process.stderr.isTTY || this.signal.aborted || this.#elapsedMs - this.#drawnAtMs < REDRAW_MS) return;
+    this.#drawnAtMs = this.#elapsedMs;
+    const payload = { items: `${countOf(items, "item")}, ${this.#rate(items)}` };
+    if (this.#bar === undefined) {
+      this.#bar = new SingleBar({
+        format: share === undefined ? "{items}" : "{bar} {percentage}%  {items}, {eta_formatted} left",
+        formatTime: (seconds) =>
+          Number.isFinite(seconds) && seconds > 0 ? formatDuration(seconds * 1_000) : "…",
+        barCompleteChar: "█",
+        barIncompleteChar: "░",
+        barsize: 24,
+        etaBuffer: 10_000 / REDRAW_MS,
+        clearOnComplete: true,
+        forceRedraw: true,
+        // Otherwise it turns off the terminal's line wrapping, which would stay off after a crash.
+        linewrap: true,
+      });
+      this.#bar.start(1, share ?? 0, payload);
+    } else this.#bar.update(share ?? 0, payload);
+  }
+
+  /** Returns, for example, "in 3 s, 12,000 per second". */
+  timing(items: number): string {
+    return `in ${formatDuration(this.#elapsedMs)}, ${this.#rate(items)}`;
+  }
+
+  get #elapsedMs(): number {
+    return this.#session.clock.monotonicMs() - this.#startedAtMs;
+  }
+
+  #rate(items: number): string {
+    return `${Math.round((1_000 * items) / Math.max(this.#elapsedMs, 1)).toLocaleString("en")} per second`;
+  }
+
+  #explain(error: unknown): unknown {
+    if (isFileError(error)) return new CommandError(error.message);
+    const failure = explain(error, this.#session.endpoint);
+    if (!(error instanceof ApiError && failure instanceof CommandError)) return failure;
+    // A transient error gets here only after --timeout.
+    return new CommandError(failure.message, error.isTransient ? EXIT_TIMEOUT : failure.exitCode);
+  }
+}
+
+/** Returns, for example, "1 item" or "1,200 items". */
+export function countOf(count: number, noun: string): string {
+  return `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+/** Returns the result of `work`. Throws CommandError, "cannot <what>: <reason>", if the file system refuses. */
+export function withFile<T>(what: string, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    if (!isFileError(error)) throw error;
+    throw new CommandError(`cannot ${what}: ${/^\w+: ([^,]+)/.exec(error.message)?.[1] ?? error.message}`);
+  }
+}
+
+function isFileError(error: unknown): error is NodeJS.ErrnoException {
+  return error instanceof Error && "syscall" in error;
+}

@@ -1,0 +1,63 @@
+/** The bytes that an import reads: a file or standard input, unpacked if it is gzip. */
+import { createReadStream, fstatSync, openSync, type Stats } from "node:fs";
+import { addAbortSignal, pipeline, type Readable } from "node:stream";
+import { createGunzip } from "node:zlib";
+import { CommandError } from "../../command-context.js";
+import type { Session } from "../session.js";
+import { withFile } from "./job.js";
+
+const CHUNK_BYTES = 128 << 10;
+const GZIP_MAGIC = 0x1f8b;
+
+export class Source {
+  /** Set for a regular file, which can be read again. */
+  readonly stats: Stats | undefined;
+  readonly #stream: Readable;
+  #bytesRead = 0;
+
+  /** Reads standard input if there is no `path`. Throws CommandError. */
+  constructor(session: Session, path: string | undefined) {
+    if (path === undefined) {
+      if (session.stdin().isTTY) throw new CommandError("name a file, or give the items on standard input");
+      this.#stream = session.stdin();
+      return;
+    }
+    const fd = withFile(`read ${path}`, () => openSync(path, "r"));
+    const stats = fstatSync(fd);
+    if (stats.isDirectory()) throw new CommandError(`${path} is a directory; import its files one by one`);
+    this.stats = stats.isFile() ? stats : undefined;
+    this.#stream = createReadStream(path, { fd, highWaterMark: CHUNK_BYTES });
+  }
+
+  /** How much of the file has been read, from 0 to 1. */
+  get share(): number | undefined {
+    return this.stats && this.#bytesRead / this.stats.size;
+  }
+
+  /** Rejects with CommandError if gzip data is damaged or cut off. */
+  async *chunks(signal: AbortSignal): AsyncIterable<Uint8Array> {
+    const raw = this.#raw(signal);
+    let head = Buffer.alloc(0);
+    for (let next; head.length < 2 && !(next = await raw.next()).done;)
+      head = Buffer.concat([head, next.value]);
+    const all = (async function* () {
+      yield head;
+      yield* raw;
+    })();
+    if (head.length < 2 || head.readUInt16BE() !== GZIP_MAGIC) return yield* all;
+    try {
+      // An error reaches this loop through the last stream.
+      yield* pipeline(all, createGunzip({ chunkSize: CHUNK_BYTES }), () => undefined);
+    } catch (error) {
+      if (!(error as NodeJS.ErrnoException).code?.startsWith("Z_")) throw error;
+      throw new CommandError(`the gzip data is damaged: ${(error as Error).message}`);
+    }
+  }
+
+  async *#raw(signal: AbortSignal): AsyncGenerator<Buffer, void> {
+    for await (const chunk of addAbortSignal(signal, this.#stream) as AsyncIterable<Buffer>) {
+      this.#bytesRead += chunk.length;
+      yield chunk;
+    }
+  }
+}
