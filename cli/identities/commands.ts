@@ -4,17 +4,18 @@ import { withConnectionOptions } from "../connection-flags.js";
 import type { ConnectionOptions } from "../connection.js";
 import { durationOption } from "../duration.js";
 import { CommandError, type CommandContext } from "../command-context.js";
-import { credentialLines, list, readDocument, type Kind } from "./holders.js";
-import { textOf } from "../../client/dynamodb/iam.js";
+import {
+  deleteRole,
+  deleteUser,
+  REVOCATION_MARGIN_MS,
+  revokeSessions,
+  type HolderKind,
+} from "../../client/dynamodb/identities.js";
+import { list, readDocument } from "./holders.js";
+import { credentialLines, textOf } from "../../client/dynamodb/iam.js";
 import { IamClient } from "./iam-client.js";
-import { assumeRole, createRole, deleteRole, revokeSessions, showRole } from "./roles.js";
-import { deleteUser, showUser } from "./users.js";
-
-/**
- * By default, sessions issued up to this long after a revocation are revoked too, to allow for clock skew. The AWS
- * console uses the same margin.
- */
-const REVOCATION_MARGIN_MS = 30_000;
+import { assumeRole, createRole, showRole } from "./roles.js";
+import { showUser } from "./users.js";
 
 /** Adds a subcommand. `run` receives the arguments followed by the options, and returns the text to print. */
 type Add = <Arguments extends unknown[]>(
@@ -96,8 +97,11 @@ function addRoleCommands(add: Add, context: CommandContext): void {
   add(
     "revoke-sessions <name>",
     "deny everything to the sessions issued so far",
-    (iam, name: string, { margin }: { margin: number }) =>
-      revokeSessions(iam, name, context.clock.wallMs() + margin),
+    async (iam, name: string, { margin }: { margin: number }) => {
+      const before = new Date(context.clock.wallMs() + margin);
+      await revokeSessions(iam, name, before);
+      return `revoked the sessions of ${name} issued before ${before.toISOString()}\n`;
+    },
   ).addOption(
     durationOption("--margin", "also revoke sessions issued up to this much later, to allow for clock skew", {
       defaultMs: REVOCATION_MARGIN_MS,
@@ -107,8 +111,8 @@ function addRoleCommands(add: Add, context: CommandContext): void {
 
 function addCommonCommands(
   add: Add,
-  kind: Kind,
-  remove: (iam: IamClient, name: string) => Promise<string>,
+  kind: HolderKind,
+  remove: (iam: IamClient, name: string) => Promise<void>,
   { confirm }: CommandContext,
 ): void {
   const noun = kind.toLowerCase();
@@ -117,8 +121,10 @@ function addCommonCommands(
     "delete <name>",
     `delete a ${noun} with its credentials and inline policies`,
     async (iam, name: string, { yes }: { yes?: true }) => {
-      if (yes === true || (await confirm(`Delete the ${noun} ${name}?`))) return await remove(iam, name);
-      throw new CommandError("nothing was deleted");
+      if (yes !== true && !(await confirm(`Delete the ${noun} ${name}?`)))
+        throw new CommandError("nothing was deleted");
+      await remove(iam, name);
+      return `deleted ${name}\n`;
     },
   ).option("--yes", "delete without asking");
   add(

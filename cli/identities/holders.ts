@@ -5,17 +5,16 @@ import { readFile } from "node:fs/promises";
 import { table } from "../format.js";
 import { CommandError } from "../command-context.js";
 import { textOf } from "../../client/dynamodb/iam.js";
+import { documentOf, type HolderKind } from "../../client/dynamodb/identities.js";
 import type { IamClient } from "./iam-client.js";
 
-export type Kind = "User" | "Role";
-
-export async function list(iam: IamClient, kind: Kind): Promise<string> {
+export async function list(iam: IamClient, kind: HolderKind): Promise<string> {
   const members = await iam.list(`List${kind}s`);
   const rows = members.map((xml) => [`${kind}Name`, "Arn", "CreateDate"].map((name) => textOf(xml, name)));
   return table([["NAME", "ARN", "CREATED"], ...rows]);
 }
 
-export async function showPolicies(iam: IamClient, kind: Kind, name: string): Promise<string> {
+export async function showPolicies(iam: IamClient, kind: HolderKind, name: string): Promise<string> {
   const holder = { [`${kind}Name`]: name };
   let text = "";
   for (const xml of await iam.list(`ListAttached${kind}Policies`, holder))
@@ -27,39 +26,8 @@ export async function showPolicies(iam: IamClient, kind: Kind, name: string): Pr
   return text;
 }
 
-/** Deletes a user or role and its policies. The inline policy named `last` is deleted after the others. */
-export async function deleteWithPolicies(
-  iam: IamClient,
-  kind: Kind,
-  name: string,
-  last?: string,
-): Promise<string> {
-  const holder = { [`${kind}Name`]: name };
-  for (const xml of await iam.list(`ListAttached${kind}Policies`, holder))
-    await iam.call(`Detach${kind}Policy`, { ...holder, PolicyArn: textOf(xml, "PolicyArn") });
-  const names = await iam.list(`List${kind}Policies`, holder);
-  names.sort((a, b) => Number(a === last) - Number(b === last));
-  for (const PolicyName of names) await iam.call(`Delete${kind}Policy`, { ...holder, PolicyName });
-  await iam.call(`Delete${kind}`, holder);
-  return `deleted ${name}\n`;
-}
-
-export function documentOf(xml: string, element: string): string {
-  return decodeURIComponent(textOf(xml, element)).trim();
-}
-
 export async function readDocument(file: string): Promise<string> {
   return await readFile(file, "utf8").catch((error: Error) => {
     throw new CommandError(error.message);
   });
-}
-
-/** Formats the credentials in a response as shell `export` lines. */
-export function credentialLines(xml: string): string {
-  const token = textOf(xml, "SessionToken");
-  return (
-    `export AWS_ACCESS_KEY_ID=${textOf(xml, "AccessKeyId")}\n` +
-    `export AWS_SECRET_ACCESS_KEY=${textOf(xml, "SecretAccessKey")}\n` +
-    (token === "" ? "unset AWS_SESSION_TOKEN\n" : `export AWS_SESSION_TOKEN=${token}\n`)
-  );
 }

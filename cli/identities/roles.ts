@@ -1,12 +1,9 @@
 /** The `covey role` subcommands. They return the text to print, or reject with CommandError. */
 import { CommandError } from "../command-context.js";
-import { credentialLines, deleteWithPolicies, documentOf, readDocument, showPolicies } from "./holders.js";
-import { textOf } from "../../client/dynamodb/iam.js";
+import { readDocument, showPolicies } from "./holders.js";
+import { credentialLines, textOf } from "../../client/dynamodb/iam.js";
+import { documentOf, trustPolicyFor } from "../../client/dynamodb/identities.js";
 import type { IamClient } from "./iam-client.js";
-
-/** Name of the inline policy that revokes sessions. The AWS console uses the same name. */
-const REVOCATION_POLICY = "AWSRevokeOlderSessions";
-const DENY_ALL = { Effect: "Deny", Action: "*", Resource: "*" };
 
 export interface CreateOptions {
   readonly trust?: readonly string[];
@@ -53,36 +50,9 @@ export async function assumeRole(iam: IamClient, role: string, options: AssumeOp
   return credentialLines(await iam.call("AssumeRole", parameters, "sts"));
 }
 
-/** Revokes the sessions issued before `beforeMs`, which is Unix time. */
-export async function revokeSessions(iam: IamClient, role: string, beforeMs: number): Promise<string> {
-  const before = new Date(beforeMs).toISOString();
-  await putRevocation(iam, role, {
-    ...DENY_ALL,
-    Condition: { DateLessThan: { "aws:TokenIssueTime": before } },
-  });
-  return `revoked the sessions of ${role} issued before ${before}\n`;
-}
-
-/**
- * Deletes a role and its policies. Its sessions are revoked first, because they would otherwise gain access as Deny
- * policies are removed.
- */
-export async function deleteRole(iam: IamClient, role: string): Promise<string> {
-  await putRevocation(iam, role, DENY_ALL);
-  return await deleteWithPolicies(iam, "Role", role, REVOCATION_POLICY);
-}
-
 /** Returns the caller's account id. Uses GetCallerIdentity because, unlike GetRole, it requires no permission. */
 async function accountIdOf(iam: IamClient): Promise<string> {
   return textOf(await iam.call("GetCallerIdentity", {}, "sts"), "Account");
-}
-
-async function putRevocation(iam: IamClient, RoleName: string, statement: object): Promise<void> {
-  await iam.call("PutRolePolicy", {
-    RoleName,
-    PolicyName: REVOCATION_POLICY,
-    PolicyDocument: policyOf(statement),
-  });
 }
 
 async function trustPolicyOf(iam: IamClient, { trust, trustPolicy }: CreateOptions): Promise<string> {
@@ -90,11 +60,7 @@ async function trustPolicyOf(iam: IamClient, { trust, trustPolicy }: CreateOptio
     throw new CommandError("give either --trust or --trust-policy");
   if (trustPolicy !== undefined) return await readDocument(trustPolicy);
   const users = await Promise.all(trust!.map((UserName) => iam.call("GetUser", { UserName })));
-  return policyOf({
-    Effect: "Allow",
-    Principal: { AWS: users.map((xml) => textOf(xml, "Arn")) },
-    Action: "sts:AssumeRole",
-  });
+  return trustPolicyFor(users.map((xml) => textOf(xml, "Arn")));
 }
 
 function tagParameters(tag: string, index: number): [name: string, value: string][] {
@@ -104,10 +70,6 @@ function tagParameters(tag: string, index: number): [name: string, value: string
     [`Tags.member.${index + 1}.Key`, tag.slice(0, at)],
     [`Tags.member.${index + 1}.Value`, tag.slice(at + 1)],
   ];
-}
-
-function policyOf(statement: object): string {
-  return JSON.stringify({ Version: "2012-10-17", Statement: [statement] });
 }
 
 function seconds(ms: number | undefined): string | undefined {

@@ -62,3 +62,13 @@ export function textOf(xml: string, name: string): string {
 export function contentsOf(xml: string, name: string): string[] {
   return Array.from(xml.matchAll(new RegExp(`<${name}>(.*?)</${name}>`, "gs")), (match) => match[1]!);
 }
+
+/** Formats the credentials in a response as shell `export` lines. */
+export function credentialLines(xml: string): string {
+  const token = textOf(xml, "SessionToken");
+  return (
+    `export AWS_ACCESS_KEY_ID=${textOf(xml, "AccessKeyId")}\n` +
+    `export AWS_SECRET_ACCESS_KEY=${textOf(xml, "SecretAccessKey")}\n` +
+    (token === "" ? "unset AWS_SESSION_TOKEN\n" : `export AWS_SESSION_TOKEN=${token}\n`)
+  );
+}

@@ -1,5 +1,13 @@
 /** The pages, in the order of the navigation. Each is loaded when it is first opened. */
-import { FlameIcon, IssueDraftIcon, MeterIcon, type Icon } from "@primer/octicons-react";
+import {
+  CreditCardIcon,
+  FlameIcon,
+  IssueDraftIcon,
+  KeyIcon,
+  MeterIcon,
+  TableIcon,
+  type Icon,
+} from "@primer/octicons-react";
 import { lazy, type ComponentType } from "react";
 
 export const SECTIONS = ["Cluster", "Data", "Account"] as const;
@@ -17,8 +25,11 @@ export const PAGES: Readonly<Record<(typeof SECTIONS)[number], readonly PageEntr
     page("/ring", "Ring", IssueDraftIcon, () => import("../pages/ring/page.js")),
     page("/hot-spots", "Hot spots", FlameIcon, () => import("../pages/hot-spots/page.js")),
   ],
-  Data: [],
-  Account: [],
+  Data: [page("/tables", "Tables", TableIcon, () => import("../pages/tables/page.js"))],
+  Account: [
+    page("/access", "Access", KeyIcon, () => import("../pages/access/page.js")),
+    page("/cost", "Cost", CreditCardIcon, () => import("../pages/cost/page.js")),
+  ],
 };
 
 function page(

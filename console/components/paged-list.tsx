@@ -1,0 +1,76 @@
+import { Group, Pagination, Table, Text, TextInput } from "@mantine/core";
+import { SearchIcon } from "@primer/octicons-react";
+import type { ReactNode } from "react";
+import { useAddress } from "../api/address.js";
+import { formatCount } from "./format.js";
+import { Scrollable } from "./page.js";
+
+const ROWS_PER_PAGE = 25;
+
+interface Props<Row> {
+  /** In the plural, such as "tables". */
+  readonly noun: string;
+  readonly rows: readonly Row[];
+  readonly nameOf: (row: Row) => string;
+  /** The `Table.Th` elements. */
+  readonly head: ReactNode;
+  /** Returns a `Table.Tr` with a key. It is called only for the rows on the current page. */
+  readonly children: (row: Row) => ReactNode;
+}
+
+/** A table of any length, with a filter by name. The filter and the page number are in the address. */
+export function PagedList<Row>({ noun, rows, nameOf, head, children }: Props<Row>) {
+  const { parameters, setParameters } = useAddress();
+  const filter = parameters.filter ?? "";
+  const matching = rows.filter((row) => nameOf(row).toLowerCase().includes(filter.toLowerCase()));
+  const pages = Math.ceil(matching.length / ROWS_PER_PAGE);
+  const page = Math.max(1, Math.min(pages, parseInt(parameters.page ?? "", 10) || 1));
+  const start = (page - 1) * ROWS_PER_PAGE;
+  const shown = matching.slice(start, start + ROWS_PER_PAGE);
+  return (
+    <>
+      {(rows.length > 10 || filter !== "") && (
+        <TextInput
+          type="search"
+          aria-label={`Filter ${noun}`}
+          placeholder={`Filter ${noun}`}
+          leftSection={<SearchIcon />}
+          maw={280}
+          mb="xs"
+          value={filter}
+          onChange={({ currentTarget }) =>
+            setParameters({ filter: currentTarget.value, page: undefined }, { replace: true })
+          }
+        />
+      )}
+      <Scrollable label={`List of ${noun}`}>
+        <Table style={{ whiteSpace: "nowrap" }}>
+          <Table.Thead>
+            <Table.Tr>{head}</Table.Tr>
+          </Table.Thead>
+          <Table.Tbody>{shown.map((row) => children(row))}</Table.Tbody>
+        </Table>
+      </Scrollable>
+      {shown.length === 0 && (
+        <Text c="dimmed" ta="center" py="lg">
+          No {noun} match this filter.
+        </Text>
+      )}
+      {pages > 1 && (
+        <Group justify="space-between" mt="sm">
+          <Text size="xs" c="dimmed">
+            {formatCount(start + 1)} to {formatCount(start + shown.length)} of {formatCount(matching.length)}{" "}
+            {noun}
+          </Text>
+          <Pagination
+            size="sm"
+            total={pages}
+            value={page}
+            onChange={(next) => setParameters({ page: String(next) })}
+            getControlProps={(control) => ({ "aria-label": `Go to the ${control} page` })}
+          />
+        </Group>
+      )}
+    </>
+  );
+}

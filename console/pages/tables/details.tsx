@@ -1,0 +1,107 @@
+import { Anchor, Button, Card, Group, SimpleGrid, Stack, Text } from "@mantine/core";
+import { TableIcon } from "@primer/octicons-react";
+import type { ReactNode } from "react";
+import type { TableDescription } from "../../../client/dynamodb/api.js";
+import { addressOf } from "../../api/address.js";
+import { codeOf } from "../../api/errors.js";
+import { useTable } from "../../api/tables.js";
+import { formatBytes, formatCount } from "../../components/format.js";
+import { Page, Scrollable } from "../../components/page.js";
+import { Empty, Loaded } from "../../components/states.js";
+import { Deletion } from "./deletion.js";
+import { Indexes } from "./indexes.js";
+import { KeyNames, Status } from "./parts.js";
+import { Settings } from "./settings.js";
+import { Tags } from "./tags.js";
+
+export function TableDetails({ name }: { readonly name: string }) {
+  const query = useTable(name, { refetchInterval: 2_000 });
+  const isMissing = codeOf(query.error) === "ResourceNotFoundException";
+  const link = (path: string, label: string, variant = "default") => (
+    <Button component="a" variant={variant} href={addressOf(path, { table: name })}>
+      {label}
+    </Button>
+  );
+  const actions = query.data && !isMissing && (
+    <>
+      {query.data.StreamSpecification?.StreamEnabled && link("/stream", "Watch stream")}
+      {link("/items", "Browse items", "filled")}
+    </>
+  );
+  const title = (
+    <>
+      <Anchor href={addressOf("/tables")} c="dimmed" fw={500}>
+        Tables
+      </Anchor>
+      <Text span inherit c="dimmed" fw={400}>
+        {" / "}
+      </Text>
+      {name}
+    </>
+  );
+  return (
+    <Page title={title} actions={actions}>
+      {isMissing ? (
+        <Card>
+          <Empty icon={TableIcon} title="There is no such table">
+            It may have been deleted. <Anchor href={addressOf("/tables")}>See all tables</Anchor>.
+          </Empty>
+        </Card>
+      ) : (
+        <Loaded query={query}>
+          {(table) => (
+            // A dialog must not stay open for a new table of the same name.
+            <Stack key={table.TableId}>
+              <Summary table={table} />
+              <Indexes table={table} />
+              <SimpleGrid cols={{ base: 1, md: 2 }}>
+                <Settings table={table} />
+                <Tags arn={table.TableArn!} />
+              </SimpleGrid>
+              <Deletion table={table} />
+            </Stack>
+          )}
+        </Loaded>
+      )}
+    </Page>
+  );
+}
+
+function Summary({ table }: { readonly table: TableDescription }) {
+  const created = new Date(table.CreationDateTime! * 1000);
+  return (
+    <Card component="section" aria-label="Summary">
+      <Group gap="md" align="flex-start" style={{ columnGap: 40 }}>
+        <Fact label="Status">
+          <Status status={table.TableStatus} />
+        </Fact>
+        <Fact label="Items (estimate)">{formatCount(table.ItemCount ?? 0)}</Fact>
+        <Fact label="Size (estimate)">{formatBytes(table.TableSizeBytes ?? 0)}</Fact>
+        <Fact label="Key">
+          <Scrollable label="Key attributes">
+            <KeyNames table={table} />
+          </Scrollable>
+        </Fact>
+        <Fact label="Created">
+          {created.toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" })}
+        </Fact>
+      </Group>
+      <Text size="xs" c="dimmed" ff="monospace" mt="md" style={{ overflowWrap: "anywhere" }}>
+        {table.TableArn}
+      </Text>
+    </Card>
+  );
+}
+
+function Fact({ label, children }: { readonly label: string; readonly children: ReactNode }) {
+  return (
+    <Stack gap={2} maw="100%">
+      <Text size="xs" c="dimmed">
+        {label}
+      </Text>
+      <Text component="div" size="md" fw={500}>
+        {children}
+      </Text>
+    </Stack>
+  );
+}

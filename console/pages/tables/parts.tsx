@@ -1,0 +1,124 @@
+/** What the list, the details and the dialogs of the Tables page share. */
+import { Badge, Code, Group, NativeSelect, Text, TextInput } from "@mantine/core";
+import { useQueryClient } from "@tanstack/react-query";
+import type { TableDescription } from "../../../client/dynamodb/api.js";
+import { keySchemaOf, type KeyAttribute } from "../../../client/dynamodb/keys.js";
+import { STREAM_VIEWS, type StreamView } from "../../../client/dynamodb/tables.js";
+
+/** How long a dialog waits for each step of a change. */
+export const WAITING = { timeoutMs: 120_000 };
+
+export const STREAM_LABELS: Readonly<Record<StreamView, string>> = {
+  KEYS_ONLY: "Keys only",
+  NEW_IMAGE: "New image",
+  OLD_IMAGE: "Old image",
+  NEW_AND_OLD_IMAGES: "New and old images",
+};
+export const STREAM_CHOICES = STREAM_VIEWS.map((value) => ({ value, label: STREAM_LABELS[value] }));
+
+const TYPE_LABELS = { S: "String", N: "Number", B: "Binary" };
+const STATUS_COLORS: Readonly<Record<string, string>> = { ACTIVE: "teal", DELETING: "red" };
+
+/** A key as it is being typed. A sort key without a name means that there is none. */
+export type KeyDraft = readonly [partition: KeyAttribute, sort: KeyAttribute];
+export const NO_KEY: KeyDraft = [
+  { name: "", type: "S" },
+  { name: "", type: "S" },
+];
+
+export function keyOfDraft([partition, sort]: KeyDraft): KeyAttribute[] {
+  return sort.name === "" ? [partition] : [partition, sort];
+}
+
+/** Returns a function that awaits a change, and then reads the tables again, also if the change failed halfway. */
+export function useRefreshing(): <T>(change: Promise<T>) => Promise<T> {
+  const queries = useQueryClient();
+  return (change) => change.finally(() => queries.invalidateQueries({ queryKey: ["tables"] }));
+}
+
+export function Status({ status = "" }: { readonly status?: string }) {
+  return (
+    <Badge color={STATUS_COLORS[status] ?? "blue"} miw="max-content">
+      {status.charAt(0) + status.slice(1).toLowerCase()}
+    </Badge>
+  );
+}
+
+export function KeyNames({ table, index }: { readonly table: TableDescription; readonly index?: string }) {
+  return (
+    <Group gap="xs" wrap="nowrap">
+      {keySchemaOf(table, index).attributes.map(({ name, type }) => (
+        <span key={name}>
+          <Code>{name}</Code>{" "}
+          <Text span size="xs" c="dimmed">
+            {TYPE_LABELS[type]}
+          </Text>
+        </span>
+      ))}
+    </Group>
+  );
+}
+
+interface KeyFieldsProps {
+  readonly value: KeyDraft;
+  readonly onChange: (key: KeyDraft) => void;
+  /** A local index has the table's partition key, and needs a sort key. */
+  readonly isLocal?: boolean;
+}
+
+export function KeyFields({ value, onChange, isLocal = false }: KeyFieldsProps) {
+  const field = (position: 0 | 1, label: string) => {
+    const set = (change: Partial<KeyAttribute>): void =>
+      onChange(
+        position === 0 ? [{ ...value[0], ...change }, value[1]] : [value[0], { ...value[1], ...change }],
+      );
+    const isRequired = position === 0 || isLocal;
+    return (
+      <Group gap="xs" align="flex-end" wrap="nowrap">
+        <TextInput
+          flex={1}
+          label={label}
+          required={isRequired}
+          placeholder={isRequired ? undefined : "Optional"}
+          spellCheck={false}
+          value={value[position].name}
+          onChange={({ currentTarget }) => set({ name: currentTarget.value })}
+        />
+        <NativeSelect
+          aria-label={`Type of the ${label.toLowerCase()}`}
+          data={Object.entries(TYPE_LABELS).map(([value, label]) => ({ value, label }))}
+          value={value[position].type}
+          onChange={({ currentTarget }) => set({ type: currentTarget.value as KeyAttribute["type"] })}
+        />
+      </Group>
+    );
+  };
+  return (
+    <>
+      {!isLocal && field(0, "Partition key")}
+      {field(1, "Sort key")}
+    </>
+  );
+}
+
+export function NameField(props: {
+  readonly label: string;
+  readonly value: string;
+  readonly onChange: (name: string) => void;
+}) {
+  const isValid = /^[\w.-]*$/.test(props.value);
+  return (
+    <TextInput
+      label={props.label}
+      required
+      minLength={3}
+      maxLength={255}
+      autoComplete="off"
+      spellCheck={false}
+      data-autofocus
+      error={isValid ? undefined : "Use only letters, digits, dots, dashes and underscores."}
+      value={props.value}
+      onChange={({ currentTarget }) => props.onChange(currentTarget.value)}
+    />
+  );
+}
