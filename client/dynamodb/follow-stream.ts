@@ -16,6 +16,8 @@ export interface FollowOptions {
   readonly fromStart?: boolean | undefined;
   /** The longest pause between two rounds, each of which sends one request per shard. Default: 1,000. */
   readonly pauseMsMax?: number | undefined;
+  /** Makes the shortest pause grow with the number of shards, which limits the rate of requests. Default: 0. */
+  readonly pauseMsPerShard?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called once. No change made after this call is missed. */
   readonly onReady?: (() => void) | undefined;
@@ -68,7 +70,7 @@ class Follower {
   }
 
   async *records(): AsyncGenerator<StreamRecord[], void> {
-    const { fromStart, pauseMsMax = 1_000, signal, onReady } = this.#options;
+    const { fromStart, pauseMsMax = 1_000, pauseMsPerShard = 0, signal, onReady } = this.#options;
     await this.#list(!fromStart);
     if (!fromStart)
       for (const group of this.#readable())
@@ -89,7 +91,7 @@ class Follower {
         if (pages.some((page) => page.length > 0)) yield pages.flat();
       }
       pauseMs = Math.min(most > 0 ? PAUSE_MS_MIN : 2 * pauseMs, pauseMsMax);
-      if (most < BEHIND_RECORDS) await sleep(pauseMs, signal);
+      if (most < BEHIND_RECORDS) await sleep(Math.max(pauseMs, pauseMsPerShard * this.#shards.size), signal);
       // A shard that closes is followed by new ones, unless the stream was turned off.
       const hasClosed = groups.length === 0 || groups.flat().some(({ isDone }) => isDone);
       if (hasClosed || performance.now() - this.#listedAtMs >= LIST_INTERVAL_MS) await this.#list(false);

@@ -103,7 +103,8 @@ function sortExpression({ operator }: SortCondition): string {
   return operator === "begins_with" ? "begins_with(#s, :s0)" : `#s ${operator} :s0`;
 }
 
-function parseValue(schema: KeySchema, position: number, text: string): AttributeValue {
+/** Parses the value of one key attribute. Throws InputError, which names the key. */
+export function parseValue(schema: KeySchema, position: number, text: string): AttributeValue {
   const { name, type } = schema.attributes[position]!;
   if (type === "S") return { S: text };
   if (type === "N" && isNumber(text)) return { N: text };

@@ -1,11 +1,14 @@
 /** The pages, in the order of the navigation. Each is loaded when it is first opened. */
 import {
+  BroadcastIcon,
   CreditCardIcon,
   FlameIcon,
   IssueDraftIcon,
   KeyIcon,
   MeterIcon,
+  RowsIcon,
   TableIcon,
+  TerminalIcon,
   type Icon,
 } from "@primer/octicons-react";
 import { lazy, type ComponentType } from "react";
@@ -25,7 +28,12 @@ export const PAGES: Readonly<Record<(typeof SECTIONS)[number], readonly PageEntr
     page("/ring", "Ring", IssueDraftIcon, () => import("../pages/ring/page.js")),
     page("/hot-spots", "Hot spots", FlameIcon, () => import("../pages/hot-spots/page.js")),
   ],
-  Data: [page("/tables", "Tables", TableIcon, () => import("../pages/tables/page.js"))],
+  Data: [
+    page("/tables", "Tables", TableIcon, () => import("../pages/tables/page.js")),
+    page("/items", "Items", RowsIcon, () => import("../pages/items/page.js")),
+    page("/partiql", "PartiQL", TerminalIcon, () => import("../pages/partiql/page.js")),
+    page("/stream", "Stream", BroadcastIcon, () => import("../pages/stream/page.js")),
+  ],
   Account: [
     page("/access", "Access", KeyIcon, () => import("../pages/access/page.js")),
     page("/cost", "Cost", CreditCardIcon, () => import("../pages/cost/page.js")),

@@ -1,0 +1,105 @@
+/** What keeps the data pages from reading or holding too much. */
+import { describe, expect, it } from "vitest";
+import type { Item, StreamRecord } from "../../client/dynamodb/api.js";
+import { exportFile } from "../../console/components/items/export-file.js";
+import {
+  FIRST_PAGE,
+  readPage,
+  type Cursor,
+  type Source,
+} from "../../console/components/items/result-pages.js";
+import { CHANGES_KEPT, matching, withRecords } from "../../console/pages/stream/changes.js";
+
+const { signal } = new AbortController();
+const range = (start: number, end: number): number[] =>
+  Array.from({ length: end - start }, (_, i) => start + i);
+
+/** The numbers below `size` that `step` divides. One request reads at most 1,000. */
+function multiples(size: number, step: number): Source<number> {
+  return (start = 0, limit = Infinity) => {
+    const end = Math.min(size, start + Math.min(limit, 1_000));
+    const items = range(start, end)
+      .filter((n) => n % step === 0)
+      .map((n) => ({ n: { N: String(n) } }));
+    return Promise.resolve({
+      items,
+      next: end < size ? end : undefined,
+      readCount: end - start,
+      capacityUnits: 1,
+    });
+  };
+}
+
+describe("pages", () => {
+  it.each([1, 3, 700])("have every %ith item once, and count every read once", async (step) => {
+    const [numbers, source] = [[] as number[], multiples(5_001, step)];
+    let readCount = 0;
+    for (let cursor: Cursor<number> | undefined = FIRST_PAGE; cursor;) {
+      const page: Awaited<ReturnType<typeof readPage<number>>> = await readPage(source, cursor, signal);
+      expect(page.items.length).toBeLessThanOrEqual(50);
+      numbers.push(...page.items.map(({ n }) => Number(n!.N)));
+      readCount += page.readCount ?? 0;
+      cursor = page.next;
+    }
+    expect([numbers, readCount]).toEqual([range(0, 5_001).filter((n) => n % step === 0), 5_001]);
+  });
+
+  it("read no more than they show, and stop early if a filter matches little", async () => {
+    expect(await readPage(multiples(1e6, 1), FIRST_PAGE, signal)).toMatchObject({ readCount: 50 });
+    expect(await readPage(multiples(1e6, 1e5), FIRST_PAGE, signal)).toMatchObject({
+      readCount: 3_550,
+      next: { token: 3_550 },
+    });
+  });
+});
+
+describe("an export", () => {
+  const batches: Item[][] = [[{ id: { S: "=1+1" } }], [{ id: { S: "b" }, added: { N: "-2" } }]];
+  const options = { format: "csv", keyNames: ["id"], onProgress: () => undefined } as const;
+
+  it("has the columns of all items, and neutralizes formulas only when asked", async () => {
+    expect((await exportFile(batches, options)).join("")).toBe("id,added\n=1+1,\nb,-2\n");
+    expect((await exportFile(batches, { ...options, escapeFormulas: true })).join("")).toBe(
+      "id,added\n'=1+1,\nb,-2\n",
+    );
+  });
+
+  it("stops reading at its limit", async () => {
+    function* endless(): Generator<Item[]> {
+      for (;;) yield [{ id: { S: "x".repeat(1_000) } }];
+    }
+    await expect(exportFile(endless(), { ...options, megabytesMax: 1 })).rejects.toThrow("use covey export");
+  });
+});
+
+describe("the changes of a stream", () => {
+  const record = (n: number, SizeBytes = 10): StreamRecord => ({
+    eventID: String(n),
+    eventName: n % 2 === 0 ? "INSERT" : "REMOVE",
+    dynamodb: { ApproximateCreationDateTime: n >> 2, Keys: { id: { S: `Item "${n}"` } }, SizeBytes },
+  });
+  const none = { event: undefined, text: undefined };
+  const idsOf = (changes: StreamRecord[]): number[] => changes.map(({ eventID }) => Number(eventID));
+
+  it("are the latest, and the latest that match", () => {
+    const filter = { event: "REMOVE", text: 'item "7"' };
+    const changes = range(0, 500).reduce<StreamRecord[]>(
+      (kept, n) => withRecords(kept, [record(n)], filter),
+      [],
+    );
+    expect(idsOf(changes)).toEqual([...range(500 - CHANGES_KEPT, 500).reverse(), 7]);
+    expect(matching(changes, { ...filter, event: "INSERT" })).toEqual([]);
+  });
+
+  it("are fewer if they are large", () => {
+    expect(
+      idsOf(
+        withRecords(
+          [],
+          range(0, 50).map((n) => record(n, 4 << 20)),
+          none,
+        ),
+      ),
+    ).toEqual([49, 48, 47, 46]);
+  });
+});

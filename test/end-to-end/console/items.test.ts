@@ -1,0 +1,209 @@
+/** Goal: the Items page changes no value, loses no edit, and copes with large tables and items. */
+import { gzipSync } from "node:zlib";
+import { BatchWriteItemCommand } from "@aws-sdk/client-dynamodb";
+import type { Page } from "playwright-core";
+import { describe, expect, it } from "vitest";
+import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { IS_LONG } from "../../harness/mode.js";
+import { needs } from "../../harness/requirements.js";
+import { button, exported, gridOf, switchTo, tableWith } from "./data.js";
+import { expectAccessible, saveScreenshots, useConsole } from "./harness.js";
+
+const DIGITS = "12345678901234567890123456789012345678";
+const LARGE_TABLE_ITEMS = IS_LONG ? 1_000_000 : 500;
+
+async function importFile(page: Page, name: string, buffer: Buffer): Promise<void> {
+  await button(page, "Import").click();
+  await page
+    .locator("input[type=file]")
+    .setInputFiles({ name, mimeType: "application/octet-stream", buffer });
+  await button(page.getByRole("dialog"), "Import").click();
+}
+
+describe("the Items page", needs("chromium"), () => {
+  const covey = useConsole("dev");
+
+  it("keeps every value through import, the grid, all editors, a copy and export", async () => {
+    const page = await covey.open("/items");
+    await page.getByText("There are no tables yet").waitFor();
+    await tableWith(covey, ["exact", "id:N"]);
+    await page.reload();
+    await page.getByRole("link", { name: "exact" }).click();
+    await page.getByText("This table has no items").waitFor();
+    await saveScreenshots(page, "items-empty");
+
+    const item = {
+      id: { N: DIGITS },
+      ["__proto__"]: { NS: ["1", DIGITS] },
+      bytes: { B: "AP8=" },
+      constructor: { M: { list: { L: [{ BS: ["AA=="] }, { S: "a\r\nb" }] } } },
+      step: { N: "0" },
+    };
+    await importFile(
+      page,
+      "items.json.gz",
+      gzipSync(`{oops\n${JSON.stringify({ Item: item })}\n{"id": "text"}\n`),
+    );
+    await page.getByText("Done. Imported 1 item, rejected 2 lines.").waitFor();
+    await page
+      .getByRole("row", { name: '3 id must be a number; the key of table "exact" is id:N' })
+      .waitFor();
+    await expectAccessible(page);
+    await saveScreenshots(page, "items-import");
+    await button(page, "Done").click();
+    await expect
+      .poll(() => gridOf(page))
+      .toEqual([
+        "id | __proto__ | bytes | constructor | step",
+        expect.stringMatching(
+          `^${DIGITS} \\| \\[1, ${DIGITS}\\]\\s*Number set \\| AP8=\\s*Binary \\| .* \\| 0$`,
+        ),
+      ]);
+
+    const json = page.getByRole("textbox", { name: "Item as JSON" });
+    const rewrite = async (from: string, to: string): Promise<void> => {
+      await json.waitFor();
+      await json.fill((await json.innerText()).replace(from, to));
+    };
+    const edits = [
+      () => page.getByLabel("Value of step").fill("1"),
+      () => switchTo(page, "Plain JSON").then(() => rewrite('"step": 1', '"step": 2')),
+      () => switchTo(page, "DynamoDB JSON").then(() => rewrite('"N": "2"', '"N": "3"')),
+    ];
+    for (const [i, edit] of edits.entries()) {
+      await button(page, `Open ${DIGITS}`).click();
+      await edit();
+      if (i === 1) await expectAccessible(page).then(() => saveScreenshots(page, "item-json"));
+      await button(page, "Save").click();
+      await expect.poll(async () => (await gridOf(page))[1]).toMatch(new RegExp(` ${i + 1}$`));
+    }
+
+    await button(page, `Open ${DIGITS}`).click();
+    await switchTo(page, "Plain JSON");
+    await rewrite(`"id": ${DIGITS}`, '"id": 7');
+    await button(page, "Save").click();
+    await button(page, "Continue as a copy").click();
+    await button(page, "Create").click();
+    await page.getByText("2 items returned").waitFor();
+    const lines = (await exported(page, "DynamoDB JSON")).trim().split("\n");
+    const items = lines.map((line) => (JSON.parse(line) as { Item: typeof item }).Item);
+    // As entries, because the matcher gives "constructor" a meaning.
+    const entriesOf = (one: object) => Object.entries(one).sort(([a], [b]) => a.localeCompare(b));
+    expect(items.sort((a, b) => a.id.N.localeCompare(b.id.N)).map(entriesOf)).toEqual(
+      [DIGITS, "7"].map((N) => entriesOf({ ...item, id: { N }, step: { N: "3" } })),
+    );
+  });
+
+  it("creates and deletes items, and loses no edit by accident", async () => {
+    const documents = await tableWith(
+      covey,
+      ["notes", "id:S"],
+      [{ id: "a" }, { id: "b" }, { id: "c", text: "old" }],
+    );
+    const stored = async () => (await documents.scan({ TableName: "notes", ConsistentRead: true })).Items;
+    const page = await covey.open("/items?table=notes&item=c");
+    await page.getByLabel("Value of text").fill("mine");
+    await page.keyboard.press("Escape");
+    await button(page.getByRole("dialog", { name: "Discard your changes?" }), "Cancel").click();
+    await documents.delete({ TableName: "notes", Key: { id: "c" } });
+    await button(page, "Save").click();
+    await page.getByText("Someone deleted this item after you opened it").waitFor();
+    await button(page, "Create again").click();
+    await page.getByRole("cell", { name: "mine" }).waitFor();
+
+    await button(page, "Create item").click();
+    await page.getByLabel("Value of id").fill("c");
+    await button(page, "Create").click();
+    await page.getByText("An item with this key already exists").waitFor();
+    await page.getByLabel("Value of id").fill("d");
+    await button(page, "Add attribute").click();
+    await page.keyboard.type("done");
+    await page.getByLabel("Type of done").selectOption("BOOL");
+    await button(page, "Create").click();
+    await page.getByText("4 items returned").waitFor();
+
+    await page.getByLabel("Select all on this page").check();
+    await page.getByLabel("Select c", { exact: true }).uncheck();
+    await page.getByLabel("Select d", { exact: true }).uncheck();
+    await button(page, "Delete 2").click();
+    await button(page.getByRole("dialog", { name: "Delete 2 items?" }), "Delete").click();
+    await page.getByRole("dialog").waitFor({ state: "hidden" });
+    expect(new Set(await stored())).toEqual(
+      new Set([
+        { id: "c", text: "mine" },
+        { id: "d", done: true },
+      ]),
+    );
+    expect(await gridOf(page)).toHaveLength(3);
+  });
+
+  it("says so if the response to a save is lost, and does not apply it twice", async () => {
+    await tableWith(covey, ["lost", "id:S"], [{ id: "a", text: "old" }]);
+    const page = await covey.open("/items?table=lost&item=a");
+    await page.getByLabel("Value of text").fill("new");
+    let updates = 0;
+    await page.route("**/", async (route) => {
+      if (!route.request().headers()["x-amz-target"]?.endsWith("UpdateItem")) return await route.continue();
+      updates++;
+      await route.fetch();
+      await route.abort();
+    });
+    await button(page, "Save").click();
+    await page.getByText("The change may or may not have been applied").waitFor();
+    await button(page, "Save").click();
+    await page.getByRole("dialog").waitFor({ state: "hidden" });
+    expect(updates).toBe(1);
+  });
+
+  it("opens and edits an item of 400 KB with 1,000 attributes", async () => {
+    const wide = Object.fromEntries(Array.from({ length: 1_000 }, (_, i) => [`a${i}`, "x".repeat(400)]));
+    const documents = await tableWith(covey, ["wide", "id:S"], [{ id: "a", ...wide }]);
+    const page = await covey.open("/items?table=wide");
+    await page.getByText("The grid leaves out 971 more attributes").waitFor();
+    await button(page, "Open a").click();
+    await switchTo(page, "Plain JSON");
+    await page.getByRole("textbox", { name: "Item as JSON" }).waitFor();
+    await switchTo(page, "Form");
+    await page.getByLabel("Find an attribute").fill("a999");
+    await page.getByLabel("Value of a999").fill("changed");
+    await button(page, "Save").click();
+    await page.getByRole("dialog").waitFor({ state: "hidden" });
+    expect((await documents.get({ TableName: "wide", Key: { id: "a" } })).Item).toEqual({
+      id: "a",
+      ...wide,
+      a999: "changed",
+    });
+  });
+
+  it(`pages through a table of ${LARGE_TABLE_ITEMS} items, and reads only what it shows`, async () => {
+    await tableWith(covey, ["large", "id:N"]);
+    const starts = Array.from({ length: LARGE_TABLE_ITEMS / 25 }, (_, i) => 25 * i);
+    await forEachBounded(starts, 8, async (start) => {
+      const large = Array.from({ length: 25 }, (_, i) => ({
+        PutRequest: { Item: { id: { N: String(start + i) } } },
+      }));
+      const { UnprocessedItems } = await covey.sdk.send(
+        new BatchWriteItemCommand({ RequestItems: { large } }),
+      );
+      expect(UnprocessedItems).toEqual({});
+    });
+    const page = await covey.open("/items");
+    const counts: Promise<number>[] = [];
+    page.on("response", (response) => {
+      if (response.request().headers()["x-amz-target"]?.endsWith("Scan"))
+        counts.push(response.json().then(({ ScannedCount }: { ScannedCount: number }) => ScannedCount));
+    });
+    await page.getByRole("link", { name: "large" }).click();
+    const pages: string[][] = [];
+    for (const number of [1, 2, 3]) {
+      if (number > 1) await button(page, "Next").click();
+      await page.getByText(`Page ${number}`).waitFor();
+      pages.push((await gridOf(page)).slice(1));
+    }
+    await button(page, "Previous").click();
+    await page.getByText("Page 2").waitFor();
+    expect((await gridOf(page)).slice(1)).toEqual(pages[1]);
+    expect(new Set(pages.flat()).size).toBe(150);
+    expect(await Promise.all(counts)).toEqual([50, 50, 50]);
+  });
+});
