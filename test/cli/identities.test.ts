@@ -79,6 +79,26 @@ test("covey user manages a user from creation to deletion", async () => {
   await expect(covey("user show alice")).rejects.toThrow("The user with name alice cannot be found.");
 });
 
+test("covey user enables and deletes keys, and both kinds delete policies", async () => {
+  expect(await covey("user whoami")).toBe(`${ARN}:root\n`);
+  await covey("user create alice");
+  await covey("user put-policy alice read read.json");
+  const key = await credentials("user create-key alice");
+  await covey(`user disable-key alice ${key.AccessKeyId}`);
+  await covey(`user enable-key alice ${key.AccessKeyId}`);
+  expect(node.permissions(key)).toEqual(["Get"]);
+  await covey("user delete-policy alice read");
+  expect(node.permissions(key)).toEqual([]);
+  await covey(`user delete-key alice ${key.AccessKeyId}`);
+  expect(node.find(key)).toBeUndefined();
+
+  await covey("role create job --trust alice");
+  await covey("role put-policy job read read.json");
+  await covey("role delete-policy job read");
+  expect(await covey("role show job")).not.toContain("policy read");
+  expect(await covey("role list")).toContain(`${ARN}:role/job`);
+});
+
 test("covey user list reads all pages", async () => {
   for (let i = 0; i < 101; i++) await node.handle({ Action: "CreateUser", UserName: `u${i}`, Path: "/a&b/" });
   expect((await covey("user list")).match(/user\/a&b\//g)).toHaveLength(101);

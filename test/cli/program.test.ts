@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from "node:fs";
 import { CommanderError } from "commander";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createProgram } from "../../cli/program.js";
@@ -64,6 +65,25 @@ it("groups the commands in the help, with covey dev first", async () => {
   expect(printed).toMatch(/^Run a node:\n {2}dev /m);
   expect(printed).toMatch(/^Operate a cluster:\n {2}status /m);
   expect(printed).not.toMatch(/^Commands:|.{81}/m);
+});
+
+// Examples need a cluster, files or a shell, so several tests share the work. Each reads them from the help, and names
+// its commands in its title.
+it("has a test that runs the examples of each command that has any", async () => {
+  const folder = new URL("../end-to-end/", import.meta.url);
+  const tested = readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((file) => file.endsWith(".test.ts"))
+    .flatMap(
+      (file) =>
+        /runs every example in the help of ([^"]+)/.exec(readFileSync(new URL(file, folder), "utf8"))?.[1] ??
+        [],
+    )
+    .flatMap((names) => names.split(/, | and /));
+  const withExamples = new Set<string>();
+  for (const command of createProgram(() => Promise.reject(new Error("no node is started here"))).commands)
+    for (const path of [[command.name()], ...command.commands.map((one) => [command.name(), one.name()])])
+      if (/^Examples?:/m.test((await output(...path, "--help")).printed)) withExamples.add(command.name());
+  expect([...withExamples].sort()).toEqual(tested.sort());
 });
 
 it("marks required options in the help", () => {

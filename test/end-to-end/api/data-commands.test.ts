@@ -1,6 +1,9 @@
 /** The data commands against `covey dev`. Most run in this process; the last tests run the bundled program. */
 import { spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable, Writable } from "node:stream";
@@ -65,7 +68,7 @@ async function covey(line: string, terminal: Terminal = {}): Promise<string> {
   return chunks.join("");
 }
 
-it("runs every example in the help", async () => {
+it("runs every example in the help of table, put, get, query, scan, delete, sql and sample", async () => {
   const { program, chunks } = createProgram({});
   const printed: Record<string, string> = {};
   for (const command of program.commands.flatMap((one) => (one.commands.length > 0 ? one.commands : [one]))) {
@@ -192,9 +195,12 @@ it("reads and empties a table of several pages", async () => {
 });
 
 it("says what is wrong with an endpoint of the wrong kind", async () => {
-  await expect(covey(`table list --endpoint ${db.adminEndpoint}`)).rejects.toThrow(
-    "is not a DynamoDB endpoint",
-  );
+  const web = createServer((_, response) => response.writeHead(404).end("Not found")).listen(0, "127.0.0.1");
+  onTestFinished(() => void web.close());
+  await once(web, "listening");
+  await expect(
+    covey(`table list --endpoint 127.0.0.1:${(web.address() as AddressInfo).port}`),
+  ).rejects.toThrow("is not a DynamoDB endpoint");
   await expect(covey(`table list --endpoint ${db.endpoint.replace("http", "https")}`)).rejects.toThrow(
     "cannot start TLS",
   );

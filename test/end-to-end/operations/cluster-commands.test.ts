@@ -92,6 +92,13 @@ it("shows the members, and decommissions one, also when that one is asked", asyn
     errors: "covey: node-4 does not match exactly one member\n",
   });
   expect((await covey(0, "rebalance", "--yes")).output).toBe("0 partitions to move, 0 B to copy\n");
+  expect((await covey(0, "set-replication-factor", "3", "--yes")).output).toBe(
+    "0 partitions to move, 0 B to copy\n",
+  );
+  expect(await covey(0, "recommission", "node-3", "--yes")).toMatchObject({
+    exitCode: 1,
+    errors: expect.stringMatching(/ is active\n$/),
+  });
 });
 
 it("says in one line that a node does not respond", async () => {
