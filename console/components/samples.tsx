@@ -1,5 +1,5 @@
 /** Loads the sample tables, and runs the live load from this tab. */
-import { Button, Group, Stack, Text, type ButtonProps } from "@mantine/core";
+import { Button, Stack, type ButtonProps } from "@mantine/core";
 import { BeakerIcon, PlayIcon, SquareFillIcon } from "@primer/octicons-react";
 import { useMutation, useMutationState, useQueryClient } from "@tanstack/react-query";
 import { SAMPLES } from "../../client/dynamodb/samples/data.js";
@@ -48,6 +48,7 @@ export function LiveLoadButton({ variant = "default", size }: Props) {
       <Button
         variant={isRunning ? "light" : variant}
         size={size}
+        title="About 35 requests per second, sent from this tab to the sample tables"
         leftSection={isRunning ? <SquareFillIcon /> : <PlayIcon />}
         onClick={() =>
           isRunning ? (latest.variables as AbortController).abort() : start(new AbortController())
@@ -70,22 +71,6 @@ export function useIsLoadingSamples(): boolean {
 export function LiveLoadOffer(props: Props) {
   const names = useAdmin("tables", undefined).data?.tables.map(({ name }) => name);
   return SAMPLES.every(({ name }) => names?.includes(name)) && <LiveLoadButton {...props} />;
-}
-
-/** Both buttons, with a sentence about what they do. */
-export function Samples() {
-  return (
-    <Stack gap="xs" align="center">
-      <Group gap="xs" justify="center" align="flex-start">
-        <LoadSamplesButton />
-        <LiveLoadButton />
-      </Group>
-      <Text size="xs" c="dimmed" ta="center">
-        A chat, a leaderboard, carts and sessions. The load sends them about 35 requests per second from this
-        tab.
-      </Text>
-    </Stack>
-  );
 }
 
 function useLoadSamples(): () => Promise<LoadedSamples> {

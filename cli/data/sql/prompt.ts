@@ -6,7 +6,7 @@ import { listTables } from "../../../client/dynamodb/tables.js";
 import { CommandError } from "../../command-context.js";
 import { escapeControls } from "../output.js";
 import { explain, type Session } from "../session.js";
-import * as tables from "../tables.js";
+import { describe, list } from "../tables.js";
 import { describeIfPossible, execute, markPosition, type SqlOptions } from "./execute.js";
 import { History, HISTORY_LENGTH } from "./history.js";
 import { onOneLine, Script } from "./script.js";
@@ -96,8 +96,8 @@ export class Prompt {
           call: (operation, input) => session.api.call(operation, input, signal),
         };
         await (name
-          ? tables.describe({ ...session, api }, name, this.#options)
-          : tables.list({ ...session, api }, this.#options));
+          ? describe({ ...session, api }, name, this.#options)
+          : list({ ...session, api }, this.#options));
       } else if (/^(help$|\\)/i.test(command)) session.note(HELP);
       else {
         for ({ text } of this.#script.add(line)) await this.#execute(text, signal);
