@@ -14,7 +14,12 @@ type Props = Pick<ButtonProps, "variant" | "size">;
 
 /** The button "Load sample data", for empty states. */
 export function LoadSamplesButton(props: Props) {
-  const load = useMutation({ mutationKey: LOAD_SAMPLES, mutationFn: useLoadSamples() });
+  const load = useMutation({
+    mutationKey: LOAD_SAMPLES,
+    mutationFn: useLoadSamples(),
+    // The empty state, and this button with it, may be gone as soon as the first table exists.
+    onError: ({ message }) => notify(`The samples are incomplete: ${message}`),
+  });
   return (
     <Stack gap="xs" align="center">
       <Button {...props} leftSection={<BeakerIcon />} loading={load.isPending} onClick={() => load.mutate()}>

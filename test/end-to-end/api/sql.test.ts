@@ -95,6 +95,15 @@ describe("the prompt", () => {
         await expect.poll(() => screen).toMatch(expected);
         return screen;
       },
+      /** Presses Tab until the text appears, because completion gives up if the node is slow. */
+      async complete(expected: RegExp): Promise<void> {
+        screen = "";
+        const press = (): string => {
+          if (!expected.test(screen) && !stdin.isPaused()) stdin.write("\t");
+          return screen;
+        };
+        await expect.poll(press).toMatch(expected);
+      },
       async quit(): Promise<void> {
         stdin.write(CTRL_D);
         await ended;
@@ -127,7 +136,7 @@ describe("the prompt", () => {
       [" WHERE ga", /me/],
     ] as const) {
       await prompt.type(keys, /./);
-      await prompt.type("\t", shown);
+      await prompt.complete(shown);
     }
     await prompt.type(" = 'none';\r", /0 items, query/);
     await prompt.type("\\d chat\r", /by_attachment/);

@@ -19,7 +19,7 @@ describe("tables in the console", needs("chromium"), () => {
     await page.getByText("Nothing to price yet").waitFor();
     await saveScreenshots(page, "cost-empty");
     await click(page, "Load sample data");
-    await page.getByText("Loaded the sample tables chat, leaderboard, carts, sessions.").waitFor();
+    await expect.poll(() => db.scan({ TableName: "chat" }).then(({ Count }) => Count)).toBe(48);
     const total = (name: string) => page.getByRole("region", { name, exact: true }).innerText();
     await expect.poll(() => total("Writes")).toMatch(/\n\$(?!0\.00)/);
     await page.getByText("The history covers only").waitFor();
