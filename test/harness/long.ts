@@ -45,6 +45,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "runs transactions while nodes are killed, including a two-minute bank workload",
     command: endToEnd("transactions"),
   },
+  console: {
+    summary: "drives the console in Chromium on an open and a secured cluster, which also loses its majority",
+    command: endToEnd("console"),
+  },
   tables: {
     summary: "deletes a table and creates it again through another node, 500 times",
     command: endToEnd("api/many-tables.test.ts"),

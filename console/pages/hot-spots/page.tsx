@@ -39,7 +39,7 @@ export default function HotSpotsPage() {
             )}
             <Loaded query={heat}>
               {(heat) =>
-                heat.points.some(({ rows }) => rows.some((rate) => rate > 0)) && (
+                heat.points.some(({ rows }) => rows.length > 1 && rows.some((rate) => rate > 0)) && (
                   <Panel title="Partitions over time">
                     <HeatMap heat={heat} />
                   </Panel>

@@ -10,9 +10,13 @@ import { expectAccessible, MARKUP, saveScreenshots, useConsole } from "./harness
 const TableName = "visits";
 const HEALTHY = "All 4 nodes are up and all data is available.";
 
-for (const security of IS_LONG ? (["full", "none"] as const) : (["full"] as const))
-  describe(`the console of four nodes with security ${security}`, needs("chromium"), () => {
-    const covey = useConsole({ count: 4, security, environment: { COVEY_PARTITIONS: "8" } });
+for (const isSecured of IS_LONG ? [true, false] : [true])
+  describe(`the console of four ${isSecured ? "secured" : "open"} nodes`, needs("chromium"), () => {
+    const covey = useConsole({
+      count: 4,
+      ...(isSecured && { security: "full" }),
+      environment: { COVEY_PARTITIONS: "8" },
+    });
     const put = (id: string) => covey.sdk.send(new PutItemCommand({ TableName, Item: { id: { S: id } } }));
     const rowOf = (page: Page, name: string) =>
       page.getByRole("region", { name: "Nodes" }).getByRole("row", { name });

@@ -10,7 +10,8 @@ import { promisify } from "node:util";
 import { IAM } from "@aws-sdk/client-iam";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { needs } from "../../harness/requirements.js";
-import { MAIN } from "../../support/local-nodes.js";
+import { signedRequest } from "../../node/http/endpoint.js";
+import { LocalNodes, MAIN } from "../../support/local-nodes.js";
 import { expectAccessible, saveScreenshots, signIn, useConsole } from "./harness.js";
 
 const FIRST_PAGE_BYTES_MAX = 400_000;
@@ -154,4 +155,14 @@ describe("the console of a secured cluster", needs("chromium"), () => {
       `href="${admin[0]}/"`,
     );
   });
+});
+
+it("a node with consoleData = none serves the console, but data only on the DynamoDB port", async () => {
+  const nodes = await LocalNodes.start({ count: 1, environment: { COVEY_CONSOLE_DATA: "none" } });
+  onTestFinished(() => nodes.remove());
+  const listTables = async (url: string) =>
+    (await fetch(url, { method: "POST", headers: signedRequest("ListTables"), body: "{}" })).text();
+  expect(await listTables(nodes.http[0]!)).toBe('{"TableNames":[]}');
+  expect(await listTables(nodes.admin[0]!)).toMatch(/AccessDeniedException.*consoleData/);
+  expect(await (await fetch(nodes.admin[0]!)).text()).toContain("<title>Covey</title>");
 });
