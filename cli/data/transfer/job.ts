@@ -57,14 +57,13 @@ export class Job {
     } finally {
       for (const name of SIGNALS) process.off(name, interrupt);
       this.#stopper.abort();
-      this.#bar?.stop();
-      this.#bar = undefined;
+      this.#removeBar();
     }
   }
 
-  /** Prints one line on standard error, above the bar. */
+  /** Prints one line on standard error. The bar comes back below it. */
   note(line: string): void {
-    if (this.#bar) process.stderr.write("\r\x1b[K");
+    this.#removeBar();
     this.#session.note(escapeControls(line));
   }
 
@@ -94,6 +93,11 @@ export class Job {
   /** Returns, for example, "in 3 s, 12,000 per second". */
   timing(items: number): string {
     return `in ${formatDuration(this.#elapsedMs)}, ${this.#rate(items)}`;
+  }
+
+  #removeBar(): void {
+    this.#bar?.stop();
+    this.#bar = undefined;
   }
 
   get #elapsedMs(): number {

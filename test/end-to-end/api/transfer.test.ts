@@ -1,11 +1,11 @@
 /** `covey import`, `export` and `tail`, as a shell runs them, against `covey dev`. */
-import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
 import type * as testing from "../../../cli/testing/index.js";
-import { REPOSITORY } from "../../support/local-nodes.js";
+import { LocalNodes, REPOSITORY } from "../../support/local-nodes.js";
 import { Gate } from "../support/gate.js";
 import { Shell } from "../support/shell.js";
 
@@ -177,4 +177,26 @@ it("resumes an import and an export after kill -9 and Ctrl-C, but not with anoth
     ids.filter((id) => id % 10 !== 0),
   );
   expect(await shell.ok("ls out.gz*")).toBe("out.gz\n");
+});
+
+it("signs with a profile's key for a node that uses TLS and verifies signatures", async () => {
+  const nodes = await LocalNodes.start({ count: 1, security: "full" });
+  onTestFinished(() => nodes.remove());
+  const { accessKeyId, secretAccessKey } = nodes.credentials;
+  mkdirSync(shell.path(".aws"));
+  writeFileSync(
+    shell.path(".aws/credentials"),
+    `[p]\naws_access_key_id = ${accessKeyId}\naws_secret_access_key = ${secretAccessKey}\n`,
+  );
+  writeFileSync(shell.path("ca.pem"), nodes.ca);
+  const covey = (line: string): string =>
+    `AWS_ACCESS_KEY_ID=a AWS_SECRET_ACCESS_KEY=b covey ${line} --endpoint ${nodes.http[0]!}`;
+  const signed = "--ca-file ca.pem --profile p";
+  expect((await shell.run(covey("table list"))).stderr).toContain("cannot trust");
+  expect((await shell.run(covey("table list --ca-file ca.pem"))).stderr).toContain("UnrecognizedClient");
+  await shell.ok(
+    covey(`table create safe --key id:S --stream keys-only --cluster-secret-file ${nodes.secretFile}`),
+  );
+  await shell.ok(`echo '{"id": "é"}' | ${covey(`import safe ${signed}`)}`);
+  expect(await shell.ok(covey(`tail safe --from-start --limit 1 ${signed}`))).toContain('"key":{"id":"é"}');
 });
