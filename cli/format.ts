@@ -15,9 +15,9 @@ export function formatDuration(ms: number): string {
   return ms < 7_200_000 ? `${Math.round(ms / 60_000)} min` : `${Math.round(ms / 3_600_000)} h`;
 }
 
-/** Formats a share from 0 to 1 as a whole percentage. */
-export function formatShare(share: number): string {
-  return `${Math.round(share * 100)}%`;
+/** `share` is from 0 to 1. */
+export function formatPercent(share: number): string {
+  return share > 0 && share < 0.01 ? "<1%" : `${Math.round(share * 100)}%`;
 }
 
 /** Returns, for example, "1 partition" or "2 partitions". */

@@ -1,7 +1,7 @@
 /** The checks of `covey doctor`. Where an alert in deploy/monitoring checks the same, the limit is the same. */
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { healthOf } from "../../node/admin/api/summary.js";
-import { counted, formatDuration, formatShare } from "../format.js";
+import { counted, formatDuration, formatPercent } from "../format.js";
 
 const CLOCK_OFFSET_MS_MAX = 5_000;
 const DISK_SHARE_MAX = 0.75;
@@ -39,13 +39,13 @@ export function findingsOf(cluster: Nodes, topology: Topology): Finding[] {
     [
       "requests",
       requestTroubles(cluster),
-      `At most ${formatShare(FAILED_SHARE_MAX)} of the requests fail or are throttled.`,
+      `At most ${formatPercent(FAILED_SHARE_MAX)} of the requests fail or are throttled.`,
     ],
     ["clocks", clockTroubles(up), `The clocks agree within ${formatDuration(CLOCK_OFFSET_MS_MAX)}.`],
     [
       "disks",
       up.flatMap(diskTroubles),
-      `The fullest disk is ${formatShare(Math.max(...up.map(diskShare)))} full.`,
+      `The fullest disk is ${formatPercent(Math.max(...up.map(diskShare)))} full.`,
     ],
     ["limits", limitTroubles(up), "Memory and the limit on open files are sufficient."],
     ["versions", versionTroubles(up), `All reachable nodes run ${up[0]?.details.version}.`],
@@ -106,7 +106,7 @@ function requestTroubles({ total }: Nodes): Trouble[] {
     perSecond > total.requestsPerSecond * FAILED_SHARE_MAX
       ? [
           warning(
-            `${formatShare(Math.min(1, perSecond / total.requestsPerSecond))} of the requests ${what}.`,
+            `${formatPercent(Math.min(1, perSecond / total.requestsPerSecond))} of the requests ${what}.`,
             runbook(alert),
           ),
         ]
@@ -146,7 +146,9 @@ function diskTroubles(node: Reachable): Trouble[] {
         details.diskProblem.endsWith("full") ? grow : runbook("DiskNotResponding"),
       ),
     ];
-  return share > DISK_SHARE_MAX ? [warning(`The disk of ${name} is ${formatShare(share)} full.`, grow)] : [];
+  return share > DISK_SHARE_MAX
+    ? [warning(`The disk of ${name} is ${formatPercent(share)} full.`, grow)]
+    : [];
 }
 
 function limitTroubles(nodes: readonly Reachable[]): Trouble[] {
@@ -165,7 +167,7 @@ function limitTroubles(nodes: readonly Reachable[]): Trouble[] {
       ({ load, details }) => load.memoryBytes > details.memoryBytesMax * MEMORY_SHARE_MAX,
       (names) =>
         problem(
-          `More than ${formatShare(MEMORY_SHARE_MAX)} of the memory is in use on ${names}.`,
+          `More than ${formatPercent(MEMORY_SHARE_MAX)} of the memory is in use on ${names}.`,
           "Provide more memory, or lower --cache-size.",
         ),
     ),

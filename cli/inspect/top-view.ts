@@ -2,7 +2,7 @@
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { conditionOf, type Health } from "../../node/admin/api/summary.js";
 import { escapeControls } from "../data/output.js";
-import { formatBytes, formatShare, table } from "../format.js";
+import { formatBytes, formatPercent, table } from "../format.js";
 
 export interface Snapshot extends RouteOutput<"nodes"> {
   readonly health: Health;
@@ -61,9 +61,9 @@ function nodeRow(node: Snapshot["nodes"][number]): string[] {
           rate(load.requestsPerSecond),
           rate(load.errorsPerSecond),
           latency(load.p99Ms),
-          formatShare(load.cpu),
+          formatPercent(load.cpu),
           formatBytes(load.memoryBytes),
-          formatShare(load.diskBytesUsed / details.diskBytes),
+          formatPercent(load.diskBytesUsed / details.diskBytes),
           `${details.leaders}/${replicas}`,
         ];
   return [name, zone, conditionOf(node), ...figures];
@@ -81,7 +81,7 @@ function keyRow(hot: HotKey): string[] {
 }
 
 function trafficCells(traffic: Pick<HotKey, "readsPerSecond" | "writesPerSecond" | "share">): string[] {
-  return [rate(traffic.readsPerSecond), rate(traffic.writesPerSecond), formatShare(traffic.share)];
+  return [rate(traffic.readsPerSecond), rate(traffic.writesPerSecond), formatPercent(traffic.share)];
 }
 
 function rate(perSecond: number): string {

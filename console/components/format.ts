@@ -1,5 +1,5 @@
 /** Formats figures for the pages. Sizes, durations and plurals are those of the command line. */
-export { counted, formatBytes, formatDuration } from "../../cli/format.js";
+export { counted, formatBytes, formatDuration, formatPercent } from "../../cli/format.js";
 
 const WHOLE = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const COMPACT = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 3 });
@@ -12,11 +12,6 @@ export function formatCount(count: number): string {
 /** Returns at most three digits, for rates and axes: "0.25", "12.5", "1.23K". */
 export function formatCompact(value: number): string {
   return COMPACT.format(Math.round(value * 100) / 100);
-}
-
-/** `share` is from 0 to 1. */
-export function formatPercent(share: number): string {
-  return share > 0 && share < 0.01 ? "<1%" : `${Math.round(share * 100)}%`;
 }
 
 /** Formats Unix milliseconds as the local time of day. */

@@ -22,7 +22,7 @@ const TICK_MS = 1_000;
 /** Requests share the answers of a poll for this long. */
 const FRESH_MS = 500;
 /** Figures by table are shared for this long for each row that was read, so they cost little however many there are. */
-const FRESH_MS_PER_ROW = 1;
+const FRESH_MS_PER_ROW = 15;
 const HEAT_ROWS_MAX = 128;
 /** Another node's history is worth fetching if it is longer than this node's by this much. */
 const PAST_MS_MIN = 2_000;
@@ -103,7 +103,7 @@ export class ClusterMonitor {
     this.#hot = shared(() => this.#askAll("hot"));
     this.#usage = shared(
       () => this.#readUsage(),
-      ({ rows }) => Math.min(rows, MINUTE_MS / 2),
+      ({ rows }) => Math.min(rows, MINUTE_MS / 2 / FRESH_MS_PER_ROW),
     );
     this.#sizes = shared(
       async () => (this.#lastSizes = await inspector.sizes()),
@@ -325,11 +325,8 @@ export class ClusterMonitor {
     await this.#briefly(this.#past());
     const answers = await this.#askAll("usage");
     this.#ledger.add(this.#options.clock.monotonicMs(), this.#memberIds(), answers);
-    const sums = this.#ledger.sums();
-    return {
-      sums,
-      rows: [...answers.values()].reduce((rows, { tables }) => rows + tables.length, sums.size),
-    };
+    const rows = [...answers.values()].reduce((sum, { tables }) => sum + tables.length, this.#ledger.rows);
+    return { sums: this.#ledger.sums(), rows };
   }
 
   /** Takes over the longest history of the other nodes, so that a restart does not empty the charts. */

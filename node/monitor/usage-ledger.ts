@@ -39,6 +39,11 @@ export class UsageLedger {
     for (const nodeId of this.#totals.keys()) if (!members.includes(nodeId)) this.#totals.delete(nodeId);
   }
 
+  /** How many rows `sums` has to add up. */
+  get rows(): number {
+    return this.#minutes.reduce((rows, { tables }) => rows + tables.size, 0);
+  }
+
   /** Returns the sums of the last hour, by table name. */
   sums(): ReadonlyMap<string, Row> {
     const sums = new Map<string, Row>();

@@ -134,7 +134,7 @@ export const tables = z.object({
     .array(
       tableUsage.extend({
         name: z.string(),
-        items: count.describe("Like `bytes`, it may be a minute old if there are a thousand tables."),
+        items: count.describe("Like `bytes`, a few seconds old, or minutes if there are hundreds of tables."),
         bytes: count.describe("Size of one copy of the items and their indexes, as DescribeTable counts it."),
       }),
     )
