@@ -2,6 +2,7 @@ import { Button, Card } from "@mantine/core";
 import { TableIcon } from "@primer/octicons-react";
 import { addressOf } from "../../api/address.js";
 import { useTableNames } from "../../api/tables.js";
+import { LoadSamplesButton, useIsLoadingSamples } from "../samples.js";
 import { Empty, Loading } from "../states.js";
 
 const LINKS_MAX = 12;
@@ -9,6 +10,7 @@ const LINKS_MAX = 12;
 /** What the page at `path` shows until a table is chosen. `TablePicker` says why, if the tables cannot be listed. */
 export function ChooseTable({ path }: { readonly path: string }) {
   const { data: names, isPending } = useTableNames();
+  const isLoadingSamples = useIsLoadingSamples();
   const link = (label: string, href: string) => (
     <Button key={href} component="a" href={href} variant="default" maw="100%">
       {label}
@@ -18,13 +20,18 @@ export function ChooseTable({ path }: { readonly path: string }) {
     <Card>
       {isPending ? (
         <Loading />
-      ) : names?.length === 0 ? (
+      ) : names?.length === 0 || isLoadingSamples ? (
         <Empty
           icon={TableIcon}
           title="There are no tables yet"
-          action={link("Go to Tables", addressOf("/tables"))}
+          action={
+            <>
+              <LoadSamplesButton />
+              {link("Go to Tables", addressOf("/tables"))}
+            </>
+          }
         >
-          Create a table, or load the sample data.
+          Load the sample data, or create a table.
         </Empty>
       ) : (
         <Empty
