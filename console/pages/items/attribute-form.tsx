@@ -16,6 +16,9 @@ import { EMPTY_TEXTS, type Field } from "./draft.js";
 
 /** The form stays quick for an item with thousands of attributes, because it shows only this many. */
 const FIELDS_PER_PAGE = 25;
+const ROWS_MAX = 8;
+/** A field with more characters has a fixed height, because measuring its text at every keystroke is slow. */
+const LONG_TEXT = 2_000;
 const TYPES = Object.entries(TYPE_NAMES).map(([value, label]) => ({ value, label }));
 const SCALARS: readonly ValueType[] = ["S", "N", "B"];
 
@@ -109,6 +112,7 @@ function FieldInputs({
   onRemove,
 }: FieldProps) {
   const value = { "aria-label": `Value of ${name}`, flex: 1, miw: 0, value: text };
+  const [isLong] = useState(text.length > LONG_TEXT);
   const changeType = (next: ValueType): void => {
     const keepsText =
       text !== "" &&
@@ -161,8 +165,7 @@ function FieldInputs({
             {...value}
             className={type === "S" ? undefined : "covey-code"}
             styles={{ input: { paddingBlock: 7, lineHeight: "20px" } }}
-            autosize
-            maxRows={8}
+            {...(isLong ? { rows: ROWS_MAX } : { autosize: true, maxRows: ROWS_MAX })}
             spellCheck={false}
             variant={isFixed ? "filled" : "default"}
             readOnly={isFixed}

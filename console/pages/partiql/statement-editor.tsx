@@ -44,9 +44,9 @@ export default function StatementEditor(props: Props) {
       { key: "Tab", run: acceptCompletion },
     ]),
     PARTIQL.language,
-    autocompletion({ override: [complete], icons: false }),
+    autocompletion({ override: [complete], icons: false, maxRenderedOptions: 10 }),
     linter(({ state }) => problemsIn(state.doc.toString()), { delay: 400 }),
-    placeholder("SELECT * FROM chat WHERE chat_id = 'garden'"),
+    placeholder("SELECT * FROM chat WHERE chat_id = 'hiking'"),
   ];
   return (
     <CodeEditor

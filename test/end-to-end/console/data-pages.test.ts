@@ -127,8 +127,13 @@ describe.each([
       .waitFor();
     await inspect(page, "partiql-error");
     await editor.fill("SELECT * FROM chat WHERE ");
+    await editor.press("Control+Space");
+    await page.getByRole("option", { name: "author" }).waitFor();
+    if (isOpen) await expectAccessible(page);
     await editor.pressSequentially("ro");
+    await expect.poll(() => page.getByRole("option").count()).toBe(1);
     await page.getByRole("option", { name: "room" }).click();
+    await expect.poll(() => editor.innerText()).toBe("SELECT * FROM chat WHERE room");
     await editor.pressSequentially(" > 'a'");
     await plan.getByText("Full scan").waitFor();
     await editor.fill("SELECT * FROM chat WHERE room = 'garden' AND n = 2");
