@@ -1,6 +1,6 @@
 /**
  * Measures what an open console costs the node that serves it. Two secured clusters run side by side, and Chromium shows
- * each cluster page of one of them in turn. Exits with 1 if a page costs more than 2% of a core. Linux only.
+ * each page that polls for one of them in turn. Exits with 1 if a page costs more than 2% of a core. Linux only.
  *
  *     node dist/bench/console.js [--seconds 30] [--nodes 3]
  */
@@ -9,12 +9,20 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { chromium } from "playwright-core";
 import { table } from "../cli/format.js";
+import { CoveyClient } from "../client/index.js";
 import { BenchCluster } from "./cluster/bench-cluster.js";
 import { fillTable } from "./cluster/bench-table.js";
+import { TABLE } from "./load/items.js";
 import { cpuMicrosecondsOf } from "./profile/process-use.js";
 
 const PERCENT_MAX = 2;
-const PAGES = { Overview: "/", Ring: "/ring", "Hot spots": "/hot-spots" };
+const PAGES = {
+  Overview: "/",
+  Ring: "/ring",
+  "Hot spots": "/hot-spots",
+  Tables: "/tables",
+  Stream: `/stream?table=${TABLE}`,
+};
 const SECURITY = { tls: true, auth: "verify", encryptAtRest: true } as const;
 
 const { values } = parseArgs({
@@ -29,14 +37,13 @@ try {
   const [watched, unwatched] = [await startCluster(), await startCluster()];
   const page = await browser.newPage({ ignoreHTTPSErrors: true });
   const { accessKeyId, secretAccessKey } = (await watched.connection.settings()).credentials!;
-  await page.goto(
-    `https://${watched.adminAddresses[0]}/#/sign-in?${new URLSearchParams({ accessKeyId, secretAccessKey }).toString()}`,
-  );
+  const origin = `https://${watched.adminAddresses[0]}`;
+  await page.goto(`${origin}/#/sign-in?${new URLSearchParams({ accessKeyId, secretAccessKey }).toString()}`);
   const rows = [["page", "node with console, % of a core", "without", "difference", "requests/s"]];
   let responses = 0;
   page.on("response", (response) => void (responses += Number(response.ok())));
   for (const [name, path] of Object.entries(PAGES)) {
-    await page.locator(`nav a[href="#${path}"]`).click();
+    await page.goto(`${origin}/#${path}`);
     await sleep(durationMs / 3);
     responses = 0;
     const [withConsole, without] = await Promise.all([cpuPercent(watched), cpuPercent(unwatched)]);
@@ -59,7 +66,11 @@ async function startCluster(): Promise<BenchCluster> {
   });
   clusters.push(cluster);
   const { ca, credentials } = await cluster.connection.settings();
-  await fillTable(cluster.grpcAddresses, { tls: { ca: ca! }, credentials });
+  const access = { tls: { ca: ca! }, credentials };
+  await fillTable(cluster.grpcAddresses, access);
+  const client = new CoveyClient({ endpoints: cluster.grpcAddresses, ...access });
+  const streamSpecification = { streamEnabled: true, streamViewType: "NEW_AND_OLD_IMAGES" } as const;
+  await client.updateTable({ tableName: TABLE, streamSpecification }).finally(() => client.close());
   return cluster;
 }
 

@@ -1,6 +1,9 @@
 /** A scan of several segments at once, which can resume. */
 import type { DynamoApi, Input, Item } from "../../../client/dynamodb/api.js";
 
+/** A full page of small items takes over ten times its size in memory once it is parsed. */
+const PAGE_ITEMS = 1_000;
+
 /** Where a segment goes on: at its start, after a key, or nowhere. */
 export type Position = "start" | Item | "end";
 
@@ -27,7 +30,7 @@ export async function* scanPages(
     const page = api
       .call(
         "Scan",
-        { ...input, Segment: segment, TotalSegments: positions.length, ExclusiveStartKey },
+        { ...input, Limit: PAGE_ITEMS, Segment: segment, TotalSegments: positions.length, ExclusiveStartKey },
         signal,
       )
       .then(({ Items = [], LastEvaluatedKey }) => ({
