@@ -35,7 +35,7 @@ const BATCH = 25;
 export async function chat(
   endpoint: string,
   print: (line: string) => void = () => {},
-  tableName = "chat",
+  tableName = "chat-example",
 ): Promise<void> {
   const client = new DynamoDBClient({
     endpoint,

@@ -99,7 +99,7 @@ class Sessions {
 export async function sessions(
   endpoint: string,
   print: (line: string) => void = () => {},
-  tableName = "sessions",
+  tableName = "sessions-example",
 ): Promise<void> {
   const client = new DynamoDBClient({
     endpoint,

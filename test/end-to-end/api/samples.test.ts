@@ -49,7 +49,12 @@ it("has the samples when `covey dev --sample` is ready", async () => {
 it("adds missing items when it runs again, and keeps changed ones", async () => {
   await select("UPDATE carts SET currency = 'NOK' WHERE user_id = 'ada'");
   await select("DELETE FROM carts WHERE user_id = 'wei'");
-  expect(await loadSamples(db.api)).toEqual({ loaded: ALL, skipped: [] });
+  // No request may be refused, not even one whose error is expected.
+  const strict: DynamoApi = {
+    call: (name, input) =>
+      db.api.call(name, input).catch((error: Error) => expect.unreachable(error.message)),
+  };
+  expect(await loadSamples(strict)).toEqual({ loaded: ALL, skipped: [] });
   expect(await select("SELECT currency FROM carts WHERE user_id IN ['ada', 'wei'] ORDER BY user_id")).toEqual(
     [{ currency: { S: "NOK" } }, { currency: { S: "EUR" } }],
   );
