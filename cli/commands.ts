@@ -6,6 +6,7 @@ import { withConnectionOptions } from "./connection-flags.js";
 import type { ConsoleOptions } from "./console-link.js";
 import type { DrainOptions } from "./drain.js";
 import { durationOption } from "./duration.js";
+import { examplesText } from "./examples.js";
 import type * as handlers from "./handlers.js";
 import { addIdentityCommands } from "./identities/commands.js";
 import { addInspectCommands } from "./inspect/commands.js";
@@ -16,21 +17,19 @@ import { addKeysCommands, addPolicyCommand, addSecretCommands } from "./security
 const DAY_MS = 24 * 3_600_000;
 
 export function addClusterCommands(program: Command, context: CommandContext): void {
-  const add = (usage: string, description: string): Command =>
+  const add = (usage: string, description: string, examples: readonly string[]): Command =>
     withConnectionOptions(program.command(usage))
       .description(description)
-      .option("--admin <host:port>", "admin port of the node", context.adminAddress);
+      .option("--admin <host:port>", "admin port of the node", context.adminAddress)
+      .addHelpText("after", examples.length > 0 ? examplesText(examples) : "");
 
   program.commandsGroup("Operate a cluster:");
-  add("status", "show the members of the cluster, its partitions and the moves in progress")
-    .option("--json", "print JSON")
-    .action((options: { admin: string; json?: true }) =>
-      run(({ showStatus }) => showStatus(options, context)),
-    );
-
   addInspectCommands(add, context, report);
 
-  add("console", "print a link to the web console; for a secured cluster, it signs you in")
+  add("console", "print a link to the web console; for a secured cluster, it signs you in", [
+    "covey console",
+    "covey console --duration 15m",
+  ])
     .summary("print a link to the web console")
     .addOption(
       durationOption("--duration", "how long you stay signed in, from 15m to 12h", {
@@ -41,24 +40,27 @@ export function addClusterCommands(program: Command, context: CommandContext): v
     .option("--open", "also open it in a browser")
     .action((options: ConsoleOptions) => run(({ showConsoleLink }) => showConsoleLink(options, context)));
 
-  add("drain", "prepare a node to stop: other nodes take over as leaders, and it reports not ready")
+  add("drain", "prepare a node to stop: other nodes take over as leaders, and it reports not ready", [
+    "covey drain --timeout 60s",
+  ])
     .addOption(durationOption("--timeout", "how long to wait for the handover", { defaultMs: 60_000 }))
     .addOption(
       durationOption("--linger", "wait at least this long, for load balancers to notice", { defaultMs: 0 }),
     )
     .action((options: DrainOptions) => run(({ drain }) => drain(options, context)));
 
-  add("undrain", "return a drained node to service").action((options: { admin: string }) =>
+  add("undrain", "return a drained node to service", ["covey undrain"]).action((options: { admin: string }) =>
     run(({ undrain }) => undrain(options, context)),
   );
 
-  add("admin <path> [json]", "print a page of the admin port, such as /topology, or post JSON to it").action(
-    (path: string, json: string | undefined, options: { admin: string }) =>
-      run(({ printPage }) => printPage({ path, json }, options, context)),
+  add("admin <path> [json]", "print a page of the admin port, such as /topology, or post JSON to it", [
+    "covey admin /topology",
+  ]).action((path: string, json: string | undefined, options: { admin: string }) =>
+    run(({ printPage }) => printPage({ path, json }, options, context)),
   );
 
-  const addChange = (usage: string, description: string): Command =>
-    add(usage, `${description}; shows the plan first, and waits until all partitions have moved`)
+  const addChange = (usage: string, description: string, examples: readonly string[] = []): Command =>
+    add(usage, `${description}; shows the plan first, and waits until all partitions have moved`, examples)
       .summary(description)
       .option("--yes", "commit the plan without asking")
       .addOption(durationOption("--timeout", "how long to wait for the moves", { defaultMs: DAY_MS }));
@@ -66,16 +68,18 @@ export function addClusterCommands(program: Command, context: CommandContext): v
     (change: "decommission" | "recommission") =>
     (node: string, options: ChangeOptions): Promise<void> =>
       run(({ changeMembers }) => changeMembers({ change, node }, options, context));
-  addChange(
-    "decommission <node>",
-    "move all data of a node to others, and remove it from the cluster",
-  ).action(changeNode("decommission"));
+  addChange("decommission <node>", "move all data of a node to others, and remove it from the cluster", [
+    "covey decommission node-4 --yes",
+  ]).action(changeNode("decommission"));
   addChange("recommission <node>", "cancel the decommission of a node").action(changeNode("recommission"));
-  addChange("rebalance", "give every node its share of the partitions").action((options: ChangeOptions) =>
-    run(({ changeMembers }) => changeMembers({ change: "rebalance" }, options, context)),
+  addChange("rebalance", "give every node its share of the partitions", ["covey rebalance --yes"]).action(
+    (options: ChangeOptions) =>
+      run(({ changeMembers }) => changeMembers({ change: "rebalance" }, options, context)),
   );
-  addChange("set-replication-factor", "change how many replicas each partition has")
-    .argument("<replicas>", "3 survive the loss of one node, 5 the loss of two", parseReplicas)
+  addChange("set-replication-factor", "change how many replicas each partition has", [
+    "covey set-replication-factor 3 --yes",
+  ])
+    .argument("<replicas>", "with 3, one node may fail; with 5, two", parseReplicas)
     .action((replicationFactor: number, options: ChangeOptions) =>
       run(({ changeMembers }) =>
         changeMembers({ change: "setReplicationFactor", replicationFactor }, options, context),

@@ -20,9 +20,13 @@ export function formatPercent(share: number): string {
   return share > 0 && share < 0.01 ? "<1%" : `${Math.round(share * 100)}%`;
 }
 
-/** Returns, for example, "1 partition" or "2 partitions". */
+/** Returns, for example, "1 item" or "1,200 items". */
 export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
+  return `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+export function formatToken(token: number): string {
+  return `0x${token.toString(16).padStart(8, "0")}`;
 }
 
 /** Formats rows as aligned columns, two spaces apart. The first row is the header. */

@@ -13,4 +13,4 @@ export { changeMembers } from "./member-change.js";
 export { checkPolicy } from "./policy-check.js";
 export * as provision from "./provision/jobs.js";
 export * as secret from "./secret.js";
-export { showStatus } from "./status.js";
+export { findLocalAdmin } from "./admin/local-admin.js";

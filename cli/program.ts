@@ -8,10 +8,15 @@ import { DEFAULT_LISTENERS, localAddressOf } from "../node/config/exposure.js";
 import type { StartNode } from "../node/node-process.js";
 import { VERSION } from "../node/version.js";
 import { addClusterCommands, report } from "./commands.js";
+import type { ConnectionOptions } from "./connection.js";
 import { addDataCommands } from "./data/commands.js";
 import { defineNow } from "./late-definitions.js";
 import { addNodeCommands } from "./node-commands.js";
 import { addSinkCommand } from "./sink.js";
+
+const FIRST_STEPS = `
+To try Covey, run "covey dev --sample". Then, in another terminal, run
+"covey scan chat" or "covey console --open". Each command has its own --help.`;
 
 const COMPLETION_HELP = `
 Add one of these lines to ~/.bashrc, ~/.zshrc (after compinit) or config.fish:
@@ -22,22 +27,30 @@ Add one of these lines to ~/.bashrc, ~/.zshrc (after compinit) or config.fish:
 export function createProgram(startNode: StartNode): Command {
   const program = new Command("covey")
     .description("A masterless key-value cluster that speaks the DynamoDB API")
+    .addHelpText("after", FIRST_STEPS)
     .version(VERSION, "--version", "print the version")
-    .configureOutput({ outputError: (message, write) => write(oneLine(message)) })
+
     .hook("preSubcommand", (_, command) => defineNow(command));
   addNodeCommands(program, startNode);
   const confirm = async (question: string) => (await import("./confirm.js")).confirm(question);
-  const shared = { clock: new SystemClock(), httpAddress: localAddress("http", process.env), confirm };
+  const shared = {
+    clock: new SystemClock(),
+    httpAddress: localAddress("http", process.env),
+    adminAddress: localAddress("admin", process.env),
+    confirm,
+  };
   const streams = {
     stdin: () => process.stdin,
     stdout: () => process.stdout,
     note: (line: string) => void process.stderr.write(`${line}\n`),
   };
   addDataCommands(program, { ...shared, ...streams }, report);
-  addClusterCommands(program, {
-    ...shared,
-    adminAddress: localAddress("admin", process.env),
-    print,
+  addClusterCommands(program, { ...shared, print });
+  program.hook("preAction", async (_, command) => {
+    if (command.getOptionValue("admin") !== shared.adminAddress || !isUnconfigured(command, process.env))
+      return;
+    const { findLocalAdmin } = await import("./handlers.js");
+    command.setOptionValue("admin", await findLocalAdmin(shared));
   });
   program.commandsGroup("Other commands:");
   addSinkCommand(program);
@@ -50,12 +63,7 @@ export function createProgram(startNode: StartNode): Command {
     .action(async (shell: "bash" | "zsh" | "fish", { line }: { line?: string }) => {
       const { printCandidates, SCRIPTS } = await import("./completion.js");
       if (line === undefined) process.stdout.write(SCRIPTS[shell]);
-      else
-        await printCandidates(program, line, {
-          ...shared,
-          ...streams,
-          adminAddress: localAddress("admin", process.env),
-        });
+      else await printCandidates(program, line, { ...shared, ...streams });
     });
   // Commander's own help command would skip the hook above.
   program
@@ -64,6 +72,7 @@ export function createProgram(startNode: StartNode): Command {
     .action(
       async (names: string[]) => void (await program.parseAsync([...names, "--help"], { from: "user" })),
     );
+  explainMistakes(program, "covey");
   // List only the names. With their arguments, the descriptions would not fit into 80 columns.
   return program.configureHelp({ subcommandTerm: (command) => command.name() });
 }
@@ -79,12 +88,31 @@ function localAddress(listener: "admin" | "http", environment: NodeJS.ProcessEnv
   return localAddressOf(host, port);
 }
 
-/** Joins the lines of an error message, because commander puts its suggestion on a second line. */
-function oneLine(message: string): string {
-  return `covey: ${message
-    .trim()
-    .replace(/^error: /, "")
-    .replaceAll("\n", " ")}\n`;
+/** Whether no flag or variable says which node or cluster the command is meant for. */
+function isUnconfigured(command: Command, environment: NodeJS.ProcessEnv): boolean {
+  const { clusterSecretFile, caFile } = command.opts<ConnectionOptions>();
+  const hasVariable = Object.keys(environment).some((name) => /^COVEY_(ADMIN|CA|CLUSTER_SECRET)_/.test(name));
+  return command.getOptionValueSource("admin") === "default" && !clusterSecretFile && !caFile && !hasVariable;
+}
+
+/** Makes the usage errors of a command and its subcommands one line each, with the next step. */
+function explainMistakes(command: Command, path: string): void {
+  const nextStep = (line: string): string => {
+    if (/^(missing required|too many) argument/.test(line)) return `; usage: ${path} ${command.usage()}`;
+    return /^unknown (?!.*Did you mean)/.test(line) ? `; see "${path} --help"` : "";
+  };
+  command.configureOutput({
+    outputError: (message, write) => {
+      // Commander puts its suggestion on a second line.
+      const line = message
+        .trim()
+        .replace(/^error: /, "")
+        .replaceAll("\n", " ");
+      const step = nextStep(line);
+      write(`covey: ${step ? line.replace(/\.$/, "") : line}${step}\n`);
+    },
+  });
+  for (const one of command.commands) explainMistakes(one, `${path} ${one.name()}`);
 }
 
 /** Writes to standard output. A closed pipe, as after `| head`, is no error. */

@@ -1,8 +1,7 @@
 /** `covey status` shows one node's view of the members, partitions and moves. */
-import { FailoverClient } from "./admin/failover-client.js";
 import type { RouteOutput } from "../node/admin/api/routes.js";
-import { Connection, type ConnectionOptions } from "./connection.js";
 import { counted, formatBytes, formatDuration, table } from "./format.js";
+import { clientOf, jsonOf, type InspectOptions } from "./inspect/options.js";
 import type { CommandContext } from "./command-context.js";
 
 type TopologyView = RouteOutput<"topology">;
@@ -12,20 +11,17 @@ const NAMED_MAX = 10;
 /** Maximum number of wait reasons printed. */
 const REASONS_MAX = 10;
 
-export async function showStatus(
-  { admin, json, ...options }: ConnectionOptions & { readonly admin: string; readonly json?: true },
-  { print }: CommandContext,
-): Promise<void> {
-  const node = new FailoverClient([admin], Connection.of(options));
+export async function showStatus(options: InspectOptions, { print }: CommandContext): Promise<void> {
+  const node = clientOf(options);
   const [status, topology] = await Promise.all([
     node.ask((client) => client.call("status")),
     node.ask((client) => client.call("topology")),
   ]);
   const overview = overviewOf(status, topology);
-  print(json ? `${JSON.stringify(overview, undefined, 2)}\n` : describe(overview));
+  print(options.output === "json" ? jsonOf(overview) : describe(overview));
 }
 
-/** The output of `--json`. */
+/** The output of `--output json`. */
 export type Overview = ReturnType<typeof overviewOf>;
 
 export function overviewOf(status: RouteOutput<"status">, topology: TopologyView) {
@@ -94,7 +90,7 @@ function describeWaiting(waiting: TopologyView["waiting"]): string {
     .slice(0, REASONS_MAX)
     .map(([reason, partitions]) => `  ${named(partitions)}: ${reason}\n`);
   const others = groups.slice(REASONS_MAX).flatMap(([, partitions]) => partitions);
-  if (others.length > 0) lines.push(`  ${named(others)}: other reasons, which --json lists\n`);
+  if (others.length > 0) lines.push(`  ${named(others)}: other reasons, which --output json lists\n`);
   return lines.join("");
 }
 

@@ -85,7 +85,6 @@ export class AdminClient {
 
 /** Returns the message for a request to the admin port at `address` that failed with the socket's `error`. */
 export function noReplyMessage(address: string, error: unknown): string {
-  // The default address is wrong for `covey dev`, whose admin port is a free one.
   const isLocalRefusal =
     (error as NodeJS.ErrnoException).code === "ECONNREFUSED" && address.startsWith("127.0.0.1:");
   const hint = isLocalRefusal ? "; if the node is running, pass its admin address with --admin" : "";

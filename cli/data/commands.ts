@@ -2,6 +2,7 @@
 import { InvalidArgumentError, Option, type Command } from "commander";
 import { withConnectionOptions } from "../connection-flags.js";
 import { durationOption } from "../duration.js";
+import { examplesText } from "../examples.js";
 import { FORMATS, type DataContext, type DataOptions } from "./context.js";
 import type * as handlers from "./handlers.js";
 import type { ReadOptions } from "./items.js";
@@ -263,9 +264,7 @@ function add(parent: Command, usage: string, description: string, examples: read
     )
     .option("--profile <name>", "AWS profile with the endpoint, region and credentials (AWS_PROFILE)")
     .option("--region <name>", "region to sign for (AWS_REGION, or the profile's); default: us-east-1");
-  return withConnectionOptions(command)
-    .optionsGroup("Options:")
-    .addHelpText("after", `\nExamples:\n${examples.map((example) => `  ${example}`).join("\n")}`);
+  return withConnectionOptions(command).optionsGroup("Options:").addHelpText("after", examplesText(examples));
 }
 
 function reading(command: Command): Command {

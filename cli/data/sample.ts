@@ -32,7 +32,7 @@ export async function sample(session: Session, options: SampleOptions): Promise<
         sent++;
         if (error) failed++;
         if (error && !isFailing)
-          session.note(`${(explain(error, session.endpoint) as Error).message}; the load goes on`);
+          session.note(`${(explain(error, session.endpoint) as Error).message}; the load continues`);
         isFailing = error !== undefined;
       },
     });

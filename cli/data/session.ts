@@ -113,7 +113,7 @@ function describe({ code, status, message: full }: ApiError, endpoint: string): 
   const message = full.split("\n")[0]!.replace(/\.$/, "") || code;
   if (code === "Unknown")
     return status >= 500
-      ? `${endpoint} answered with HTTP ${status}`
+      ? `${endpoint} responded with HTTP ${status}`
       : `${endpoint} is not a DynamoDB endpoint (HTTP ${status}); check the port`;
   if (/^(UnrecognizedClient|InvalidSignature)/.test(code))
     return `${code}: ${message}; check --profile or AWS_ACCESS_KEY_ID, or pass --cluster-secret-file`;

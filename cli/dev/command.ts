@@ -38,7 +38,7 @@ export function defineDev(command: Command, startNode: StartNode): void {
     .option("--data <directory>", `where to keep the data (default: ${DEFAULTS.dataDirectory})`)
     .addOption(new Option("--memory", "keep no data after the node stops").conflicts("data"))
     .option("--sample", "load the sample tables: chat, leaderboard, carts and sessions")
-    .option("--admin-port <port>", "port for resets, metrics and `covey status` (default: a free one)")
+    .option("--admin-port <port>", "port for the console, resets and metrics (default: a free one)")
     .option("--grpc-port <port>", "port for Covey's own client (default: a free one)")
     .addOption(stopWithParentOption())
     .addHelpText("after", "\nThe other flags of `covey start` work too, such as --log-level info.");

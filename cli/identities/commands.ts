@@ -11,6 +11,7 @@ import {
   revokeSessions,
   type HolderKind,
 } from "../../client/dynamodb/identities.js";
+import { examplesText } from "../examples.js";
 import { list, readDocument } from "./holders.js";
 import { credentialLines, textOf } from "../../client/dynamodb/iam.js";
 import { IamClient } from "./iam-client.js";
@@ -43,8 +44,20 @@ export function addIdentityCommands(
         return report(run(iam, ...(given as never)).then(context.print));
       });
     };
-  addUserCommands(under(program.command("user").description("manage users and their access keys")), context);
-  addRoleCommands(under(program.command("role").description("manage roles and their sessions")), context);
+  const addParent = (name: string, description: string, examples: readonly string[]): Add =>
+    under(program.command(name).description(description).addHelpText("after", examplesText(examples)));
+  const user = addParent("user", "manage users and their access keys", [
+    "covey user create ada",
+    "covey user put-policy ada read-chat read.json",
+    "covey user create-key ada",
+  ]);
+  addUserCommands(user, context);
+  const role = addParent("role", "manage roles and their sessions", [
+    "covey role create reports --trust ada",
+    "covey role put-policy reports read-chat read.json",
+    "covey role revoke-sessions reports",
+  ]);
+  addRoleCommands(role, context);
 }
 
 function addUserCommands(add: Add, context: CommandContext): void {

@@ -1,20 +1,25 @@
-/** The arguments, options and examples of `covey top`, `covey ring` and `covey doctor` (docs/cli.md). */
+/** The arguments, options and examples of `covey status`, `covey top`, `covey ring` and `covey doctor` (docs/cli.md). */
 import { Option, type Command } from "commander";
 import type { CommandContext } from "../command-context.js";
 import type * as handlers from "./handlers.js";
 import type { InspectOptions } from "./options.js";
 
 export function addInspectCommands(
-  add: (usage: string, description: string) => Command,
+  add: (usage: string, description: string, examples: readonly string[]) => Command,
   context: CommandContext,
   report: (done: Promise<void>) => Promise<void>,
 ): void {
   const run = (work: (loaded: typeof handlers) => Promise<void>): Promise<void> =>
     report(import("./handlers.js").then(work));
   const command = (usage: string, description: string, examples: readonly string[]): Command =>
-    add(usage, description)
-      .addOption(new Option("--output <format>", "how to print").choices(["table", "json"]).default("table"))
-      .addHelpText("after", `\nExamples:\n${examples.map((example) => `  ${example}`).join("\n")}`);
+    add(usage, description, examples).addOption(
+      new Option("--output <format>", "how to print").choices(["table", "json"]).default("table"),
+    );
+
+  command("status", "show the members of the cluster, its partitions and the moves in progress", [
+    "covey status",
+    "covey status --output json",
+  ]).action((options: InspectOptions) => run(({ showStatus }) => showStatus(options, context)));
 
   command("top", "show requests, latency, nodes, and the busiest tables and keys, live", [
     "covey top",
@@ -25,7 +30,7 @@ export function addInspectCommands(
     "covey ring",
     "covey ring chat garden",
   ])
-    .argument("[table]")
+    .argument("[table]", "table of the key")
     .argument("[key]", "partition key; a binary value in base64")
     .action((table: string | undefined, key: string | undefined, options: InspectOptions) =>
       run(({ ring }) => ring({ table, key }, options, context)),

@@ -3,7 +3,7 @@ import { firstTokenOf } from "../../core/token.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { CommandError, type CommandContext } from "../command-context.js";
 import { escapeControls } from "../data/output.js";
-import { counted, table } from "../format.js";
+import { counted, formatToken, table } from "../format.js";
 import { clientOf, jsonOf, type InspectOptions } from "./options.js";
 
 export async function ring(
@@ -49,7 +49,7 @@ function describeRing(partitions: ReturnType<typeof partitionsOf>): string {
   const rows = partitions.map(
     ({ partition, firstToken, leader, replicas, movingTo, behind, hasMajority }) => [
       String(partition),
-      hex(firstToken),
+      formatToken(firstToken),
       leader ?? "-",
       replicas.join(", "),
       [
@@ -67,13 +67,9 @@ function describeLocation({ key, token, partition, replicas, leader }: RouteOutp
   const leaderName = replicas.find(({ nodeId }) => nodeId === leader)?.name ?? leader;
   return table([
     ["key", escapeControls(`${key.name}=${Object.values(key.value).join("")}`)],
-    ["token", hex(token)],
+    ["token", formatToken(token)],
     ["partition", String(partition)],
     ["replicas", replicas.map(({ name, zone }) => (zone === "" ? name : `${name} (${zone})`)).join(", ")],
     ["leader", leaderName ?? "none; the next request elects one"],
   ]);
-}
-
-function hex(token: number): string {
-  return `0x${token.toString(16).padStart(8, "0")}`;
 }

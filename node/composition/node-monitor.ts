@@ -119,7 +119,7 @@ class OwnReport implements Own {
     const { directory, services, transport } = this.#options;
     return this.#led().map((replica) => {
       const kept = keptHints(directory.nodeId, [replica], (peer, partition) =>
-        // Digests come only now and then. What a replica has just acknowledged is no hint.
+        // Digests come only now and then. Do not report entries that a replica has just acknowledged.
         Math.max(services.replication.appliedBy(peer, partition), replica.consensus.matchIndexOf(peer) ?? 0),
       );
       const hints = [...kept].flatMap(([nodeId, { entries, bytes }]) =>

@@ -25,3 +25,8 @@ export function browserPage(consoleUrl: string): HttpResponse {
     ],
   };
 }
+
+/** Returns the port that the page links to, or undefined for any other text. */
+export function consolePortIn(page: string): string | undefined {
+  return /The console is at <a href="[^"]*:(\d+)\/">/.exec(page)?.[1];
+}

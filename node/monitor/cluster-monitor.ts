@@ -242,7 +242,7 @@ export class ClusterMonitor {
   async hot(caller: Caller | undefined): Promise<RouteOutput<"hot">> {
     const { clock, inspector, topology } = this.#options;
     const answers = await this.#hot();
-    // Evaluate the policies directly: a hidden key is no refused request, and must not reach the audit log.
+    // Evaluate the policies directly: hiding a key is not a refused request, and must not reach the audit log.
     const spots = hotSpotsOf(
       [...answers.values()],
       inspector,

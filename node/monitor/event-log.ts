@@ -112,7 +112,7 @@ function nodeChanges(
     const [kind, severity, what] = STATE_CHANGES[state];
     changes.push(change(kind, severity, what, name));
   }
-  // A node that stops or restarts also changes `draining`, which is no news.
+  // A node that stops or restarts also changes `draining`, which is not worth an event.
   const isRunning = [before.state, state].every((one) => one === "alive" || one === "suspect");
   if (isRunning && draining !== before.draining) {
     changes.push(

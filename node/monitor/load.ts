@@ -13,7 +13,7 @@ export interface Interval {
 
 /**
  * Returns the load of one or more nodes. Each node's rates come from its own clock. The percentiles come from the sum
- * of the histograms, because the mean of percentiles is no percentile.
+ * of the histograms, because percentiles cannot be averaged.
  */
 export function loadOf(intervals: readonly Interval[]): Load {
   const sum = (of: (interval: Interval) => number): number =>

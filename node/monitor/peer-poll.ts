@@ -49,7 +49,7 @@ export class PeerPoll {
     if (awaited.size === 0) return Promise.resolve(answers);
     const id = ++this.#lastId;
     return new Promise((resolve) => {
-      // If this node was busy when the time ran out, answers may be waiting in its sockets. Read them first.
+      // If this node was busy when the time ran out, responses may be waiting in its sockets. Read them first.
       const cancel = clock.after(timeoutMs, () => clock.atTurnEnd(end));
       const end = (): void => {
         cancel();

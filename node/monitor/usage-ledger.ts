@@ -25,7 +25,7 @@ export class UsageLedger {
     const { tables } = this.#minutes.at(-1)!;
     for (const [nodeId, answer] of answers) {
       const last = this.#totals.get(nodeId);
-      // An adopted ledger can be ahead of an answer that was on its way.
+      // An adopted ledger can be ahead of a response that was on its way.
       if (last?.run === answer.run && last.uptimeMs > answer.uptimeMs) continue;
       const earlier = byName(last?.run === answer.run ? last.tables : []);
       for (const row of answer.tables) {

@@ -9,6 +9,7 @@ import { Command } from "commander";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { addIdentityCommands } from "../../cli/identities/commands.js";
 import { allow, ARN, IamNode, type Key } from "../access/iam/iam-node.js";
+import { examplesOf } from "../support/help-examples.js";
 
 let node: IamNode;
 let directory: string;
@@ -97,6 +98,12 @@ test("covey user enables and deletes keys, and both kinds delete policies", asyn
   await covey("role delete-policy job read");
   expect(await covey("role show job")).not.toContain("policy read");
   expect(await covey("role list")).toContain(`${ARN}:role/job`);
+});
+
+test("runs every example in the help of user and role", async () => {
+  for (const example of [...examplesOf("user"), ...examplesOf("role")]) await covey(example);
+  expect(await covey("user show ada")).toMatch(/active[^]*policy read-chat/);
+  expect(await covey("role show reports")).toContain("policy read-chat");
 });
 
 test("covey user list reads all pages", async () => {

@@ -53,6 +53,12 @@ describe("covey start", () => {
     [["start", "--http-port"], "covey: option '--http-port <number>' argument missing\n"],
     [["start", "extra"], /^covey: too many arguments for 'start'\. [^\n]*\n$/],
     [["stat"], "covey: unknown command 'stat' (Did you mean start?)\n"],
+    [["list"], `covey: unknown command 'list'; see "covey --help"\n`],
+    [["table", "list", "--zzz"], `covey: unknown option '--zzz'; see "covey table list --help"\n`],
+    [
+      ["query", "chat"],
+      "covey: missing required argument 'key'; usage: covey query [options] <table> <key>\n",
+    ],
   ])("refuses %j in one line", async (flags, line) => {
     const { printed, exitCode } = await output(...flags);
     expect(exitCode).not.toBe(0);
@@ -70,9 +76,9 @@ it("groups the commands in the help, with covey dev first", async () => {
 // Examples need a cluster, files or a shell, so several tests share the work. Each reads them from the help, and names
 // its commands in its title.
 it("has a test that runs the examples of each command that has any", async () => {
-  const folder = new URL("../end-to-end/", import.meta.url);
+  const folder = new URL("../", import.meta.url);
   const tested = readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((file) => file.endsWith(".test.ts"))
+    .filter((file) => file.endsWith(".test.ts") && !file.endsWith("program.test.ts"))
     .flatMap(
       (file) =>
         /runs every example in the help of ([^"]+)/.exec(readFileSync(new URL(file, folder), "utf8"))?.[1] ??

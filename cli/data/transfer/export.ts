@@ -14,12 +14,13 @@ import { keySchemaOf } from "../../../client/dynamodb/keys.js";
 import { isPlain } from "../../../client/dynamodb/values.js";
 import { formatHeader, formatItems, LOSSES, type FileFormat } from "../../../client/dynamodb/write-items.js";
 import { CommandError } from "../../command-context.js";
+import { counted } from "../../format.js";
 import { projection } from "../items.js";
 import { escapeControls, print } from "../output.js";
 import { confirmOrStop, describeTable, type Session } from "../session.js";
 import { Checkpoint, type ResumeOptions } from "./checkpoint.js";
 import { encode, ending, NO_TEXT, type TextSum } from "./encoder.js";
-import { countOf, Job, withFile } from "./job.js";
+import { Job, withFile } from "./job.js";
 import { scanPages, type Position } from "./parallel-scan.js";
 
 /** As many as a spreadsheet has. */
@@ -91,7 +92,7 @@ class Exporter {
   async toOutput(): Promise<void> {
     const isTerminal = this.#session.stdout().isTTY === true;
     if (isTerminal && this.#settings.isGzip)
-      throw new CommandError("gzip is not for a terminal; name a file");
+      throw new CommandError("cannot write gzip to a terminal; name a file");
     await this.#job.run(
       () => print(this.#session, this.#chunks(isTerminal)),
       () => "; the output is incomplete",
@@ -131,7 +132,7 @@ class Exporter {
       checkSize((bytes) => bytes >= this.#state.bytes);
       save();
       ftruncateSync(file, this.#state.bytes);
-      if (this.#itemsBefore > 0) this.#session.note(`resuming after ${countOf(this.#itemsBefore, "item")}`);
+      if (this.#itemsBefore > 0) this.#session.note(`resuming after ${counted(this.#itemsBefore, "item")}`);
       await this.#job.run(
         async () => {
           let size = this.#state.bytes;
@@ -190,7 +191,7 @@ class Exporter {
   /** A CSV starts with the names of all attributes, so this scans the table for them first. */
   async #findColumns(): Promise<string[]> {
     const { api, signal } = this.#job;
-    this.#job.note("reading the table once to find the columns; --attributes saves that");
+    this.#job.note("reading the table once to find the columns; pass --attributes to skip this");
     const names = new Set<string>();
     for await (const { items } of scanPages(api, this.#scan, this.#state.positions, signal)) {
       for (const item of items) for (const name of Object.keys(item)) names.add(name);
@@ -207,7 +208,7 @@ class Exporter {
     const { note } = this.#session;
     const { items, hasLostTypes } = this.#state;
     const timing = this.#job.timing(items - this.#itemsBefore);
-    note(`exported ${countOf(items, "item")} from table "${this.#table.TableName}" ${timing}`);
+    note(`exported ${counted(items, "item")} from table "${this.#table.TableName}" ${timing}`);
     note("this is not a point-in-time snapshot: changes made during the export may be missing from it");
     if (hasLostTypes) note(`${LOSSES[this.#settings.format]}; --format dynamodb-json keeps all types`);
     if (this.#settings.escapeFormulas)

@@ -5,9 +5,10 @@ import { BatchWriter } from "../../../client/dynamodb/batch-write.js";
 import { ItemReader, parseColumnTypes, type Line } from "../../../client/dynamodb/read-items.js";
 import type { FileFormat } from "../../../client/dynamodb/write-items.js";
 import { CommandError } from "../../command-context.js";
+import { counted } from "../../format.js";
 import { describeTable, type Session } from "../session.js";
 import { Checkpoint, type ResumeOptions } from "./checkpoint.js";
-import { countOf, Job } from "./job.js";
+import { Job } from "./job.js";
 import { Rejects } from "./rejects.js";
 import { Source } from "./source.js";
 
@@ -82,7 +83,7 @@ export async function importItems(
   const writer = new BatchWriter(job.api, table, { parallel, timeoutMs, signal: job.signal, onDone });
   const reader = new ItemReader(table, { format, types, afterLine: state.line });
   const rejected = (): string =>
-    state.rejected === 0 ? "" : `; ${countOf(state.rejected, "rejected line")} in ${rejects.path}`;
+    state.rejected === 0 ? "" : `; ${counted(state.rejected, "rejected line")} in ${rejects.path}`;
 
   await job.run(
     async () => {
@@ -104,7 +105,7 @@ export async function importItems(
     },
   );
   const timing = job.timing(state.imported - before.imported);
-  const summary = `imported ${countOf(state.imported, "item")} into table "${name}" ${timing}`;
+  const summary = `imported ${counted(state.imported, "item")} into table "${name}" ${timing}`;
   if (state.rejected > 0) throw new CommandError(summary + rejected());
   session.note(summary);
 }

@@ -2,7 +2,7 @@
 import { SingleBar } from "cli-progress";
 import { ApiError, type DynamoApi } from "../../../client/dynamodb/api.js";
 import { CommandError, EXIT_TIMEOUT } from "../../command-context.js";
-import { formatDuration } from "../../format.js";
+import { counted, formatDuration } from "../../format.js";
 import type { DataOptions } from "../context.js";
 import { escapeControls } from "../output.js";
 import { explain, type Session } from "../session.js";
@@ -71,7 +71,7 @@ export class Job {
   show(items: number, share: number | undefined): void {
     if (!process.stderr.isTTY || this.signal.aborted || this.#elapsedMs - this.#drawnAtMs < REDRAW_MS) return;
     this.#drawnAtMs = this.#elapsedMs;
-    const payload = { items: `${countOf(items, "item")}, ${this.#rate(items)}` };
+    const payload = { items: `${counted(items, "item")}, ${this.#rate(items)}` };
     if (this.#bar === undefined) {
       this.#bar = new SingleBar({
         format: share === undefined ? "{items}" : "{bar} {percentage}%  {items}, {eta_formatted} left",
@@ -115,11 +115,6 @@ export class Job {
     // A transient error gets here only after --timeout.
     return new CommandError(failure.message, error.isTransient ? EXIT_TIMEOUT : failure.exitCode);
   }
-}
-
-/** Returns, for example, "1 item" or "1,200 items". */
-export function countOf(count: number, noun: string): string {
-  return `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** Returns the result of `work`. Throws CommandError, "cannot <what>: <reason>", if the file system refuses. */

@@ -31,7 +31,8 @@ export function readResponse<Name extends RouteName>(
   const isProbe = route.method === "GET" && route.isHealthy !== undefined;
   if (status >= 300 && !(isProbe && status === 503)) {
     const failure = errorBody.safeParse(parseJson(text)).data?.error;
-    throw new ResponseError(failure?.message ?? `${url} replied ${status}`, failure?.code);
+    const hint = status === 404 ? "; check that this is the admin port" : "";
+    throw new ResponseError(failure?.message ?? `${url} replied ${status}${hint}`, failure?.code);
   }
   const isText = route.method === "GET" && route.contentType !== undefined;
   const output = route.output.safeParse(isText ? text : parseJson(text));

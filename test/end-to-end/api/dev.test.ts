@@ -12,6 +12,7 @@ import { DynamoDB, type CreateTableInput } from "@aws-sdk/client-dynamodb";
 import { DynamoDBStreams } from "@aws-sdk/client-dynamodb-streams";
 import { IAM } from "@aws-sdk/client-iam";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { findLocalAdmin } from "../../../cli/admin/local-admin.js";
 import type * as testing from "../../../cli/testing/index.js";
 import { IS_LONG } from "../../harness/mode.js";
 import { freePlacement } from "../../support/free-placement.js";
@@ -310,7 +311,7 @@ describe("covey dev", () => {
   it("says what to do when it is started twice, or when commands lack its address or credentials", async () => {
     const directory = mkdtempSync(join(tmpdir(), "covey-dev-test-"));
     onTestFinished(() => rmSync(directory, { recursive: true, maxRetries: 5 }));
-    const { endpoint } = await startDev("--data", directory);
+    const { endpoint, program: node } = await startDev("--data", directory);
     vi.stubEnv("AWS_ACCESS_KEY_ID", undefined);
     onTestFinished(() => void vi.unstubAllEnvs());
     const errorOf = async (...args: string[]) => {
@@ -322,6 +323,16 @@ describe("covey dev", () => {
     expect(await errorOf("dev", "--port", "0", "--data", directory)).toMatch(/open; stop it, .* --memory/);
     expect(await errorOf("admin", "/status", "--admin", "127.0.0.1:1")).toMatch(/address with --admin$/m);
     expect(await errorOf("user", "list", "--endpoint", endpoint)).toMatch(/set AWS_ACCESS_KEY_ID/);
+
+    const [http, admin, closed] = [
+      new URL(endpoint).host,
+      /^admin +http:..(\S+)/m.exec(node.output)![1]!,
+      "127.0.0.1:1",
+    ];
+    expect(await findLocalAdmin({ adminAddress: closed, httpAddress: http })).toBe(admin);
+    expect(await findLocalAdmin({ adminAddress: closed, httpAddress: closed })).toBe(closed);
+    const byName = admin.replace("127.0.0.1", "localhost");
+    expect(await findLocalAdmin({ adminAddress: byName, httpAddress: http })).toBe(byName);
   });
 
   it("refuses to join a cluster", async () => {

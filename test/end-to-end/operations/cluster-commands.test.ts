@@ -4,6 +4,7 @@
  */
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { adminPage } from "../../support/admin-page.js";
+import { examplesOf } from "../../support/help-examples.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
 import { metricOf } from "../support/metrics.js";
@@ -17,6 +18,8 @@ const WRITES = 100;
 
 const nodes = useNodes({ count: 4, environment: { COVEY_PARTITIONS: "16" } });
 let writer: Writer;
+/** The arguments of the commands that have succeeded. */
+const succeeded = new Set<string>();
 
 beforeAll(async () => {
   await createMessageTable(nodes().http[0]!, TABLE);
@@ -36,6 +39,7 @@ async function covey(
 ): Promise<{ exitCode: number | null; output: string; errors: string }> {
   const program = new Program(MAIN, [...args, "--admin", nodes().admin[i]!.slice("http://".length)]);
   const exitCode = await program.ended;
+  if (exitCode === 0) succeeded.add(args.join(" "));
   return { exitCode, output: program.output, errors: program.errors };
 }
 
@@ -81,7 +85,7 @@ it("shows the members, and decommissions one, also when that one is asked", asyn
   expect(output).toMatch(/\ndone\n$/);
   expect(await nodes().ended(3)).toBe("exit code 0");
 
-  const after = JSON.parse((await covey(1, "status", "--json")).output) as {
+  const after = JSON.parse((await covey(1, "status", "--output", "json")).output) as {
     members: { name: string; partitions: number }[];
   };
   expect(after.members.map(({ name, partitions }) => [name, partitions]).toSorted()).toEqual(
@@ -99,6 +103,15 @@ it("shows the members, and decommissions one, also when that one is asked", asyn
     exitCode: 1,
     errors: expect.stringMatching(/ is active\n$/),
   });
+});
+
+it("runs every example in the help of status, console, drain, undrain, admin, decommission, rebalance and set-replication-factor", async () => {
+  const names = /help of (.*)/.exec(expect.getState().currentTestName!)![1]!.split(/, | and /);
+  for (const example of names.flatMap((name) => examplesOf(name))) {
+    // The tests above have run most of them.
+    if (succeeded.has(example)) continue;
+    expect(await covey(0, ...example.split(" ")), example).toMatchObject({ exitCode: 0, errors: "" });
+  }
 });
 
 it("says in one line that a node does not respond", async () => {

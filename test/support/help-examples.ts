@@ -1,0 +1,12 @@
+import { createProgram } from "../../cli/program.js";
+
+/** Returns the examples in a command's help, without the word "covey". Throws if it has none. */
+export function examplesOf(name: string): string[] {
+  const program = createProgram(() => Promise.reject(new Error("no node is started here")));
+  let help = "";
+  program.commands
+    .find((command) => command.name() === name)!
+    .configureOutput({ writeOut: (text) => (help += text) })
+    .outputHelp();
+  return [...help.match(/(?<=^ {2}covey ).*/gm)!];
+}
