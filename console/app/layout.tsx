@@ -2,7 +2,6 @@
 import {
   ActionIcon,
   AppShell,
-  Badge,
   Box,
   Burger,
   Button,
@@ -56,7 +55,14 @@ export function Layout({ connection, isReachable, isSignedIn }: LayoutProps) {
     .flat()
     .find((page) => page.path === path);
   useDocumentTitle(`${current?.title ?? "Not found"} · Covey`);
-  useEffect(() => void scrollTo(0, 0), [path]);
+  const shownPath = useRef(path);
+  useEffect(() => {
+    if (shownPath.current === path) return;
+    shownPath.current = path;
+    scrollTo(0, 0);
+    // Otherwise the Tab key would first go through the rest of the navigation.
+    main.current?.focus({ preventScroll: true });
+  }, [path]);
 
   return (
     <AppShell
@@ -86,15 +92,16 @@ export function Layout({ connection, isReachable, isSignedIn }: LayoutProps) {
             {isSignedIn ? (
               <UserMenu connection={connection} />
             ) : (
-              <Badge
-                color="gray"
-                size="lg"
-                fz="xs"
-                leftSection={<UnlockIcon size={12} />}
-                title="This cluster verifies no signatures, so nobody has to sign in."
+              <Group
+                gap={6}
+                c="dimmed"
+                wrap="nowrap"
+                mr={4}
+                title="This cluster does not verify signatures, so anyone who reaches it has full access."
               >
-                Open cluster
-              </Badge>
+                <UnlockIcon size={14} />
+                <Text size="xs">Authentication is off</Text>
+              </Group>
             )}
             <SchemeMenu />
           </Group>
@@ -130,7 +137,6 @@ export function Layout({ connection, isReachable, isSignedIn }: LayoutProps) {
         <Box maw={1500} mx="auto">
           {!isReachable && <NodeGone />}
           <Box style={{ filter: isReachable ? undefined : "grayscale(1)" }}>
-            {" "}
             <PageBoundary key={path} connection={connection}>
               <Suspense fallback={<Loading />}>{current ? <current.Component /> : <NotFound />}</Suspense>
             </PageBoundary>

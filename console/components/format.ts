@@ -1,5 +1,5 @@
 /** Formats figures for the pages. Sizes, durations and plurals are those of the command line. */
-export { counted, formatBytes, formatDuration, formatPercent } from "../../cli/format.js";
+export { counted, formatBytes, formatDuration, formatPercent, formatToken } from "../../cli/format.js";
 
 const WHOLE = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const COMPACT = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 3 });
@@ -16,7 +16,16 @@ export function formatCompact(value: number): string {
 
 /** Formats Unix milliseconds as the local time of day. */
 export function formatTime(atMs: number): string {
-  return new Date(atMs).toLocaleTimeString(undefined, { hour12: false });
+  return new Date(atMs).toLocaleTimeString(undefined, { hourCycle: "h23" });
+}
+
+/** Formats Unix milliseconds as the local date and time. */
+export function formatDate(atMs: number): string {
+  return new Date(atMs).toLocaleString(undefined, {
+    dateStyle: "medium",
+    timeStyle: "short",
+    hourCycle: "h23",
+  });
 }
 
 /** Returns, for example, "0.42 ms" or "1.2 s". */

@@ -24,7 +24,7 @@ export function Moves({ topology: { progress, waiting } }: { readonly topology: 
       description={`${partitionsDone} of ${counted(total, "partition")} moved, ${formatBytes(bytesLeft)} to copy${time}`}
       actions={
         <Button variant="default" size="xs" onClick={() => setIsCanceling(true)}>
-          Cancel the moves
+          Revert the moves
         </Button>
       }
     >
@@ -36,14 +36,12 @@ export function Moves({ topology: { progress, waiting } }: { readonly topology: 
       ))}
       {isCanceling && (
         <ConfirmDialog
-          title="Cancel the moves"
+          title="Revert the unfinished moves?"
           action="Revert"
           onConfirm={() => admin.call("cancel", {})}
           onClose={() => setIsCanceling(false)}
         >
-          <Text>
-            Unfinished moves are reverted, and nodes that were leaving stay. Finished moves are kept.
-          </Text>
+          <Text>Nodes that were leaving stay in the cluster. Finished moves are kept.</Text>
         </ConfirmDialog>
       )}
     </Panel>

@@ -1,5 +1,5 @@
 /** The structure that all pages share: a heading, and panels below it. */
-import { Box, Card, Group, Stack, Text, Title, type CardProps } from "@mantine/core";
+import { Anchor, Box, Card, Group, Stack, Text, Title, type CardProps } from "@mantine/core";
 import { useId, type ReactNode } from "react";
 
 interface Props {
@@ -15,7 +15,7 @@ export function Page({ title, description, actions, children }: Props) {
   return (
     <Stack gap="md">
       <Group justify="space-between" align="flex-end" gap="sm">
-        <Box miw={0} style={{ overflowWrap: "anywhere" }}>
+        <Box miw={0} style={{ overflowWrap: "anywhere", alignSelf: "flex-start" }}>
           <Title order={1}>{title}</Title>
           {description && (
             <Text c="dimmed" mt={2}>
@@ -63,5 +63,42 @@ export function Scrollable({ label, children }: { readonly label: string; readon
     <Box role="group" aria-label={label} tabIndex={0} pos="relative" style={{ overflowX: "auto" }}>
       {children}
     </Box>
+  );
+}
+
+/** A title with a link to the list that it belongs to, such as "Tables / chat". */
+export function Breadcrumb({ href, parent, name }: Readonly<Record<"href" | "parent" | "name", string>>) {
+  return (
+    <>
+      <Anchor href={href} c="dimmed" fw={500} tt="capitalize">
+        {parent}
+      </Anchor>
+      <Text span inherit c="dimmed" fw={400}>
+        {" / "}
+      </Text>
+      {name}
+    </>
+  );
+}
+
+/** A value below its label. */
+export function Fact({
+  label,
+  size = "md",
+  children,
+}: {
+  readonly label: string;
+  readonly size?: "md" | "xl";
+  readonly children: ReactNode;
+}) {
+  return (
+    <Stack gap={2} maw="100%">
+      <Text size="xs" c="dimmed" fw={600}>
+        {label}
+      </Text>
+      <Text component="div" size={size} fw={size === "xl" ? 650 : 500}>
+        {children}
+      </Text>
+    </Stack>
   );
 }

@@ -1,19 +1,36 @@
 /** Loads the sample tables, and runs the live load from this tab. */
-import { Button, Stack, type ButtonProps } from "@mantine/core";
-import { BeakerIcon, PlayIcon, SquareFillIcon } from "@primer/octicons-react";
-import { useMutation, useMutationState, useQueryClient } from "@tanstack/react-query";
+import { Button, Card, Stack } from "@mantine/core";
+import { BeakerIcon, PlayIcon, SquareFillIcon, TableIcon } from "@primer/octicons-react";
+import { useIsMutating, useMutation, useMutationState, useQueryClient } from "@tanstack/react-query";
 import { SAMPLES } from "../../client/dynamodb/samples/data.js";
 import type { LoadedSamples } from "../../client/dynamodb/samples/load.js";
+import { addressOf } from "../api/address.js";
 import { useAdmin, useClients } from "../api/clients.js";
-import { ErrorState, notify } from "./states.js";
+import { Empty, ErrorState, notify } from "./states.js";
 
 const LIVE_LOAD = ["liveLoad"];
 const LOAD_SAMPLES = ["loadSamples"];
 
-type Props = Pick<ButtonProps, "variant" | "size">;
+/** What every page shows in a cluster without tables. */
+export function NoTables() {
+  const actions = (
+    <>
+      <LoadSamplesButton />
+      <Button component="a" variant="default" href={addressOf("/tables", { create: "1" })}>
+        Create a table
+      </Button>
+    </>
+  );
+  return (
+    <Card>
+      <Empty icon={TableIcon} title="No tables yet" action={actions}>
+        Start with the samples: a chat, a leaderboard, carts and sessions. Or create a table of your own.
+      </Empty>
+    </Card>
+  );
+}
 
-/** The button "Load sample data", for empty states. */
-export function LoadSamplesButton(props: Props) {
+function LoadSamplesButton() {
   const load = useMutation({
     mutationKey: LOAD_SAMPLES,
     mutationFn: useLoadSamples(),
@@ -22,7 +39,7 @@ export function LoadSamplesButton(props: Props) {
   });
   return (
     <Stack gap="xs" align="center">
-      <Button {...props} leftSection={<BeakerIcon />} loading={load.isPending} onClick={() => load.mutate()}>
+      <Button leftSection={<BeakerIcon />} loading={load.isPending} onClick={() => load.mutate()}>
         Load sample data
       </Button>
       {load.error && <ErrorState error={load.error} isChange />}
@@ -34,7 +51,7 @@ export function LoadSamplesButton(props: Props) {
  * The button "Start sample load" or "Stop sample load". It first loads any samples that are missing. The load goes on
  * while the user visits other pages, and ends with the tab.
  */
-export function LiveLoadButton({ variant = "default", size }: Props) {
+function LiveLoadButton() {
   const { dynamo } = useClients();
   const loadSamples = useLoadSamples();
   const { mutate: start } = useMutation({
@@ -51,8 +68,7 @@ export function LiveLoadButton({ variant = "default", size }: Props) {
   return (
     <Stack gap="xs" align="center">
       <Button
-        variant={isRunning ? "light" : variant}
-        size={size}
+        variant={isRunning ? "light" : "default"}
         title="About 35 requests per second, sent from this tab to the sample tables"
         leftSection={isRunning ? <SquareFillIcon /> : <PlayIcon />}
         onClick={() =>
@@ -66,16 +82,15 @@ export function LiveLoadButton({ variant = "default", size }: Props) {
   );
 }
 
-/** Whether the samples are being loaded, or that failed. Their button must then stay, even though tables exist. */
+/** Whether the samples are being loaded. Their button must then stay, even though tables exist. */
 export function useIsLoadingSamples(): boolean {
-  const latest = useMutationState({ filters: { mutationKey: LOAD_SAMPLES } }).at(-1);
-  return latest !== undefined && latest.status !== "success";
+  return useIsMutating({ mutationKey: LOAD_SAMPLES }) > 0;
 }
 
-/** Offers the live load, but only in a cluster that has the sample tables. */
-export function LiveLoadOffer(props: Props) {
+/** Offers the live load, but only once the sample tables are loaded. */
+export function LiveLoadOffer() {
   const names = useAdmin("tables", undefined).data?.tables.map(({ name }) => name);
-  return SAMPLES.every(({ name }) => names?.includes(name)) && <LiveLoadButton {...props} />;
+  return !useIsLoadingSamples() && SAMPLES.every(({ name }) => names?.includes(name)) && <LiveLoadButton />;
 }
 
 function useLoadSamples(): () => Promise<LoadedSamples> {
@@ -84,9 +99,10 @@ function useLoadSamples(): () => Promise<LoadedSamples> {
   return async () => {
     const { describeSamples, loadSamples } = await import("../../client/dynamodb/samples/load.js");
     const samples = await loadSamples(dynamo);
-    notify(`${describeSamples(samples).replace("l", "L")}.`);
-    void queries.invalidateQueries({ queryKey: ["tables"] });
-    void queries.invalidateQueries({ queryKey: ["admin", "tables"] });
+    notify(`${describeSamples(samples).replace(/^./, (first) => first.toUpperCase())}.`);
+    await Promise.all(
+      [["tables"], ["admin", "tables"]].map((queryKey) => queries.invalidateQueries({ queryKey })),
+    );
     return samples;
   };
 }

@@ -25,7 +25,7 @@ export function TablePicker({ value, onChange, width = 240 }: Props) {
         key={value}
         defaultValue={value}
         placeholder="Type its name"
-        description={action ? `A list needs ${action}.` : "The list could not be loaded."}
+        description={action ? `Listing tables needs ${action}.` : "The list could not be loaded."}
         onBlur={(event) => choose(event.currentTarget.value)}
         onKeyDown={(event) => event.key === "Enter" && choose(event.currentTarget.value)}
       />

@@ -4,7 +4,7 @@ import { ChevronLeftIcon, ChevronRightIcon, SearchIcon } from "@primer/octicons-
 import { skipToken, useInfiniteQuery, useQueryClient, type InfiniteData } from "@tanstack/react-query";
 import { useId, useState, type ReactNode } from "react";
 import type { Item } from "../../../client/dynamodb/api.js";
-import { formatCount } from "../format.js";
+import { counted, formatCount } from "../format.js";
 import { Empty, ErrorState, Loading } from "../states.js";
 import { FIRST_PAGE, readPage, type Cursor, type ResultPage, type Source } from "./result-pages.js";
 
@@ -80,8 +80,9 @@ export function summaryOf({
   capacityUnits,
 }: Pick<ResultPage<unknown>, "items" | "readCount" | "capacityUnits">): string {
   const read = readCount === undefined ? [] : [`${formatCount(readCount)} read`];
-  const capacity = `${capacityUnits.toLocaleString("en")} capacity ${capacityUnits === 1 ? "unit" : "units"}`;
-  return [`${items.length} ${items.length === 1 ? "item" : "items"} returned`, ...read, capacity].join(" · ");
+  return [`${counted(items.length, "item")} returned`, ...read, counted(capacityUnits, "capacity unit")].join(
+    " · ",
+  );
 }
 
 interface Props {

@@ -1,11 +1,12 @@
-import { Alert, Badge, Button, Code, CopyButton, Group, Table, Text, VisuallyHidden } from "@mantine/core";
+import { Alert, Badge, Button, Code, Group, Table, Text, VisuallyHidden } from "@mantine/core";
 import { KeyIcon, PlusIcon } from "@primer/octicons-react";
 import { useMutation } from "@tanstack/react-query";
 import { credentialLines, textOf } from "../../../client/dynamodb/iam.js";
+import { Copy, IN_ROW } from "../../components/buttons.js";
 import { Panel, Scrollable } from "../../components/page.js";
 import { ErrorState, Loaded } from "../../components/states.js";
 import { formatCreated, useChange, useIamList } from "./iam.js";
-import { ChangeButton, IN_ROW } from "./parts.js";
+import { ChangeButton } from "./parts.js";
 
 export function AccessKeys({ user: UserName }: { readonly user: string }) {
   const keys = useIamList("ListAccessKeys", { UserName });
@@ -69,13 +70,7 @@ function NewKey({ lines, onDone }: { readonly lines: string; readonly onDone: ()
         {lines}
       </Code>
       <Group gap="xs" mt="sm">
-        <CopyButton value={lines}>
-          {({ copied, copy }) => (
-            <Button size="xs" onClick={copy}>
-              {copied ? "Copied" : "Copy"}
-            </Button>
-          )}
-        </CopyButton>
+        <Copy text={lines} />
         <Button variant="default" size="xs" onClick={onDone}>
           Hide the secret
         </Button>

@@ -1,5 +1,5 @@
 /** One user, role or managed policy. */
-import { Anchor, Button, Text } from "@mantine/core";
+import { Button, Text } from "@mantine/core";
 import { useState, type ReactNode } from "react";
 import { hasCode } from "../../../client/dynamodb/api.js";
 import { contentsOf, textOf, type IamApi } from "../../../client/dynamodb/iam.js";
@@ -11,7 +11,7 @@ import {
   revokeSessions,
 } from "../../../client/dynamodb/identities.js";
 import { addressOf, navigate } from "../../api/address.js";
-import { Panel } from "../../components/page.js";
+import { Breadcrumb, Panel } from "../../components/page.js";
 import { Loaded, notify } from "../../components/states.js";
 import { AccessKeys } from "./access-keys.js";
 import { HeldPolicies } from "./held-policies.js";
@@ -205,17 +205,7 @@ function Heading({ kind, xml, remove, loss, actions, children }: HeadingProps) {
       )}
     </>
   );
-  const title = (
-    <>
-      <Anchor href={entityAddress(kind)} c="dimmed" fw={500} tt="capitalize">
-        {PLURALS[kind]}
-      </Anchor>
-      <Text span inherit c="dimmed" fw={400}>
-        {" / "}
-      </Text>
-      {name}
-    </>
-  );
+  const title = <Breadcrumb href={entityAddress(kind)} parent={PLURALS[kind]} name={name} />;
   return (
     <Panel
       title={title}

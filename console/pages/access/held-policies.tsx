@@ -4,18 +4,11 @@ import { PlusIcon } from "@primer/octicons-react";
 import { useState, type ReactNode } from "react";
 import { textOf, type IamApi } from "../../../client/dynamodb/iam.js";
 import { documentOf, type HolderKind } from "../../../client/dynamodb/identities.js";
+import { IN_ROW } from "../../components/buttons.js";
 import { Panel } from "../../components/page.js";
 import { ErrorState, Loaded } from "../../components/states.js";
 import { entityAddress, useEntities, useIam } from "./iam.js";
-import {
-  ChangeButton,
-  EXAMPLE_POLICY,
-  IN_ROW,
-  indented,
-  NameField,
-  PolicyField,
-  PolicyText,
-} from "./parts.js";
+import { ChangeButton, EXAMPLE_POLICY, indented, NameField, PolicyField, PolicyText } from "./parts.js";
 
 const REMOVAL = "What it allows will no longer be allowed, and what it denies will no longer be denied.";
 

@@ -3,6 +3,7 @@ import { useQuery, useQueryClient, type UseQueryResult } from "@tanstack/react-q
 import { textOf, type IamApi, type IamParameters } from "../../../client/dynamodb/iam.js";
 import { addressOf } from "../../api/address.js";
 import { useClients } from "../../api/clients.js";
+import { formatDate } from "../../components/format.js";
 
 export type Kind = "User" | "Role" | "Policy";
 
@@ -57,8 +58,5 @@ export function useChange(): <T>(change: (iam: IamApi) => Promise<T>) => Promise
 }
 
 export function formatCreated(xml: string): string {
-  return new Date(textOf(xml, "CreateDate")).toLocaleString(undefined, {
-    dateStyle: "medium",
-    timeStyle: "short",
-  });
+  return formatDate(Date.parse(textOf(xml, "CreateDate")));
 }

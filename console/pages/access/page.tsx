@@ -26,7 +26,7 @@ export default function AccessPage() {
           title="This cluster does not verify signatures"
         >
           Anyone who can reach it may do anything, with any key. You can prepare and try policies here, but
-          they apply only on nodes that run with <Code>--auth verify</Code>.
+          they apply only on nodes that run with <Code style={{ whiteSpace: "nowrap" }}>--auth verify</Code>.
         </Alert>
       )}
       <Tabs value={tab} onChange={(next) => navigate(addressOf("/access", { tab: next ?? undefined }))}>

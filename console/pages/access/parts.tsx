@@ -4,6 +4,7 @@ import { useState, type ComponentProps, type ReactNode } from "react";
 import type { IamApi } from "../../../client/dynamodb/iam.js";
 import { policyOf } from "../../../client/dynamodb/identities.js";
 import { parseJson, toJson } from "../../../client/dynamodb/values.js";
+import { DESTRUCTIVE } from "../../components/buttons.js";
 import { ConfirmDialog } from "../../components/confirm-dialog.js";
 import { useChange } from "./iam.js";
 
@@ -14,9 +15,6 @@ export const EXAMPLE_POLICY = indented(
     Resource: "arn:aws:dynamodb:*:*:table/chat",
   }),
 );
-
-/** The style of a button in a row. */
-export const IN_ROW: ButtonProps = { variant: "subtle", size: "compact-xs" };
 
 interface ChangeProps extends Omit<ComponentProps<typeof ConfirmDialog>, "onConfirm" | "onClose"> {
   /** The text of the button that opens the dialog. Default: `action`. */
@@ -38,7 +36,7 @@ export function ChangeButton({ label, subject, button, onOpen, change, ...dialog
       <Button
         variant={dialog.isDestructive ? "outline" : "default"}
         size="xs"
-        {...(dialog.isDestructive && { color: "red", c: "red" })}
+        {...(dialog.isDestructive && DESTRUCTIVE)}
         aria-label={subject && `${text} ${subject}`}
         {...button}
         onClick={() => {

@@ -116,8 +116,8 @@ export function TryRequest() {
           <Decision {...trial.data} />
         ) : (
           <Empty icon={LawIcon} title="Would it be allowed?">
-            The cluster answers with the code that checks real requests. It includes group policies, and the
-            table's own policy and tags.
+            The cluster checks it exactly like a real request, including group policies, and the table's own
+            policy and tags.
           </Empty>
         )}
       </Panel>

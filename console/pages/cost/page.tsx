@@ -1,20 +1,20 @@
 import { Alert, Anchor, Button, Card, List, NumberInput, SimpleGrid, Table, Text } from "@mantine/core";
-import { CreditCardIcon, InfoIcon } from "@primer/octicons-react";
+import { InfoIcon } from "@primer/octicons-react";
 import { useState } from "react";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { HISTORY_MS } from "../../../node/admin/api/summary.js";
 import { addressOf, useAddress } from "../../api/address.js";
 import { useAdmin } from "../../api/clients.js";
 import { formatBytes, formatCompact, formatDuration } from "../../components/format.js";
-import { Page, Panel } from "../../components/page.js";
+import { Fact, Page, Panel } from "../../components/page.js";
 import { PagedList } from "../../components/paged-list.js";
-import { LoadSamplesButton } from "../../components/samples.js";
-import { Empty, Loaded } from "../../components/states.js";
+import { NoTables } from "../../components/samples.js";
+import { Loaded } from "../../components/states.js";
 import { estimate, LIST_PRICES, LIST_PRICES_SOURCE, type Cost, type Prices } from "./estimate.js";
 
 const PARTS = ["read", "write", "storage"] as const;
 const LABELS = { read: "Reads", write: "Writes", storage: "Storage" };
-const PRICE_LABELS = { read: "Million read units", write: "Million write units", storage: "GB for a month" };
+const PRICE_LABELS = { read: "Million read units", write: "Million write units", storage: "GB-month" };
 const DOLLARS = new Intl.NumberFormat("en", { style: "currency", currency: "USD" });
 /** The history moves in steps, so a full one may be a little shorter than an hour. */
 const FULL_HISTORY_MS = 0.9 * HISTORY_MS;
@@ -28,22 +28,9 @@ export default function CostPage() {
   };
   const prices = { read: priceOf("read"), write: priceOf("write"), storage: priceOf("storage") };
   return (
-    <Page
-      title="Cost"
-      description="What DynamoDB would charge if this cluster's last hour went on for a month."
-    >
+    <Page title="Cost" description="What DynamoDB would charge per month for the load of the last hour.">
       <Loaded query={usage}>
-        {(data) =>
-          data.tables.length > 0 ? (
-            <Estimate usage={data} prices={prices} />
-          ) : (
-            <Card>
-              <Empty icon={CreditCardIcon} title="Nothing to price yet" action={<LoadSamplesButton />}>
-                The estimate needs a table and some requests.
-              </Empty>
-            </Card>
-          )
-        }
+        {(data) => (data.tables.length > 0 ? <Estimate usage={data} prices={prices} /> : <NoTables />)}
       </Loaded>
       <SimpleGrid cols={{ base: 1, md: 2 }}>
         <PriceFields prices={prices} />
@@ -64,12 +51,9 @@ function Estimate({ usage, prices }: { readonly usage: RouteOutput<"tables">; re
   const { tables, sum } = estimate(usage, prices);
   const figure = (label: string, part: keyof Cost) => (
     <Card key={part} component="section" aria-label={label}>
-      <Text size="xs" c="dimmed">
-        {label}
-      </Text>
-      <Text fz={24} fw={part === "total" ? 700 : 500} c={part === "total" ? "teal" : undefined}>
+      <Fact label={label} size="xl">
         {formatDollars(sum[part])}
-      </Text>
+      </Fact>
     </Card>
   );
   const head = [
@@ -96,7 +80,7 @@ function Estimate({ usage, prices }: { readonly usage: RouteOutput<"tables">; re
         <Alert color="blue" icon={<InfoIcon />} role="note">
           {usage.windowMs === 0
             ? "No requests have been counted yet, so this is the cost of storage alone."
-            : `The history covers only ${formatDuration(usage.windowMs)} so far, so a short burst of requests weighs heavily.`}
+            : `The history covers only ${formatDuration(usage.windowMs)} so far, so a short burst of requests can inflate the estimate.`}
         </Alert>
       )}
       <SimpleGrid cols={{ base: 2, sm: 4 }}>

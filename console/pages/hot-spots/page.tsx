@@ -8,7 +8,7 @@ import { useAdmin } from "../../api/clients.js";
 import { LIVE, usePoints } from "../../api/cluster.js";
 import { formatCompact } from "../../components/format.js";
 import { Page, Panel, Scrollable } from "../../components/page.js";
-import { LiveLoadOffer } from "../../components/samples.js";
+import { LiveLoadOffer, NoTables } from "../../components/samples.js";
 import { ShareBar } from "../../components/share-bar.js";
 import { Empty, Loaded } from "../../components/states.js";
 import { HeatMap } from "./heat-map.js";
@@ -23,18 +23,19 @@ const PHONE_COLUMNS = 2;
 export default function HotSpotsPage() {
   const hot = useAdmin("hot", undefined, LIVE);
   const heat = usePoints("heat", {});
+  const isEmpty = useAdmin("tables", undefined).data?.tables.length === 0;
   return (
     <Page
       title="Hot spots"
-      actions={<LiveLoadOffer size="xs" />}
-      description="Where reads and writes go. The lists are estimated from a sample of the last seconds."
+      actions={<LiveLoadOffer />}
+      description="Where reads and writes go, estimated from a sample of recent requests."
     >
       <Loaded query={hot} height={400}>
         {(hot) => (
           <>
             {hot.unreachable.length > 0 && (
               <Alert color="yellow" py="xs">
-                The requests of {hot.unreachable.join(", ")} are missing.
+                These figures leave out {hot.unreachable.join(", ")}, which did not respond.
               </Alert>
             )}
             <Loaded query={heat}>
@@ -48,6 +49,8 @@ export default function HotSpotsPage() {
             </Loaded>
             {hot.tables.length > 0 ? (
               <Rankings hot={hot} />
+            ) : isEmpty ? (
+              <NoTables />
             ) : (
               <Card>
                 <Empty icon={FlameIcon} title="No reads or writes right now">
@@ -132,7 +135,7 @@ function Ranking<Row extends Traffic>({
   return (
     <Panel title={title} pb={6}>
       <Scrollable label={`Table: ${title}`}>
-        <Table verticalSpacing={7} style={{ whiteSpace: "nowrap" }}>
+        <Table style={{ whiteSpace: "nowrap" }}>
           <Table.Thead>
             <Table.Tr>
               {Object.keys(columns).map((name, column) => (
@@ -146,7 +149,9 @@ function Ranking<Row extends Traffic>({
               <Table.Th ta="right" visibleFrom="sm">
                 Writes/s
               </Table.Th>
-              <Table.Th w="28%">Share</Table.Th>
+              <Table.Th w="28%" pl="lg">
+                Share
+              </Table.Th>
             </Table.Tr>
           </Table.Thead>
           <Table.Tbody>
@@ -154,7 +159,11 @@ function Ranking<Row extends Traffic>({
               // Hidden keys of one partition look alike.
               <Table.Tr key={ids.indexOf(ids[i]!) === i ? ids[i] : i}>
                 {Object.entries(columns).map(([name, cell], column) => (
-                  <Table.Td key={name} visibleFrom={column < PHONE_COLUMNS ? undefined : "sm"}>
+                  <Table.Td
+                    key={name}
+                    fw={column === 0 ? 600 : undefined}
+                    visibleFrom={column < PHONE_COLUMNS ? undefined : "sm"}
+                  >
                     {cell(row)}
                   </Table.Td>
                 ))}
@@ -164,7 +173,7 @@ function Ranking<Row extends Traffic>({
                 <Table.Td ta="right" visibleFrom="sm">
                   {formatCompact(row.writesPerSecond)}
                 </Table.Td>
-                <Table.Td>
+                <Table.Td pl="lg">
                   <ShareBar share={row.share} color="orange.5" />
                 </Table.Td>
               </Table.Tr>

@@ -1,6 +1,6 @@
-import { Button, Code, CopyButton, Group, Modal, SegmentedControl, Stack, Text } from "@mantine/core";
-import { CheckIcon, CopyIcon } from "@primer/octicons-react";
+import { Code, Group, Modal, SegmentedControl, Stack, Text } from "@mantine/core";
 import { useState } from "react";
+import { Copy } from "../../components/buttons.js";
 import type { ReadRequest } from "./search.js";
 import { LANGUAGES, snippetOf, type Language } from "./snippets.js";
 
@@ -25,16 +25,7 @@ export function CodeDialog({
             value={language}
             onChange={setLanguage}
           />
-          {/* Browsers offer the clipboard only over HTTPS and on localhost. */}
-          {isSecureContext && (
-            <CopyButton value={code}>
-              {({ copied, copy }) => (
-                <Button size="xs" leftSection={copied ? <CheckIcon /> : <CopyIcon />} onClick={copy}>
-                  {copied ? "Copied" : "Copy"}
-                </Button>
-              )}
-            </CopyButton>
-          )}
+          <Copy text={code} />
         </Group>
         <Code block tabIndex={0} style={{ userSelect: "all" }}>
           {code}

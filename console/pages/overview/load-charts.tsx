@@ -60,7 +60,7 @@ export function ChartSwitch() {
   const { parameters, setParameters } = useAddress();
   return (
     <SegmentedControl
-      size="xs"
+      h={36}
       aria-label="Charts"
       value={parameters.charts === "nodes" ? "nodes" : ""}
       onChange={(charts) => setParameters({ charts })}
@@ -136,6 +136,7 @@ function ChartPanel({
         label={`${chart.title} in the last hour`}
         timesMs={points.map((point) => point.atMs)}
         series={series}
+        format={chart.format}
         onPoint={setPointed}
       />
       <Group gap="sm" mt={6} style={{ rowGap: 2 }}>

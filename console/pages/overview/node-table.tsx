@@ -36,7 +36,7 @@ export function NodeTable({ cluster: { nodes } }: { readonly cluster: Cluster })
       }
     >
       <Scrollable label="Table of nodes">
-        <Table style={{ whiteSpace: "nowrap" }} verticalSpacing={7} horizontalSpacing={8}>
+        <Table style={{ whiteSpace: "nowrap" }}>
           <Table.Thead>
             <Table.Tr>
               {["Node", "State", "Zone"].map((title) => (

@@ -1,5 +1,5 @@
 /** The cluster at a glance: health, load, nodes, tables and events. */
-import { Alert, Box, Card, Grid, Group, Stack, Text, ThemeIcon } from "@mantine/core";
+import { Alert, Box, Card, Grid, Group, Text, ThemeIcon } from "@mantine/core";
 import { AlertIcon, CheckIcon, XIcon } from "@primer/octicons-react";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { healthOf } from "../../../node/admin/api/summary.js";
@@ -7,13 +7,13 @@ import { useAdmin } from "../../api/clients.js";
 import { SLOW, useCluster, type Cluster } from "../../api/cluster.js";
 import { counted, formatBytes, formatCompact } from "../../components/format.js";
 import { Moves } from "../../components/moves.js";
-import { Page } from "../../components/page.js";
-import { LiveLoadOffer, useIsLoadingSamples } from "../../components/samples.js";
+import { Fact, Page } from "../../components/page.js";
+import { LiveLoadOffer, NoTables, useIsLoadingSamples } from "../../components/samples.js";
 import { Loaded } from "../../components/states.js";
 import { Events } from "./events.js";
 import { ChartSwitch, LoadCharts } from "./load-charts.js";
 import { NodeTable } from "./node-table.js";
-import { TableList, Welcome } from "./tables.js";
+import { TableList } from "./tables.js";
 
 const LEVELS = {
   healthy: { color: "teal", Icon: CheckIcon },
@@ -29,9 +29,10 @@ export default function OverviewPage() {
   return (
     <Page
       title="Overview"
+      description="The cluster's health, and its load in the last hour."
       actions={
         <>
-          <LiveLoadOffer size="xs" />
+          <LiveLoadOffer />
           {hasSeveralNodes && <ChartSwitch />}
         </>
       }
@@ -46,7 +47,7 @@ export default function OverviewPage() {
               </Alert>
             ))}
             <Moves topology={cluster.topology} />
-            {isEmpty && <Welcome />}
+            {isEmpty && <NoTables />}
             <LoadCharts cluster={cluster} />
             <NodeTable cluster={cluster} />
             <Grid>
@@ -103,14 +104,9 @@ function Health({
         </Group>
         <Group gap={40} px={4}>
           {Object.entries(totals).map(([label, value]) => (
-            <Stack key={label} gap={0}>
-              <Text size="xs" c="dimmed" fw={600}>
-                {label}
-              </Text>
-              <Text size="lg" fw={650}>
-                {value ?? "–"}
-              </Text>
-            </Stack>
+            <Fact key={label} label={label} size="xl">
+              {value ?? "–"}
+            </Fact>
           ))}
         </Group>
       </Group>

@@ -1,33 +1,12 @@
-/** The overview's view of the data: the largest tables, or an invitation if there are none. */
-import { Anchor, Button, Card, Table } from "@mantine/core";
-import { DatabaseIcon } from "@primer/octicons-react";
+import { Anchor, Table } from "@mantine/core";
 import type { UseQueryResult } from "@tanstack/react-query";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { addressOf } from "../../api/address.js";
 import { formatBytes, formatCount } from "../../components/format.js";
 import { Panel } from "../../components/page.js";
-import { LoadSamplesButton } from "../../components/samples.js";
-import { Empty, Loaded } from "../../components/states.js";
+import { Loaded } from "../../components/states.js";
 
 const TABLES_MAX = 5;
-
-export function Welcome() {
-  const actions = (
-    <>
-      <LoadSamplesButton />
-      <Button component="a" variant="default" href={addressOf("/tables")}>
-        Create a table
-      </Button>
-    </>
-  );
-  return (
-    <Card py={0}>
-      <Empty icon={DatabaseIcon} title="This cluster has no tables yet" action={actions}>
-        Load a chat, a leaderboard, carts and sessions to look around, or point an AWS SDK at any node.
-      </Empty>
-    </Card>
-  );
-}
 
 export function TableList({ query }: { readonly query: UseQueryResult<RouteOutput<"tables">> }) {
   return (
@@ -39,12 +18,12 @@ export function TableList({ query }: { readonly query: UseQueryResult<RouteOutpu
     >
       <Loaded query={query}>
         {({ tables }) => (
-          <Table verticalSpacing={7} horizontalSpacing={8}>
+          <Table>
             <Table.Thead>
               <Table.Tr>
                 <Table.Th>Table</Table.Th>
                 <Table.Th ta="right">Items</Table.Th>
-                <Table.Th ta="right">Size</Table.Th>
+                <Table.Th ta="right">Size with indexes</Table.Th>
               </Table.Tr>
             </Table.Thead>
             <Table.Tbody>
@@ -53,7 +32,7 @@ export function TableList({ query }: { readonly query: UseQueryResult<RouteOutpu
                 .slice(0, TABLES_MAX)
                 .map(({ name, items, bytes }) => (
                   <Table.Tr key={name}>
-                    <Table.Td fw={500} style={{ overflowWrap: "anywhere" }}>
+                    <Table.Td fw={600} style={{ overflowWrap: "anywhere" }}>
                       <Anchor href={addressOf("/items", { table: name })}>{name}</Anchor>
                     </Table.Td>
                     <Table.Td ta="right">{formatCount(items)}</Table.Td>

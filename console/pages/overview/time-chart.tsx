@@ -4,7 +4,7 @@ import { useComputedColorScheme, useMantineTheme } from "@mantine/core";
 import { useElementSize } from "@mantine/hooks";
 import { useEffect, useEffectEvent, useRef } from "react";
 import uPlot from "uplot";
-import { formatCompact, formatTime } from "../../components/format.js";
+import { formatTime } from "../../components/format.js";
 
 const HEIGHT = 130;
 /** A young cluster's first points do not stretch across the whole chart. */
@@ -21,11 +21,13 @@ interface Props {
   readonly label: string;
   readonly timesMs: readonly number[];
   readonly series: readonly Series[];
+  /** For the vertical axis. */
+  readonly format: (value: number) => string;
   /** Gets the index of the time under the pointer, or undefined when it leaves. */
   readonly onPoint: (index: number | undefined) => void;
 }
 
-export function TimeChart({ label, timesMs, series, onPoint }: Props) {
+export function TimeChart({ label, timesMs, series, format, onPoint }: Props) {
   const { ref, width } = useElementSize<HTMLDivElement>();
   const holder = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(undefined);
@@ -61,10 +63,10 @@ export function TimeChart({ label, timesMs, series, onPoint }: Props) {
         },
         {
           ...axis,
-          size: 40,
+          size: 52,
           space: 28,
           grid: { stroke: isDark ? colors.dark[5] : colors.gray[1], width: 1 },
-          values: (_, values) => values.map(formatCompact),
+          values: (_, values) => values.map(format),
         },
       ],
       series: [

@@ -4,10 +4,10 @@ import type { UseQueryResult } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { addressOf, useAddress } from "../../api/address.js";
+import { formatToken } from "../../components/format.js";
 import { Panel } from "../../components/page.js";
 import { ErrorState } from "../../components/states.js";
 import { TablePicker } from "../../components/table-picker.js";
-import { formatToken } from "./partitions.js";
 
 export function FollowKey({
   located: { data, error },
@@ -52,7 +52,9 @@ export function FollowKey({
         {data && (
           <Text role="status">
             Its token is <Code>{formatToken(data.token)}</Code>, in partition {data.partition}.{" "}
-            <Anchor href={addressOf("/items", { table, key })}>Items</Anchor>
+            <Anchor href={addressOf("/items", { table, key })} style={{ whiteSpace: "nowrap" }}>
+              See its items
+            </Anchor>
           </Text>
         )}
       </Stack>

@@ -19,7 +19,7 @@ export default function RingPage() {
   return (
     <Page
       title="Ring"
-      description="A key's hash selects its partition. Each partition has a few replicas, and one of them leads."
+      description="A key's hash selects its partition. One of the partition's replicas is its leader."
     >
       <Loaded query={useCluster()} height={400}>
         {(cluster) => <Ring cluster={cluster} />}
@@ -111,7 +111,7 @@ function Holdings({
   return (
     <Panel title="Nodes" pb={6}>
       <Scrollable label="Table of nodes">
-        <Table verticalSpacing={6} horizontalSpacing={4}>
+        <Table>
           <Table.Thead>
             <Table.Tr>
               <Table.Th>Node</Table.Th>

@@ -1,9 +1,9 @@
 import { Badge, Group, Stack, Text } from "@mantine/core";
 import type { ClusterNode } from "../../api/cluster.js";
-import { counted, formatBytes } from "../../components/format.js";
+import { counted, formatBytes, formatToken } from "../../components/format.js";
 import { Condition, NodeName } from "../../components/nodes.js";
 import { Panel } from "../../components/page.js";
-import { formatToken, TOKENS, type Partition } from "./partitions.js";
+import { TOKENS, type Partition } from "./partitions.js";
 
 export function PartitionPanel({
   nodes,

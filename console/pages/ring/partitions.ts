@@ -49,7 +49,3 @@ export function partitionsOf(topology: Topology, live: RouteOutput<"partitions">
     };
   });
 }
-
-export function formatToken(token: number): string {
-  return `0x${token.toString(16).padStart(8, "0")}`;
-}

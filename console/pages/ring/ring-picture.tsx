@@ -4,10 +4,10 @@
  */
 import { useMemo, type CSSProperties, type KeyboardEvent, type MouseEvent } from "react";
 import type { ClusterNode } from "../../api/cluster.js";
-import { counted } from "../../components/format.js";
+import { counted, formatToken } from "../../components/format.js";
 import { nodeColor } from "../../components/nodes.js";
 import { cellPath, pointAt, turnAt } from "./geometry.js";
-import { formatToken, MARKS, TOKENS, type Partition, type Replica } from "./partitions.js";
+import { MARKS, TOKENS, type Partition, type Replica } from "./partitions.js";
 
 const HALF = 300;
 const OUTER = 256;

@@ -14,6 +14,7 @@ import { BroadcastIcon, FilterIcon, PauseIcon, PlayIcon } from "@primer/octicons
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { TableDescription } from "../../../client/dynamodb/api.js";
+import { streamChange } from "../../../client/dynamodb/tables.js";
 import { addressOf, navigate, useAddress } from "../../api/address.js";
 import { useClients } from "../../api/clients.js";
 import { useTable } from "../../api/tables.js";
@@ -171,10 +172,7 @@ function NoStream({ name }: { readonly name: string }) {
   const queries = useQueryClient();
   const [isAsking, setAsking] = useState(false);
   const enable = async (): Promise<void> => {
-    await dynamo.call("UpdateTable", {
-      TableName: name,
-      StreamSpecification: { StreamEnabled: true, StreamViewType: "NEW_AND_OLD_IMAGES" },
-    });
+    await dynamo.call("UpdateTable", { TableName: name, ...streamChange("NEW_AND_OLD_IMAGES") });
     await queries.invalidateQueries({ queryKey: ["tables"] });
   };
   return (

@@ -5,6 +5,7 @@ import { useState } from "react";
 import { createTable, type StreamView } from "../../../client/dynamodb/tables.js";
 import { addressOf, navigate } from "../../api/address.js";
 import { useClients } from "../../api/clients.js";
+import { DESTRUCTIVE, IN_ROW } from "../../components/buttons.js";
 import { ConfirmDialog } from "../../components/confirm-dialog.js";
 import { notify } from "../../components/states.js";
 import {
@@ -50,7 +51,7 @@ export function CreateDialog({ onClose }: { readonly onClose: () => void }) {
     };
     await refreshing(createTable(dynamo, table, WAITING));
     notify(`Created the table ${name}.`);
-    navigate(addressOf("/tables", { table: name }));
+    navigate(addressOf("/tables", { table: name }), { replace: true });
   };
   const addButton = (isLocal: boolean) => (
     <Button
@@ -81,14 +82,7 @@ export function CreateDialog({ onClose }: { readonly onClose: () => void }) {
               value={index.key}
               onChange={(draft) => indexList.setItemProp(i, "key", draft)}
             />
-            <Button
-              variant="subtle"
-              color="red"
-              c="red"
-              size="compact-xs"
-              ml="auto"
-              onClick={() => indexList.remove(i)}
-            >
+            <Button {...IN_ROW} {...DESTRUCTIVE} ml="auto" onClick={() => indexList.remove(i)}>
               Remove this index
             </Button>
           </Stack>

@@ -5,6 +5,7 @@ import type { TableDescription } from "../../../client/dynamodb/api.js";
 import { deleteTable, emptyTable } from "../../../client/dynamodb/tables.js";
 import { addressOf, navigate } from "../../api/address.js";
 import { useClients } from "../../api/clients.js";
+import { DESTRUCTIVE } from "../../components/buttons.js";
 import { ConfirmDialog } from "../../components/confirm-dialog.js";
 import { counted, formatCount } from "../../components/format.js";
 import { Panel } from "../../components/page.js";
@@ -32,7 +33,7 @@ export function Deletion({ table }: Pick<Props, "table">) {
       <Group gap="xs">
         <Button
           variant="outline"
-          color="red"
+          {...DESTRUCTIVE}
           size="xs"
           disabled={isProtected}
           onClick={() => setDialog("empty")}
@@ -41,7 +42,7 @@ export function Deletion({ table }: Pick<Props, "table">) {
         </Button>
         <Button
           variant="outline"
-          color="red"
+          {...DESTRUCTIVE}
           size="xs"
           disabled={isProtected}
           onClick={() => setDialog("delete")}

@@ -1,12 +1,11 @@
 import { Anchor, Button, Card, Group, SimpleGrid, Stack, Text } from "@mantine/core";
 import { TableIcon } from "@primer/octicons-react";
-import type { ReactNode } from "react";
 import type { TableDescription } from "../../../client/dynamodb/api.js";
 import { addressOf } from "../../api/address.js";
 import { codeOf } from "../../api/errors.js";
 import { useTable } from "../../api/tables.js";
-import { formatBytes, formatCount } from "../../components/format.js";
-import { Page, Scrollable } from "../../components/page.js";
+import { formatBytes, formatCount, formatDate } from "../../components/format.js";
+import { Breadcrumb, Fact, Page, Scrollable } from "../../components/page.js";
 import { Empty, Loaded } from "../../components/states.js";
 import { Deletion } from "./deletion.js";
 import { Indexes } from "./indexes.js";
@@ -28,17 +27,7 @@ export function TableDetails({ name }: { readonly name: string }) {
       {link("/items", "Browse items", "filled")}
     </>
   );
-  const title = (
-    <>
-      <Anchor href={addressOf("/tables")} c="dimmed" fw={500}>
-        Tables
-      </Anchor>
-      <Text span inherit c="dimmed" fw={400}>
-        {" / "}
-      </Text>
-      {name}
-    </>
-  );
+  const title = <Breadcrumb href={addressOf("/tables")} parent="Tables" name={name} />;
   return (
     <Page title={title} actions={actions}>
       {isMissing ? (
@@ -68,7 +57,6 @@ export function TableDetails({ name }: { readonly name: string }) {
 }
 
 function Summary({ table }: { readonly table: TableDescription }) {
-  const created = new Date(table.CreationDateTime! * 1000);
   return (
     <Card component="section" aria-label="Summary">
       <Group gap="md" align="flex-start" style={{ columnGap: 40 }}>
@@ -82,26 +70,11 @@ function Summary({ table }: { readonly table: TableDescription }) {
             <KeyNames table={table} />
           </Scrollable>
         </Fact>
-        <Fact label="Created">
-          {created.toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" })}
-        </Fact>
+        <Fact label="Created">{formatDate(table.CreationDateTime! * 1000)}</Fact>
       </Group>
       <Text size="xs" c="dimmed" ff="monospace" mt="md" style={{ overflowWrap: "anywhere" }}>
         {table.TableArn}
       </Text>
     </Card>
-  );
-}
-
-function Fact({ label, children }: { readonly label: string; readonly children: ReactNode }) {
-  return (
-    <Stack gap={2} maw="100%">
-      <Text size="xs" c="dimmed">
-        {label}
-      </Text>
-      <Text component="div" size="md" fw={500}>
-        {children}
-      </Text>
-    </Stack>
   );
 }

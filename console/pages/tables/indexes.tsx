@@ -5,6 +5,7 @@ import type { TableDescription } from "../../../client/dynamodb/api.js";
 import { addIndexChange, removeIndexChange, type TableChange } from "../../../client/dynamodb/tables.js";
 import { addressOf } from "../../api/address.js";
 import { useClients } from "../../api/clients.js";
+import { DESTRUCTIVE, IN_ROW } from "../../components/buttons.js";
 import { ConfirmDialog } from "../../components/confirm-dialog.js";
 import { formatBytes, formatCount } from "../../components/format.js";
 import { Panel, Scrollable } from "../../components/page.js";
@@ -70,10 +71,8 @@ export function Indexes({ table }: { readonly table: TableDescription }) {
                   <Table.Td ta="right">
                     {globals.includes(index) && index.IndexStatus !== "DELETING" && (
                       <Button
-                        variant="subtle"
-                        color="red"
-                        c="red"
-                        size="compact-xs"
+                        {...IN_ROW}
+                        {...DESTRUCTIVE}
                         aria-label={`Delete ${index.IndexName}`}
                         onClick={() => setDoomed(index.IndexName)}
                       >

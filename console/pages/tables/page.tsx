@@ -1,5 +1,5 @@
 import { Anchor, Badge, Button, Card, Group, Skeleton, Table, Text } from "@mantine/core";
-import { PlusIcon, TableIcon } from "@primer/octicons-react";
+import { PlusIcon } from "@primer/octicons-react";
 import { useState } from "react";
 import { isSettled } from "../../../client/dynamodb/tables.js";
 import { addressOf, useAddress } from "../../api/address.js";
@@ -8,8 +8,8 @@ import { useTable, useTableNames } from "../../api/tables.js";
 import { formatBytes, formatCount } from "../../components/format.js";
 import { Page } from "../../components/page.js";
 import { PagedList } from "../../components/paged-list.js";
-import { LoadSamplesButton } from "../../components/samples.js";
-import { Empty, Loaded } from "../../components/states.js";
+import { NoTables } from "../../components/samples.js";
+import { Loaded } from "../../components/states.js";
 import { TablePicker } from "../../components/table-picker.js";
 import { CreateDialog } from "./create-dialog.js";
 import { TableDetails } from "./details.js";
@@ -21,9 +21,10 @@ export default function TablesPage() {
 }
 
 function TableList() {
-  const { setParameters } = useAddress();
+  const { parameters, setParameters } = useAddress();
   const names = useTableNames();
-  const [isCreating, setCreating] = useState(false);
+  const setCreating = (isOpen: boolean): void =>
+    setParameters({ create: isOpen ? "1" : undefined }, { replace: true });
   // The picker reads the list again when it appears, which clears `names.error` for a moment.
   const isUnlisted = names.isFetched && names.data === undefined;
   const actions = (
@@ -49,21 +50,19 @@ function TableList() {
   return (
     <Page title="Tables" description="Counts and sizes are estimates, up to a minute old." actions={actions}>
       <Loaded query={names}>
-        {(tables) => (
-          <Card>
-            {tables.length === 0 ? (
-              <Empty icon={TableIcon} title="No tables yet" action={<LoadSamplesButton variant="default" />}>
-                Create your first table, or start with a chat, a leaderboard, carts and sessions.
-              </Empty>
-            ) : (
+        {(tables) =>
+          tables.length === 0 ? (
+            <NoTables />
+          ) : (
+            <Card>
               <PagedList noun="tables" rows={tables} nameOf={(name) => name} head={head}>
                 {(name) => <Row key={name} name={name} />}
               </PagedList>
-            )}
-          </Card>
-        )}
+            </Card>
+          )
+        }
       </Loaded>
-      {isCreating && <CreateDialog onClose={() => setCreating(false)} />}
+      {parameters.create && <CreateDialog onClose={() => setCreating(false)} />}
     </Page>
   );
 }

@@ -4,6 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { tagsOf } from "../../../client/dynamodb/tables.js";
 import { useClients } from "../../api/clients.js";
+import { DESTRUCTIVE, IN_ROW } from "../../components/buttons.js";
 import { ConfirmDialog } from "../../components/confirm-dialog.js";
 import { Panel } from "../../components/page.js";
 import { Loaded } from "../../components/states.js";
@@ -45,10 +46,8 @@ export function Tags({ arn: ResourceArn }: { readonly arn: string }) {
                     <Table.Td>{Value}</Table.Td>
                     <Table.Td ta="right" pr={0} w={80}>
                       <Button
-                        variant="subtle"
-                        color="red"
-                        c="red"
-                        size="compact-xs"
+                        {...IN_ROW}
+                        {...DESTRUCTIVE}
                         aria-label={`Remove ${Key}`}
                         onClick={() => setDoomed(Key)}
                       >

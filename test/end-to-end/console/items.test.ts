@@ -25,7 +25,7 @@ describe("the Items page", needs("chromium"), () => {
 
   it("keeps every value through import, the grid, all editors, a copy and export", async () => {
     const page = await covey.open("/items");
-    await page.getByText("There are no tables yet").waitFor();
+    await page.getByText("No tables yet").waitFor();
     await tableWith(covey, ["exact", "id:N"]);
     await page.reload();
     await page.getByRole("link", { name: "exact" }).click();

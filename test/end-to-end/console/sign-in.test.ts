@@ -46,7 +46,7 @@ describe("the console of a secured cluster", needs("chromium"), () => {
     await saveScreenshots(page, "sign-in");
     await signIn(page, credentials);
     await page.getByText(HEALTHY).waitFor();
-    await page.getByText("This cluster has no tables yet").waitFor();
+    await page.getByText("No tables yet").waitFor();
     await page.waitForFunction("document.fonts.status === 'loaded'");
     const bytes = await page.evaluate<number>(`performance.getEntries()
       .filter(({ initiatorType }) => initiatorType !== "fetch")

@@ -16,7 +16,7 @@ describe("tables in the console", needs("chromium"), () => {
 
   it("loads the samples, and prices their requests", async () => {
     const page = await covey.open("/cost");
-    await page.getByText("Nothing to price yet").waitFor();
+    await page.getByText("No tables yet").waitFor();
     await saveScreenshots(page, "cost-empty");
     await click(page, "Load sample data");
     await expect.poll(() => db.scan({ TableName: "chat" }).then(({ Count }) => Count)).toBe(48);
