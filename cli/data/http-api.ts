@@ -15,6 +15,7 @@ import {
   type OperationName,
   type Output,
 } from "../../client/dynamodb/api.js";
+import { tokenize } from "../../core/partiql/statement-reader.js";
 import type { Clock } from "../../core/clock.js";
 import { pause } from "../../core/pause.js";
 import { signRequest, type Credentials } from "../../core/signature.js";
@@ -26,6 +27,8 @@ const PAUSE_MS_MAX = 2_000;
 /** How long a batch is retried under one id. A new id no longer protects it from a delayed earlier attempt. */
 const RENEW_CALL_MS = 30_000;
 const READS = /^((Batch|Transact)?Get|Query|Scan|List|Describe)/;
+/** Writes that can add to a number or a list. Covey would apply a repeat only once, but DynamoDB applies it again. */
+const NOT_REPEATABLE = /^(UpdateItem|(Batch)?ExecuteStatement)$/;
 /** Socket errors that occur before a request is sent. */
 export const NOT_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|EHOSTUNREACH|ENETUNREACH|ConnectTimeout)$/;
 export const UNTRUSTED = /CERT|UNABLE_TO_VERIFY/;
@@ -38,7 +41,7 @@ export interface Endpoint {
   readonly clock: Clock;
 }
 
-/** How long a call keeps trying. Without it, a call makes three attempts, as the AWS SDK does. */
+/** How long a call keeps trying. Without it, a call makes three attempts, as the AWS SDK does, or ends at a timeout. */
 export interface Patience {
   readonly forMs: number;
   /** Called before each attempt after the third. */
@@ -78,9 +81,10 @@ export class HttpApi implements DynamoApi {
       } catch (error) {
         signal?.throwIfAborted();
         if (!(error instanceof ApiError)) throw error;
-        isUncertain ||= !READS.test(name) && mayHaveRun(error);
-        const isLast = attempt >= ATTEMPTS_MIN && clock.monotonicMs() >= deadlineMs;
-        if (isLast || !error.isTransient)
+        isUncertain ||= !isRead(name, input) && mayHaveRun(error);
+        const isLast =
+          (attempt >= ATTEMPTS_MIN || error.code === "Timeout") && clock.monotonicMs() >= deadlineMs;
+        if (isLast || !error.isTransient || (isUncertain && NOT_REPEATABLE.test(name)))
           // A later attempt that was refused says nothing about an earlier one.
           throw isUncertain ? new UncertainWrite(error.code, error.message, error) : error;
         // A busy partition may have forgotten whether it applied a write, and then fails every retry with a 500. A
@@ -146,7 +150,11 @@ function streamsUrl(url: URL): URL {
   return new URL(url.href.replace(/^https:\/\/(dynamodb\.[\w-]+\.amazonaws\.com)/, "https://streams.$1"));
 }
 
-function mayHaveRun({ status, code }: ApiError): boolean {
-  if (status === 0) return !NOT_CONNECTED.test(code) && !UNTRUSTED.test(code) && code !== "EPROTO";
-  return status >= 500 && code !== "ServiceUnavailable";
+function isRead(name: OperationName, input: unknown): boolean {
+  if (name !== "ExecuteStatement") return READS.test(name);
+  return tokenize((input as Input<typeof name>).Statement!)[0]!.text.toUpperCase() === "SELECT";
+}
+
+function mayHaveRun({ isUncertain, code }: ApiError): boolean {
+  return isUncertain && !NOT_CONNECTED.test(code) && !UNTRUSTED.test(code) && code !== "EPROTO";
 }

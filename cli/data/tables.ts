@@ -20,7 +20,7 @@ import { CommandError } from "../command-context.js";
 import { counted, formatBytes } from "../format.js";
 import type { DataOptions } from "./context.js";
 import { printRow, printRows } from "./output.js";
-import { confirmOrStop, describeTable, type Session } from "./session.js";
+import { confirmOrStop, describeTable, explain, type Session } from "./session.js";
 
 export interface TableOptions extends DataOptions {
   /** How long to wait for each change to complete, in milliseconds. */
@@ -121,7 +121,18 @@ export async function update(session: Session, name: string, options: TableOptio
 export async function empty(session: Session, name: string, options: TableOptions): Promise<void> {
   const table = await unprotectedTable(session, name);
   await confirmOrStop(session, options, `Delete all items of table "${name}"?`);
-  const count = await emptyTable(session.api, table, waiting(session, options));
+  let count = 0;
+  const onProgress = (deleted: number): void => void (count = deleted);
+  try {
+    await emptyTable(session.api, table, { ...waiting(session, options), onProgress });
+  } catch (error) {
+    const failure = explain(error, session.endpoint);
+    if (!(failure instanceof CommandError)) throw failure;
+    throw new CommandError(
+      `${failure.message}; stopped after deleting at least ${counted(count, "item")}`,
+      failure.exitCode,
+    );
+  }
   session.note(`deleted ${counted(count, "item")} from table "${name}"`);
 }
 

@@ -107,6 +107,11 @@ export class ApiError extends Error {
   get isTransient(): boolean {
     return this.status === 0 || this.status >= 500 || THROTTLED.test(this.code);
   }
+
+  /** Whether a write that was sent and failed like this may have been applied anyway. */
+  get isUncertain(): boolean {
+    return this.status === 0 || (this.status >= 500 && this.code !== "ServiceUnavailable");
+  }
 }
 
 /** Whether `error` is an ApiError with this code. */

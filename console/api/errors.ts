@@ -31,7 +31,7 @@ export function missingAction(error: Error): string | undefined {
 
 /** Whether a change that failed with this error may have been applied anyway. */
 export function isUncertain(error: unknown): boolean {
-  return ["Unreachable", "InternalServerError", "ServiceFailure"].includes(codeOf(error));
+  return error instanceof ApiError ? error.isUncertain : codeOf(error) === "InternalServerError";
 }
 
 export function isTransient(error: unknown): boolean {

@@ -72,10 +72,12 @@ async function covey(
     note: () => undefined,
   };
   addDataCommands(program, context, (done) => done);
-  const error = await program.parseAsync([...line.split(" "), "--endpoint", endpoint], { from: "user" }).then(
-    () => undefined,
-    (thrown: unknown) => thrown,
-  );
+  const error = await program
+    .parseAsync([...line.split(/(?<!^sql .+) /), "--endpoint", endpoint], { from: "user" })
+    .then(
+      () => undefined,
+      (thrown: unknown) => thrown,
+    );
   return { error, requests };
 }
 
@@ -101,6 +103,13 @@ it.each([
   ],
   ["put things", [failure(400, "ValidationException")], "ValidationException: no"],
   ["get things 1", [UNKNOWN, UNKNOWN, UNKNOWN], "InternalServerError: no"],
+  ["sql /**/ select * FROM things WHERE id = 1", [UNKNOWN, UNKNOWN, UNKNOWN], "InternalServerError: no"],
+  // DynamoDB would add again if this were repeated.
+  [
+    "sql UPDATE things SET n = n + 1 WHERE id = 1",
+    [THROTTLED, UNKNOWN],
+    "InternalServerError: no; a write may or may not have been applied",
+  ],
 ] as const)("%s reports an uncertain write only if there is one: %j", async (line, responses, message) => {
   const { error, requests } = await covey(line, inTurn(...responses));
   expect(error).toMatchObject({ message, exitCode: 1 });
@@ -133,7 +142,7 @@ it.each<[string, string, (request: Request) => Response]>([
   ["table create things --key id:N --timeout 0s", "to become active", () => DONE],
   [
     "table empty things --timeout 0s",
-    "to accept more writes",
+    "to accept more writes; stopped after deleting at least 0 items",
     ({ body }) => [200, { Items: [{ id: { N: "1" } }], UnprocessedItems: body["RequestItems"] }],
   ],
   ["import things", "may or may not have been applied", () => "hang up"],
