@@ -89,7 +89,7 @@ async function* tables(pages: Pages, first: readonly string[], width: number): A
     if (rows.length === 0) continue;
     const columns = columnsOf(rows, first);
     const lines = [columns, ...rows.map((row) => cellsOf(row, columns))].map((cells) =>
-      cells.map(escapeControls),
+      cells.map((cell = "") => escapeControls(cell)),
     );
     const lengths = columns.map((_, i) => lines.reduce((max, cells) => Math.max(max, cells[i]!.length), 0));
     const widthAt = (cut: number): number =>
@@ -106,10 +106,8 @@ async function* tables(pages: Pages, first: readonly string[], width: number): A
 }
 
 async function* csv(pages: Pages, first: readonly string[], isTerminal: boolean): AsyncIterable<string> {
-  const render = (lines: string[][]): string =>
-    csvLines(
-      lines.map((cells) => cells.map((cell) => (isTerminal ? escapeControls(cell) : cell) || undefined)),
-    );
+  const render = (lines: (string | undefined)[][]): string =>
+    csvLines(lines.map((cells) => cells.map((cell) => (isTerminal && cell ? escapeControls(cell) : cell))));
   let header: string[] | undefined;
   for await (const rows of pages) {
     if (rows.length === 0) continue;
@@ -130,9 +128,10 @@ function columnsOf(rows: readonly Row[], first: readonly string[]): string[] {
   return [...new Set([...first, ...[...names].sort()])];
 }
 
-function cellsOf(row: Row, columns: readonly string[]): string[] {
-  const values = columns.map((name) => (Object.hasOwn(row, name) ? row[name] : ""));
-  return values.map((value) => (typeof value === "string" ? value : toJson(value)));
+/** A missing attribute is undefined. */
+function cellsOf(row: Row, columns: readonly string[]): (string | undefined)[] {
+  const values = columns.map((name) => (Object.hasOwn(row, name) ? row[name] : undefined));
+  return values.map((value) => (value === undefined || typeof value === "string" ? value : toJson(value)));
 }
 
 function toJson(value: unknown, indent?: number): string {

@@ -103,7 +103,11 @@ export class ItemReader {
 
   #parseHeader(record: InputRecord): string[] {
     try {
-      const names = fieldsOf(textOf(record)).map((name) => name ?? "");
+      const text = textOf(record);
+      // The whole file would be taken for the header, and nothing would be imported.
+      if (text.replace(/"[^"]*"/g, "").includes("\r"))
+        throw new InputError("lines must end with a line feed, not only a carriage return");
+      const names = fieldsOf(text).map((name) => name ?? "");
       const needed = [
         ...this.#schema.attributes.map(({ name }) => name),
         ...(this.#options.types?.keys() ?? []),

@@ -56,7 +56,8 @@ export function formatItems(
 
 /** Formats rows as CSV. An undefined cell is empty, and an empty string is "". */
 export function csvLines(rows: (string | undefined)[][]): string {
-  return stringify(rows, { quoted_match: /^$|\r/ });
+  // Without quotes, a reader would drop U+FEFF at the start of a line as a byte order mark.
+  return stringify(rows, { quoted_match: /^$|^\ufeff|\r/ });
 }
 
 function cellOf(value: AttributeValue, escapeFormulas = false): string {

@@ -80,7 +80,7 @@ export class Checkpoint<State> {
   #read(): Contents<State> {
     const text = withFile(`read ${this.#path}`, () => readFileSync(this.#path, "utf8"));
     try {
-      if (text.startsWith('{"coveyCheckpoint":')) return JSON.parse(text) as Contents<State>;
+      if (text.startsWith('{"coveyCheckpoint":{')) return JSON.parse(text) as Contents<State>;
     } catch {
       // Reported below.
     }

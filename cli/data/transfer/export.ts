@@ -119,7 +119,10 @@ class Exporter {
     this.#state = saved ?? this.#state;
     this.#itemsBefore = this.#state.items;
 
-    const file = withFile(`write ${partial}`, () => openSync(partial, "a"));
+    // A private file stays private when it is replaced. The owner must be able to write, or else could not resume.
+    const file = withFile(`write ${partial}`, () =>
+      openSync(partial, "a", existing && existing.mode | 0o200),
+    );
     const save = (isFinal = false): void => {
       withFile(`write ${partial}`, () => fsyncSync(file));
       checkpoint.save(this.#state, { isFinal });

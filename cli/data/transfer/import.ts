@@ -100,7 +100,8 @@ export async function importItems(
     () => {
       if (state.line === 0) checkpoint?.remove();
       else save(true);
-      const done = state.line === 0 ? "" : `; done up to line ${state.line}${rejected()}`;
+      const done =
+        state.line === 0 ? "" : `; done up to line ${state.line}, and perhaps some later lines${rejected()}`;
       return checkpoint && done ? `${done}; run the same command to resume` : done;
     },
   );

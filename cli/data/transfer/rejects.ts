@@ -4,6 +4,7 @@ import {
   closeSync,
   fstatSync,
   fsyncSync,
+  lstatSync,
   openSync,
   rmSync,
   statSync,
@@ -31,7 +32,9 @@ export class Rejects {
         throw new CommandError(
           `${path} has lost rejected lines of the earlier run; pass --restart to start over`,
         );
-      if (bytes === 0) rmSync(path, { force: true });
+      if (stats === undefined) return;
+      // A link stays. It may be /dev/stdout.
+      if (bytes === 0 && lstatSync(path).isFile()) rmSync(path);
       else truncateSync(path, bytes);
     });
   }

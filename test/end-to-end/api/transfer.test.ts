@@ -75,7 +75,7 @@ it("keeps 38 digits, sets, binary values and __proto__, and says when a format d
   const item = `{"id":{"N":"${DIGITS}"},"__proto__":{"NS":["0.${DIGITS}"]},"constructor":{"M":{"__proto__":{"BS":["AP8="]}}},"b":{"B":"AA=="},"s":{"SS":["a","é"]}}`;
   writeFileSync(shell.path("odd.json"), item);
   await shell.ok("covey table create odd --key id:N && covey table create copy --key id:N");
-  await shell.ok("covey import odd odd.json && covey export odd --gzip | covey import copy");
+  await shell.ok("covey import odd odd.json && (covey export odd --gzip; echo | gzip) | covey import copy");
   const [{ Item }] = parseLines(await shell.ok("covey export copy")) as [{ Item: object }];
   expect(new Map(Object.entries(Item))).toEqual(new Map(Object.entries(JSON.parse(item) as object)));
   const { stdout, stderr } = await shell.run("covey export copy --format jsonl");
@@ -115,7 +115,17 @@ it("rejects bad lines with their numbers and reasons, and imports the others", a
   expect(shell.peakMegabytes).toBeLessThan(300);
 
   writeFileSync(shell.path("cut.gz"), gzipSync('{"id": 10}\n').subarray(0, -4));
+  // Stored without compression, so the damage leaves a valid line. The checksum comes several chunks later.
+  const damaged = gzipSync(`{"id": 6, "v": "right"}${"\n".repeat(1e6)}`, { level: 0 });
+  damaged.write("wrong", damaged.indexOf("right"));
+  writeFileSync(shell.path("damaged.gz"), damaged);
+  writeFileSync(
+    shell.path("hole.gz"),
+    Buffer.concat([gzipSync("\n"), Buffer.alloc(9), gzipSync('{"id": 10}')]),
+  );
   for (const [line, message] of [
+    ["import mixed hole.gz", "more follows its end"],
+    ["import mixed damaged.gz", "the gzip data is damaged (incorrect data check)\n"],
     ["import mixed cut.gz", "the gzip data is damaged"],
     ["import mixed nothing.json", "cannot read nothing.json: no such file"],
     ["import mixed mixed.json --rejects ./mixed.json", "must not be the file to import"],
@@ -129,6 +139,12 @@ it("rejects bad lines with their numbers and reasons, and imports the others", a
       stderr: expect.stringContaining(message),
     });
   expect(readFileSync(shell.path("mixed.json"), "latin1")).toBe(lines.join("\n"));
+  expect(await shell.ok("covey get mixed 6")).toBe('{"id":6}\n');
+  expect((await shell.run("covey import mixed < damaged.gz")).stderr).toContain("items may be wrong");
+
+  await shell.ok("touch private && chmod 600 private && ln -s private link");
+  await shell.ok("covey import mixed --rejects link < /dev/null && test -L link");
+  expect(await shell.ok("covey export mixed private --yes && ls -l private")).toMatch(/^-rw-------/);
 });
 
 it("resumes an import and an export after kill -9 and Ctrl-C, but not with another file or table", async () => {
