@@ -70,25 +70,32 @@ export function fromPlain(json: unknown): AttributeValue {
 
 /** Converts one value as `rowOf` does. */
 export function toPlain(value: AttributeValue): unknown {
-  if (value.N !== undefined) return new LosslessNumber(value.N);
-  if (value.NS) return value.NS.map((number) => new LosslessNumber(number));
+  if (value.N !== undefined) return jsonNumber(value.N);
+  if (value.NS) return value.NS.map(jsonNumber);
   if (value.L) return value.L.map(toPlain);
   if (value.M) return mapValues(value.M, toPlain);
   return value.S ?? value.B ?? value.SS ?? value.BS ?? value.BOOL ?? null;
 }
 
+/** DynamoDB also accepts +7, 007, .5 and 5., which JSON does not. */
+function jsonNumber(text: string): LosslessNumber {
+  return new LosslessNumber(
+    text
+      .replace(/^(?:\+|(-))?0*(\d?)/, (_, sign = "", digit) => `${sign}${digit || 0}`)
+      .replace(/\.(?!\d)/, ""),
+  );
+}
+
 function fromTyped(json: unknown, path: string): AttributeValue {
   const entries = isObject(json) ? Object.entries(json) : [];
   const [type, value] = entries.length === 1 ? entries[0]! : [];
-  const isBinary = (one: unknown): boolean => typeof one === "string" && isBase64(one);
-  if ((type === "S" || type === "N") && typeof value === "string") return json as AttributeValue;
-  if ((type === "B" && isBinary(value)) || (type === "BOOL" && typeof value === "boolean"))
-    return json as AttributeValue;
+  const isScalar = (one: unknown, of: string | undefined): boolean =>
+    typeof one === "string" && (of === "S" || (of === "N" && isNumber(one)) || (of === "B" && isBase64(one)));
+  if (isScalar(value, type) || (type === "BOOL" && typeof value === "boolean")) return json as AttributeValue;
   if (type === "NULL" && value === true) return { NULL: true };
   if (Array.isArray(value)) {
     if (type === "L") return { L: value.map((element, i) => fromTyped(element, `${path}[${i}]`)) };
-    if (type === "BS" && value.every(isBinary)) return json as AttributeValue;
-    if ((type === "SS" || type === "NS") && value.every((one) => typeof one === "string"))
+    if ((type === "SS" || type === "NS" || type === "BS") && value.every((one) => isScalar(one, type[0])))
       return json as AttributeValue;
   }
   if (type === "M" && isObject(value))

@@ -1,9 +1,12 @@
 /** What all queries and mutations have in common. */
-import { MutationCache, QueryCache, QueryClient } from "@tanstack/react-query";
+import { MutationCache, notifyManager, QueryCache, QueryClient } from "@tanstack/react-query";
 import type { Connection } from "./connection.js";
 import { codeOf, isTransient, signInProblem } from "./errors.js";
 
 const RETRIES_MAX = 2;
+
+// With the default, a timer, the second click of a double click can come before a button knows that its change is pending.
+notifyManager.setScheduler((callback) => queueMicrotask(callback));
 
 export function createQueryClient(connection: Connection): QueryClient {
   const onError = (error: Error): void => {

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { AttributeValue, DynamoApi, Item } from "../../client/dynamodb/api.js";
 import { differences, preview } from "../../console/components/items/values.js";
-import { draftOf, itemOfDraft } from "../../console/pages/items/draft.js";
+import { draftOf, itemOfDraft, type Field } from "../../console/pages/items/draft.js";
 import { createItem, editItem, merged, readItem } from "../../console/pages/items/save.js";
 import { SingleNode } from "../support/single-node.js";
 import { createTable } from "../support/tables.js";
@@ -72,6 +72,17 @@ describe("a draft", () => {
 
   it.each(['{"set": [1, "a"]}', '{"set": []}'])("does not turn a set into the list in %s", (text) => {
     expect(() => edited(text)).toThrow("set has the type Number set");
+  });
+
+  it("turns a set into a list if the form says so", () => {
+    const field: Field = { id: 0, name: "a", type: "L", text: "[1]", original: { NS: ["1"] } };
+    expect(itemOfDraft({ mode: "form", fields: [field] })).toEqual({ a: { L: [{ N: "1" }] } });
+  });
+
+  it("shows numbers that JSON does not allow as ones that it does", () => {
+    const NS = ["+7", "007", "-.5", "5.", "5.e3", "00.10", "0", "-0e1", "100"];
+    const { text } = draftOf({ a: { NS } }, "plain", []) as { text: string };
+    expect(text.replace(/\s/g, "")).toBe('{"a":[7,7,-0.5,5,5e3,0.10,0,-0e1,100]}');
   });
 
   it("refuses a form that would lose or misread a field", () => {

@@ -113,6 +113,8 @@ function FieldInputs({
 }: FieldProps) {
   const value = { "aria-label": `Value of ${name}`, flex: 1, miw: 0, value: text };
   const [isLong] = useState(text.length > LONG_TEXT);
+  // At the first keystroke, a browser would turn every carriage return into a line feed.
+  const hasReturn = type === "S" && text.includes("\r");
   const changeType = (next: ValueType): void => {
     const keepsText =
       text !== "" &&
@@ -167,8 +169,12 @@ function FieldInputs({
             styles={{ input: { paddingBlock: 7, lineHeight: "20px" } }}
             {...(isLong ? { rows: ROWS_MAX } : { autosize: true, maxRows: ROWS_MAX })}
             spellCheck={false}
-            variant={isFixed ? "filled" : "default"}
-            readOnly={isFixed}
+            variant={isFixed || hasReturn ? "filled" : "default"}
+            readOnly={isFixed || hasReturn}
+            description={
+              hasReturn && !isFixed && "This text has carriage returns. Edit it as JSON to keep them."
+            }
+            inputWrapperOrder={["input", "description"]}
             onChange={(event) => onChange({ text: event.currentTarget.value })}
           />
         )}

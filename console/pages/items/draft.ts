@@ -88,7 +88,8 @@ function valueOfField({ name, type, text, original }: Field): AttributeValue {
   if (type === "B" && isBase64(text.trim())) return { B: text.trim() };
   const value = type === "N" || type === "B" ? undefined : converted(parseField(name, text), type);
   if (value === undefined) throw new InputError(`${name} must be ${WANTED[type]}.`);
-  return original !== undefined && (type === "M" || type === "L")
+  // If the user has changed a set to a list, it must not get its old type back.
+  return original !== undefined && (type === "M" || type === "L") && typeOf(original) === type
     ? withTypesOf(original, value, name)
     : value;
 }

@@ -21,6 +21,7 @@ import {
   type Line,
   type ReadOptions,
 } from "../../../client/dynamodb/read-items.js";
+import { InputError } from "../../../client/dynamodb/values.js";
 import { useClients } from "../../api/clients.js";
 import { counted, formatCount } from "../../components/format.js";
 import { useUnmountSignal } from "../../components/items/unmount-signal.js";
@@ -169,6 +170,8 @@ async function importFile(
         tally.problems = [...tally.problems, { line: record.line, reason }];
     },
   });
+  const isGzip = /\.gz$/i.test(file.name);
+  if (isGzip) await checkGzip(file, signal);
   const measured = file.stream().pipeThrough(
     new TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>>({
       transform(chunk, stream) {
@@ -177,9 +180,7 @@ async function importFile(
       },
     }),
   );
-  const chunks = (
-    /\.gz$/i.test(file.name) ? measured.pipeThrough(new DecompressionStream("gzip")) : measured
-  ).getReader();
+  const chunks = (isGzip ? measured.pipeThrough(new DecompressionStream("gzip")) : measured).getReader();
   const timer = setInterval(() => onProgress({ ...tally }), REPORT_INTERVAL_MS);
   try {
     for (let chunk; (chunk = (await chunks.read()).value);) {
@@ -195,5 +196,14 @@ async function importFile(
       notify(
         `The import was stopped after line ${formatCount(tally.lastLine)}. Some later lines may have been imported too.`,
       );
+  }
+}
+
+/** Damaged gzip data can unpack to valid lines with wrong values, and the checksum comes last. Rejects with InputError. */
+async function checkGzip(file: File, signal: AbortSignal): Promise<void> {
+  try {
+    await file.stream().pipeThrough(new DecompressionStream("gzip")).pipeTo(new WritableStream(), { signal });
+  } catch (error) {
+    throw new InputError(`The file cannot be unpacked, so nothing was imported. ${(error as Error).message}`);
   }
 }

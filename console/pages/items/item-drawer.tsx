@@ -1,7 +1,7 @@
 import { Drawer, Text } from "@mantine/core";
 import { useWindowEvent } from "@mantine/hooks";
 import { SearchIcon } from "@primer/octicons-react";
-import { useQuery } from "@tanstack/react-query";
+import { useIsMutating, useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import type { Item, TableDescription } from "../../../client/dynamodb/api.js";
 import { keySchemaOf, parseKey } from "../../../client/dynamodb/keys.js";
@@ -9,7 +9,7 @@ import { useClients } from "../../api/clients.js";
 import { ConfirmDialog } from "../../components/confirm-dialog.js";
 import { preview } from "../../components/items/values.js";
 import { Empty, Loaded, notify } from "../../components/states.js";
-import { ItemEditor } from "./item-editor.js";
+import { ItemEditor, SAVE_ITEM } from "./item-editor.js";
 import { readItem } from "./save.js";
 
 interface Props {
@@ -33,7 +33,20 @@ export function ItemDrawer({ table, itemKey, template, onCopy, onSaved, onDelete
   useWindowEvent("beforeunload", (event) => isDirty.current && event.preventDefault());
   const [question, setQuestion] = useState<"discard" | "delete">();
   const name = itemKey.map((text) => preview({ S: text }, 60)).join(" / ");
-  const leave = (): void => (isDirty.current ? setQuestion("discard") : onClose());
+  const isSaving = useIsMutating({ mutationKey: SAVE_ITEM }) > 0;
+  // A save cannot be taken back, so the editor stays until it can show the outcome.
+  const leave = (): void => {
+    if (isSaving || question) return;
+    if (isDirty.current) setQuestion("discard");
+    else onClose();
+  };
+  // The Back button cannot be canceled, but the address can be put back before any component has seen the change.
+  const address = location.hash;
+  useWindowEvent("popstate", () => {
+    if (!isDirty.current && !isSaving && !question) return;
+    history.pushState(null, "", address);
+    leave();
+  });
   const remove = async (): Promise<void> => {
     const Key = parseKey(keySchemaOf(table), itemKey);
     await dynamo.call("DeleteItem", { TableName: table.TableName, Key });
@@ -58,13 +71,7 @@ export function ItemDrawer({ table, itemKey, template, onCopy, onSaved, onDelete
     />
   );
   return (
-    <Drawer
-      opened={isOpen}
-      onClose={leave}
-      closeOnEscape={!question}
-      title={template ? "New item" : `Item ${name}`}
-      size={860}
-    >
+    <Drawer opened={isOpen} onClose={leave} title={template ? "New item" : `Item ${name}`} size={860}>
       {template
         ? editor(template, true)
         : itemKey.length > 0 && (

@@ -19,6 +19,7 @@ const MODE_NAMES: Readonly<Record<Mode, string>> = {
   typed: "DynamoDB JSON",
 };
 const MODES = Object.entries(MODE_NAMES).map(([value, label]) => ({ value: value as Mode, label }));
+export const SAVE_ITEM = ["saveItem"];
 
 interface Props {
   readonly table: TableDescription;
@@ -44,6 +45,7 @@ export function ItemEditor({ table, initial, isNew, onEdit, onSaved, onCopy, onD
   const [conflict, setConflict] = useState<{ readonly stored: Item; readonly mine: Item }>();
 
   const save = useMutation({
+    mutationKey: SAVE_ITEM,
     mutationFn: (mine: Item) =>
       seen ? editItem(dynamo, table, seen, mine) : createItem(dynamo, table, mine),
     onSuccess({ kind, stored }, mine) {
@@ -81,7 +83,7 @@ export function ItemEditor({ table, initial, isNew, onEdit, onSaved, onCopy, onD
   const error = problem ?? save.error;
   return (
     <Stack>
-      <Group justify="space-between" gap="xs">
+      <Group justify="space-between" gap="xs" inert={save.isPending}>
         <SegmentedControl<Mode>
           aria-label="Edit as"
           size="xs"

@@ -92,6 +92,11 @@ function Explorer({ table }: { readonly table: TableDescription }) {
     }
     notify(`Deleted ${counted(deleted.size, "item")}.`);
   };
+  const exportAll = (signal: AbortSignal) => {
+    // An export must have every acknowledged write. Only a global index cannot promise that.
+    const isConsistent = !table.GlobalSecondaryIndexes?.some(({ IndexName }) => IndexName === search.index);
+    return allItems(sourceOf(dynamo, requestOf(table, { ...search, isConsistent })), signal);
+  };
   const startExport = (): void =>
     setExported({
       title:
@@ -100,7 +105,7 @@ function Explorer({ table }: { readonly table: TableDescription }) {
           : "Export all results of this search",
       fileName: table.TableName!,
       keyNames: keys,
-      read: (signal) => (chosen.length > 0 ? [chosen] : allItems(source!, signal)),
+      read: (signal) => (chosen.length > 0 ? [chosen] : exportAll(signal)),
     });
   const action = (label: string, icon: ReactNode, onClick: () => void, disabled = false) => (
     <Button variant="default" size="xs" leftSection={icon} disabled={disabled} onClick={onClick}>

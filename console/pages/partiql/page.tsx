@@ -103,7 +103,8 @@ export default function PartiqlPage() {
               miw={100}
               disabled={text.trim() === ""}
               loading={write.isPending}
-              onClick={run}
+              // A write is often done before the second click of a double click, and would be applied twice.
+              onClick={({ detail }) => detail <= 1 && run()}
             >
               Run
             </Button>

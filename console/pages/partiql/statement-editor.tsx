@@ -1,7 +1,8 @@
 import { acceptCompletion, autocompletion, type CompletionSource } from "@codemirror/autocomplete";
 import { SQLDialect } from "@codemirror/lang-sql";
 import { linter, type Diagnostic } from "@codemirror/lint";
-import { keymap, placeholder } from "@codemirror/view";
+import { Prec } from "@codemirror/state";
+import { EditorView, keymap, placeholder } from "@codemirror/view";
 import { useLayoutEffect, useRef } from "react";
 import { completionsAt, readStatement, type KnownNames } from "../../../client/dynamodb/statements.js";
 import { CodeEditor } from "../../components/items/code-editor.js";
@@ -39,6 +40,12 @@ export default function StatementEditor(props: Props) {
     return true;
   };
   const extensions = [
+    // Holding the keys down must not repeat a write.
+    Prec.highest(
+      EditorView.domEventHandlers({
+        keydown: ({ repeat, key, ctrlKey, metaKey }) => repeat && key === "Enter" && (ctrlKey || metaKey),
+      }),
+    ),
     keymap.of([
       { key: "Mod-Enter", run },
       { key: "Tab", run: acceptCompletion },

@@ -43,6 +43,7 @@ it.each([
   ['id must be a number; the key of table "things" is id:N', '{"id": "1"}'],
   ["the item lacks id", '{"Item": {}}'],
   ['"v" is not DynamoDB JSON', '{"id": {"N": "1"}, "v": {"N": 1}}'],
+  ['"v" is not DynamoDB JSON', '{"id": {"N": "1"}, "v": {"NS": ["one"]}}'],
   ["not valid UTF-8", Buffer.from('{"id": 1, "v": "\xff"}', "latin1")],
   ["longer than 4 MiB", "x".repeat(5 << 20)],
   ["nested too deeply", `{"id": {"N": "1"}, "v": ${'{"L": ['.repeat(20_000)}${"]}".repeat(20_000)}}`],
@@ -81,6 +82,7 @@ it("reads CSV with types, and goes on after a malformed record", () => {
   expect(read(input, { format: "csv", afterLine: 4 })[0]![0]).toBe(5);
   expect(() => read("a,b\n1,2", { format: "csv" })).toThrow('there is no column "id"');
   expect(() => read("id,a,a\n1,2,3", { format: "csv" })).toThrow("same name");
+  expect(() => read("id,a\r1,x\r2,y", { format: "csv" })).toThrow("carriage return");
   expect(() => parseColumnTypes("a:X")).toThrow("the types are");
 });
 
@@ -107,6 +109,12 @@ it.each(["dynamodb-json", "jsonl", "csv"] as const)(
     );
   },
 );
+
+it("keeps U+FEFF at the start of a CSV record", () => {
+  const [items, options] = [[{ id: { S: "\ufeffa" } }], { format: "csv", columns: ["id"] } as const];
+  const file = formatHeader(options) + formatItems(items, options);
+  expect(read(file, { ...options, table: tableWithKey("id", "S") })).toEqual([[2, items[0]]]);
+});
 
 it("neutralizes formulas only when asked, and never drops an attribute from a CSV", () => {
   const items = [{ id: { N: "-1" }, "@a": { S: "=1+1" } }];

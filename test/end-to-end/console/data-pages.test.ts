@@ -115,8 +115,13 @@ describe.each([
     await plan.getByText("Write", { exact: true }).waitFor();
     await inspect(page, "partiql-empty");
     // A second INSERT would fail.
+    const writes: unknown[] = [];
+    page.on("request", (request) => request.postData()?.includes("INSERT") && writes.push(request));
     await button(page, "Run").click();
     await page.getByText("The statement was applied.").waitFor();
+    // Neither the second click of a double click nor a key that is held down runs it again.
+    await button(page, "Run").dispatchEvent("click", { detail: 2 });
+    await editor.dispatchEvent("keydown", { key: "Enter", ctrlKey: true, repeat: true });
 
     await editor.fill("SELECT * FROM chat WHERE n = 2 oops");
     await expect.poll(() => page.locator(".cm-lintRange-error").allInnerTexts()).toEqual(["oops"]);
@@ -125,6 +130,7 @@ describe.each([
       .getByRole("alert")
       .getByText("can't be processed: Unexpected token after expression")
       .waitFor();
+    expect(writes).toHaveLength(1);
     await inspect(page, "partiql-error");
     await editor.fill("SELECT * FROM chat WHERE ");
     await editor.press("Control+Space");
@@ -246,6 +252,8 @@ describe.each([
     await page.getByLabel("Value of text").fill("changed");
     await button(page, "Save").click();
     await denied("UpdateItem");
+    await button(page, "Cancel").click();
+    await button(page, "Discard").click();
 
     let isReading = true;
     const reading = (async () => {

@@ -39,6 +39,11 @@ describe("the Items page", needs("chromium"), () => {
       constructor: { M: { list: { L: [{ BS: ["AA=="] }, { S: "a\r\nb" }] } } },
       step: { N: "0" },
     };
+    const damaged = gzipSync('{"id": 1}\n', { level: 0 });
+    damaged.write("2", damaged.indexOf("1}"));
+    await importFile(page, "damaged.json.gz", damaged);
+    await page.getByText("The file cannot be unpacked, so nothing was imported").waitFor();
+    await button(page, "Cancel").click();
     await importFile(
       page,
       "items.json.gz",
@@ -85,7 +90,11 @@ describe("the Items page", needs("chromium"), () => {
     await button(page, "Continue as a copy").click();
     await button(page, "Create").click();
     await page.getByText("2 items returned").waitFor();
+    const scan = page.waitForRequest(
+      (request) => request.headers()["x-amz-target"]?.endsWith("Scan") === true,
+    );
     const lines = (await exported(page, "DynamoDB JSON")).trim().split("\n");
+    expect((await scan).postData()).toContain('"ConsistentRead":true');
     const items = lines.map((line) => (JSON.parse(line) as { Item: typeof item }).Item);
     // As entries, because the matcher gives "constructor" a meaning.
     const entriesOf = (one: object) => Object.entries(one).sort(([a], [b]) => a.localeCompare(b));
@@ -101,10 +110,13 @@ describe("the Items page", needs("chromium"), () => {
       [{ id: "a" }, { id: "b" }, { id: "c", text: "old" }],
     );
     const stored = async () => (await documents.scan({ TableName: "notes", ConsistentRead: true })).Items;
-    const page = await covey.open("/items?table=notes&item=c");
+    const page = await covey.open("/items?table=notes");
+    await button(page, "Open c").click();
     await page.getByLabel("Value of text").fill("mine");
-    await page.keyboard.press("Escape");
-    await button(page.getByRole("dialog", { name: "Discard your changes?" }), "Cancel").click();
+    for (const leave of [() => page.keyboard.press("Escape"), () => page.evaluate("history.back()")]) {
+      await leave();
+      await button(page.getByRole("dialog", { name: "Discard your changes?" }), "Cancel").click();
+    }
     await documents.delete({ TableName: "notes", Key: { id: "c" } });
     await button(page, "Save").click();
     await page.getByText("Someone deleted this item after you opened it").waitFor();
@@ -126,8 +138,18 @@ describe("the Items page", needs("chromium"), () => {
     await page.getByLabel("Select c", { exact: true }).uncheck();
     await page.getByLabel("Select d", { exact: true }).uncheck();
     await button(page, "Delete 2").click();
-    await button(page.getByRole("dialog", { name: "Delete 2 items?" }), "Delete").click();
+    const deletes: unknown[] = [];
+    page.on("request", (request) => request.postData()?.includes("DeleteRequest") && deletes.push(request));
+    // A double click in a busy tab: no timer runs between the clicks.
+    await button(page.getByRole("dialog", { name: "Delete 2 items?" }), "Delete").evaluate(
+      async (element: { click(): void }) => {
+        element.click();
+        for (let i = 0; i < 20; i++) await Promise.resolve();
+        element.click();
+      },
+    );
     await page.getByRole("dialog").waitFor({ state: "hidden" });
+    expect(deletes).toHaveLength(1);
     expect(new Set(await stored())).toEqual(
       new Set([
         { id: "c", text: "mine" },
@@ -138,14 +160,18 @@ describe("the Items page", needs("chromium"), () => {
   });
 
   it("says so if the response to a save is lost, and does not apply it twice", async () => {
-    await tableWith(covey, ["lost", "id:S"], [{ id: "a", text: "old" }]);
+    await tableWith(covey, ["lost", "id:S"], [{ id: "a", text: "old", mail: "a\r\nb" }]);
     const page = await covey.open("/items?table=lost&item=a");
     await page.getByLabel("Value of text").fill("new");
+    expect(await page.getByLabel("Value of mail").isEditable()).toBe(false);
     let updates = 0;
     await page.route("**/", async (route) => {
       if (!route.request().headers()["x-amz-target"]?.endsWith("UpdateItem")) return await route.continue();
       updates++;
       await route.fetch();
+      // Neither may hide the outcome.
+      await page.getByText("Plain JSON").click({ force: true });
+      await page.keyboard.press("Escape");
       await route.abort();
     });
     await button(page, "Save").click();
