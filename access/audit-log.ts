@@ -49,7 +49,9 @@ export class AuditLog {
   }
 
   changed(event: AuditEvent): void {
-    this.#line(event);
+    // This needs no permission, so anyone with a key could fill the disk with it. Count its repeats too.
+    if (event.name === "GetSessionToken") this.refused(event);
+    else this.#line(event);
   }
 
   /**

@@ -12,6 +12,8 @@ import { IamError } from "../iam-error.js";
 
 const LIST_LENGTH_MAX = 10;
 const CONTEXT_LENGTH_MAX = 100;
+/** Limits the length of all policies times the number of evaluations. Each reads them all while the node waits. */
+const CHARACTERS_READ_MAX = 250_000;
 const CONTEXT_TYPES = ["string", "numeric", "boolean", "ip", "binary", "date"].flatMap((type) => [
   type,
   `${type}List`,
@@ -75,21 +77,29 @@ function simulate(call: Call, principal: Principal): ActionResult {
     sourceIp: String(context.get("aws:sourceip") ?? ""),
     isSecureTransport: String(context.get("aws:securetransport")) !== "false",
   };
+  const resourcePolicy = resourcePolicyOf(call);
+  const count = actions.length * resources.length;
+  const characters = [...principal.policies, resourcePolicy ?? ""].reduce(
+    (sum, { length }) => sum + length,
+    0,
+  );
+  if (count > 1 && count * characters > CHARACTERS_READ_MAX)
+    throw new IamError(
+      "ValidationError",
+      `These policies are too long for ${count} evaluations. Name fewer actions or resources.`,
+    );
+  const resourceTags = tagsIn(context, "aws:resourcetag/");
+  const requestTags = tagsIn(context, "aws:requesttag/");
   const shared: Partial<Permission> = {
-    resourcePolicy: resourcePolicyOf(call),
+    resourcePolicy,
     values: Object.fromEntries(Array.from(context, ([key, value]) => [key, () => value])),
-    resourceTags: () => tagsIn(context, "aws:resourcetag/"),
-    requestTags: () => tagsIn(context, "aws:requesttag/"),
+    resourceTags: () => resourceTags,
+    requestTags: () => requestTags,
   };
   const EvaluationResults = actions.flatMap((action) =>
     resources.map((resource) => {
       // The count divides one request's work limit among the evaluations (P6).
-      const refusal = refusalOf(
-        caller,
-        { ...shared, action, resource },
-        call.nowMs,
-        actions.length * resources.length,
-      );
+      const refusal = refusalOf(caller, { ...shared, action, resource }, call.nowMs, count);
       const isExplicit = / with an explicit deny in [a-z -]+$/.test(refusal ?? "");
       return {
         EvalActionName: action,

@@ -1,4 +1,5 @@
 import { beforeEach, expect, test } from "vitest";
+import { AuditLog } from "../../../access/audit-log.js";
 import { administratorKey } from "../../../access/secret/administrator.js";
 import { allow, ARN, IamNode, outcome, SECRET, type Key } from "./iam-node.js";
 
@@ -50,4 +51,16 @@ test("the audit log gets the id of the new key", async () => {
   const response = await node.handle({ Action: "GetSessionToken" }, alice);
   expect(response).toMatchObject({ isChange: true, service: "sts" });
   expect(response.auditParameters).toEqual({ accessKeyId: expect.stringMatching(/^ASIA/) as string });
+});
+
+test("asking again and again does not fill the audit log (W4)", () => {
+  const lines: unknown[] = [];
+  const log = new AuditLog(
+    node.clock,
+    (line) => lines.push(JSON.parse(line)),
+    () => "1",
+  );
+  for (let i = 0; i < 100; i++) log.changed({ service: "sts", name: "GetSessionToken" });
+  log.stop();
+  expect(lines).toMatchObject([{ eventName: "GetSessionToken" }, { additionalEventData: { repeats: 99 } }]);
 });

@@ -73,3 +73,11 @@ test("what cannot be simulated is refused, not ignored", async () => {
     "400 MalformedPolicyDocument",
   );
 });
+
+test("long policies are evaluated only a few times in one request, so that it cannot stall the node", async () => {
+  await node.createUser("ada");
+  const PolicyInputList = [allow(Array<string>(10_000).fill("a:*a?b*"))];
+  const ActionNames = Array<string>(10).fill("dynamodb:GetItem");
+  expect(await decisions("user/ada", { PolicyInputList })).toBe("implicitDeny");
+  expect(await outcome(decisions("user/ada", { PolicyInputList, ActionNames }))).toBe("400 ValidationError");
+});
