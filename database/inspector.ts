@@ -8,12 +8,12 @@ import { encodeKeyValue } from "../core/items/key-encoding.js";
 import { partitionOfToken, tokenOf } from "../core/token.js";
 import type { Services } from "./operations/operation.js";
 import { itemPermission } from "./operations/permissions/item-permissions.js";
-import { targetOf, type Action } from "./operations/permissions/table-permissions.js";
+import { targetOf } from "./operations/permissions/table-permissions.js";
 import type { ItemStats } from "./records/table-statistics-record.js";
 import { derivedDataOf } from "./tables/derived-data.js";
 import { schemaOf } from "./tables/query-range.js";
 import type { TableCatalog } from "./tables/table-catalog.js";
-import { keyNames, statusOf, type TableDefinition } from "./tables/table-definition.js";
+import { statusOf, type TableDefinition } from "./tables/table-definition.js";
 import { collectionOf } from "./tables/table-key.js";
 import type { SampledKey, TrafficSampler } from "./traffic/traffic-sampler.js";
 
@@ -28,8 +28,8 @@ export interface NamedKey {
   readonly table: string;
   readonly index: string | undefined;
   readonly key: readonly KeyPart[];
-  /** Each of these lets a principal read the key (H4). */
-  readonly permissions: readonly Permission[];
+  /** What a principal needs to see the key (H4). */
+  readonly permission: Permission;
 }
 
 const TYPE_NAMES = { S: "a string", N: "a number", B: "binary, in base64" };
@@ -107,26 +107,14 @@ export class Inspector {
       value: valueOf(type, values[i]!),
     }));
     const target = targetOf(this.#services, table.name, index?.name);
-    // The permission of a request that names this key and asks for nothing but key attributes.
-    const toRead = (action: Action, attributes: readonly string[]): Permission =>
-      itemPermission(
-        action,
-        target,
-        {
-          partitionKeys: () => [key.map(({ value }) => value)],
-          attributes: () => attributes,
-          select: "SPECIFIC_ATTRIBUTES",
-        },
-        { capacity: undefined },
-      );
-    const permissions = [
-      toRead(
-        "dynamodb:Query",
-        key.map(({ name }) => name),
-      ),
-    ];
-    if (index === undefined) permissions.push(toRead("dynamodb:GetItem", keyNames(table.key)));
-    return { table: table.name, index: index?.name, key, permissions };
+    // Only a Scan reveals keys that the caller does not know yet. A key can itself be a secret, such as a session id.
+    const permission = itemPermission(
+      "dynamodb:Scan",
+      target,
+      { attributes: () => key.map(({ name }) => name), select: "SPECIFIC_ATTRIBUTES" },
+      { capacity: undefined },
+    );
+    return { table: table.name, index: index?.name, key, permission };
   }
 }
 

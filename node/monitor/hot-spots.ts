@@ -56,10 +56,8 @@ export function hotSpotsOf(
     keys: keys.flatMap((one) => {
       const named = inspector.name(one);
       if (named === undefined) return [];
-      const { table, index, key, permissions } = named;
-      const isShown = permissions.some((permission) =>
-        isAllowed(permission, keys.length * permissions.length),
-      );
+      const { table, index, key, permission } = named;
+      const isShown = isAllowed(permission, keys.length);
       return { table, index, partition: one.partition, ...(isShown && { key }), ...rates(one) };
     }),
   };

@@ -103,7 +103,7 @@ function Rankings({ hot }: { readonly hot: Hot }) {
 }
 
 function KeyLink({ row: { table, index, key } }: { readonly row: Hot["keys"][number] }) {
-  if (key === undefined) return <Text c="dimmed">hidden: needs dynamodb:GetItem or dynamodb:Query</Text>;
+  if (key === undefined) return <Text c="dimmed">hidden: needs dynamodb:Scan</Text>;
   const texts = key.map(({ value }) => Object.values(value)[0] as string);
   const parameters = Object.fromEntries(texts.map((text, i) => [i === 0 ? "key" : `key${i + 1}`, text]));
   return (

@@ -197,7 +197,7 @@ export const hot = z.object({
         .array(z.object({ name: z.string(), value: keyValue }))
         .optional()
         .describe(
-          "The partition key; only an index's can have several attributes. Absent unless the caller may read it with `dynamodb:GetItem` or `dynamodb:Query`.",
+          "The partition key; only an index's can have several attributes. Absent unless the caller may use `dynamodb:Scan` on the table or index.",
         ),
     }),
   ),

@@ -100,12 +100,11 @@ it("counts each table's size, and its capacity units on all nodes", async () => 
 it("finds a key with 10% of the requests, and shows it only to those who may read it", async () => {
   const iam = new IAMClient(nodes().sdkConfig(0));
   onTestFinished(() => iam.destroy());
-  const user = async (UserName: string, key: string): Promise<AdminClient> => {
+  const user = async (UserName: string, Action: string): Promise<AdminClient> => {
     await iam.send(new CreateUserCommand({ UserName }));
-    const Condition = { "ForAllValues:StringEquals": { "dynamodb:LeadingKeys": [key] } };
     const PolicyDocument = policy(
       { Effect: "Allow", Action: "covey:Read", Resource: "*" },
-      { Effect: "Allow", Action: "dynamodb:GetItem", Resource: "*", Condition },
+      { Effect: "Allow", Action, Resource: "*" },
     );
     await iam.send(new PutUserPolicyCommand({ UserName, PolicyName: "own", PolicyDocument }));
     const { AccessKey } = await iam.send(new CreateAccessKeyCommand({ UserName }));
@@ -118,7 +117,10 @@ it("finds a key with 10% of the requests, and shows it only to those who may rea
   };
   const caFile = join(nodes().directory, "ca.pem");
   writeFileSync(caFile, nodes().ca);
-  const [owner, stranger] = [await user("owner", HOT), await user("stranger", "another")];
+  const [owner, stranger] = [
+    await user("owner", "dynamodb:Scan"),
+    await user("stranger", "dynamodb:GetItem"),
+  ];
 
   // The test of the sampler checks the 10 seconds, in virtual time. Here a slow machine may take longer.
   let seen: RouteOutput<"hot">[] = [];
