@@ -267,10 +267,13 @@ export class ClusterMonitor {
 
   /** Rejects with CoveyError if there is no such member, or it does not answer. */
   async drainMember({ node, draining }: ParsedInput<"drainMember">): Promise<RouteOutput<"drainMember">> {
+    const { self, transport } = this.#options;
     const { members } = this.#options.topology();
     const [member, ...others] = members.filter(({ nodeId, name }) => nodeId === node || name === node);
     if (member === undefined || others.length > 0)
       throw new CoveyError("ResourceNotFoundException", "no single member has this id or name");
+    if (member.nodeId !== self && !transport.isLinked(member.nodeId))
+      throw new CoveyError("ServiceUnavailable", `${member.name} is unreachable, so nothing was changed`);
     const [answer] = (
       await this.#poll.ask(draining ? "drain" : "undrain", [member.nodeId], DRAIN_TIMEOUT_MS)
     ).values();

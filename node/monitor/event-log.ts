@@ -6,6 +6,8 @@ import type { NodeId } from "../../core/ids.js";
 import type { RouteOutput } from "../admin/api/routes.js";
 
 const EVENTS_MAX = 200;
+/** An event that is further in the future than this was dated by a clock that has since been set back. */
+const AHEAD_MS_MAX = 10_000;
 
 type ClusterEvent = RouteOutput<"events">["events"][number];
 type Change = Omit<ClusterEvent, "atMs">;
@@ -53,6 +55,11 @@ export class EventLog {
 
   /** Records how `view` differs from the last one. `isNews` can leave out changes that this node only learned late. */
   observe(atMs: number, view: ClusterView, isNews: (change: Change) => boolean = () => true): void {
+    if (this.#events.at(-1)!.atMs > atMs + AHEAD_MS_MAX)
+      this.#events = this.#events.map((one, i, { length }) => ({
+        ...one,
+        atMs: Math.min(one.atMs, atMs - length + i),
+      }));
     const before = this.#view;
     // Gossip forgets a dead node after a while. Remember its state, to report its return.
     const nodes = new Map(

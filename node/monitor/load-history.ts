@@ -46,10 +46,8 @@ export class LoadHistory {
     });
     const nodes =
       intervals.length > NODES_MAX ? [] : intervals.map((one) => ({ name: one.name, ...loadOf([one]) }));
-    // If the clock was set back, keep the points in order, so that clients can still ask for the newer ones.
-    const time = { atMs: Math.max(atMs, (this.load.at(-1)?.atMs ?? 0) + 1) };
-    this.load = appendPoints(this.load, [{ ...time, total: loadOf(intervals), nodes }]).slice(-POINTS_MAX);
-    this.heat = appendPoints(this.heat, [{ ...time, rows: heatOf(intervals) }]).slice(-POINTS_MAX);
+    this.load = withPoint(this.load, { atMs, total: loadOf(intervals), nodes });
+    this.heat = withPoint(this.heat, { atMs, rows: heatOf(intervals) });
     for (const known of [this.#recent, this.#recorded])
       for (const nodeId of known.keys())
         if (!members.some((member) => member.nodeId === nodeId)) known.delete(nodeId);
@@ -61,4 +59,10 @@ export class LoadHistory {
     this.load = [...load.filter(({ atMs }) => atMs < firstMs), ...this.load].slice(-POINTS_MAX);
     this.heat = [...heat.filter(({ atMs }) => atMs < firstMs), ...this.heat].slice(-POINTS_MAX);
   }
+}
+
+/** Drops points from the future. They were made by a clock that was ahead, on this node or on the one they came from. */
+function withPoint<Point extends { readonly atMs: number }>(points: readonly Point[], point: Point): Point[] {
+  const earlier = points.filter(({ atMs }) => atMs < point.atMs);
+  return appendPoints(earlier, [point]).slice(-POINTS_MAX);
 }

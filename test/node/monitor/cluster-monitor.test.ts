@@ -1,5 +1,5 @@
 /** Monitors that exchange their real messages, in virtual time. */
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import type { Member } from "../../../gossip/wire/member.js";
 import { LATENCY_BOUNDS_SECONDS } from "../../../node/metrics/latency-histogram.js";
 import { ClusterMonitor } from "../../../node/monitor/cluster-monitor.js";
@@ -42,7 +42,7 @@ async function start() {
       clock,
       inspector: node.database.inspector,
       transport: {
-        isLinked: () => true,
+        isLinked: (to) => world.states.get(to) !== "dead",
         send: (to, message) => {
           world.sent.push(to);
           if (!world.frozen.has(to))
@@ -82,7 +82,7 @@ async function start() {
       await new Promise(setImmediate);
     }
   };
-  return { world, launch, pass, at: (name: string) => monitors.get(name)! };
+  return { world, clock, launch, pass, at: (name: string) => monitors.get(name)! };
 }
 
 it("computes percentiles from all nodes' requests, and takes the leader with the newest ballot", async () => {
@@ -166,6 +166,30 @@ it("turns each change into one event, and keeps the latest 200", async () => {
   }
   const { events } = await at("a").events({ afterMs: 0 });
   expect(new Set(events.map(({ atMs }) => atMs)).size).toBe(200);
+});
+
+it("dates new points and events correctly once a clock that was a day ahead is set right", async () => {
+  const { at, pass, world, clock } = await start();
+  const wallMs = vi.spyOn(clock, "wallMs").mockImplementation(() => clock.nowMs + 86_400_000);
+  world.states.set("c", "suspect");
+  await pass(20);
+  wallMs.mockRestore();
+  world.states.set("c", "alive");
+  await pass(20);
+  const { points } = await at("a").history({ afterMs: 0, perNode: false });
+  expect(points.map(({ atMs }) => clock.nowMs - atMs)).toEqual([10_000, 0]);
+  const { events } = await at("a").events({ afterMs: 0 });
+  expect(events.map(({ kind }) => kind)).toEqual(["nodeUp", "nodeSuspect", "nodeUp"]);
+  expect(events.at(-1)!.atMs).toBeLessThan(clock.nowMs);
+});
+
+it("says whether a member that did not confirm a drain may have begun it", async () => {
+  const { at, pass, world } = await start();
+  world.states.set("b", "dead");
+  await expect(at("a").drainMember({ node: "b", draining: true })).rejects.toThrow("nothing was changed");
+  world.frozen.add("c");
+  const draining = at("a").drainMember({ node: "c", draining: true });
+  await Promise.all([expect(draining).rejects.toThrow("may have got the request"), pass(9)]);
 });
 
 it("answers no node outside the cluster", async () => {
