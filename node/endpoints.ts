@@ -236,16 +236,15 @@ export class Endpoints {
       dev: this.#dev,
       verifiesSignatures: isVerified,
     });
-    const hosts = hostsOf(config);
-    // Without signatures, `allowedHosts = *` must not turn a page with a rebound host name into one of this port's own.
-    const ownHosts = isVerified ? hosts : hosts.filter((host) => host !== "*");
+    // Without signatures, only the host name keeps a rebound page from passing for one of this port's own.
+    const ownPages = isVerified ? "all" : "listed";
     const server = createAdminServer({
       tls: this.#options.tls,
       clock,
       logger,
       // Allow no other origins here. `allowedOrigins` gives web pages access to data, not to admin operations such as
       // removing nodes.
-      pageGuard: new PageGuard({ hosts, origins: [], ownHosts }),
+      pageGuard: new PageGuard({ hosts: hostsOf(config), origins: [], ownPages }),
       gate,
       handlers,
       consoleFiles: new ConsoleFiles(CONSOLE_DIRECTORY),

@@ -29,12 +29,17 @@ export class KnownHosts {
   /** Wildcard suffixes, including the leading dot. */
   readonly #suffixes: string[] = [];
   readonly #any: boolean;
+  readonly #acceptsShortNames: boolean;
   /** Caches the last accepted header, because most clients send the same one. */
   #last: string | undefined;
 
-  /** `entries` are host names. A `*.` prefix matches all subdomains, and `*` matches any host. */
-  constructor(entries: readonly string[]) {
-    this.#any = entries.includes("*");
+  /**
+   * `entries` are host names. A `*.` prefix matches all subdomains, and `*` matches any host. With `isStrict`, neither
+   * `*` nor the lack of a dot is enough, because whoever runs a local network can rebind a name without a dot.
+   */
+  constructor(entries: readonly string[], isStrict = false) {
+    this.#any = !isStrict && entries.includes("*");
+    this.#acceptsShortNames = !isStrict;
     for (const entry of ["localhost", "*.localhost", ...entries]) {
       const name = entry.toLowerCase();
       if (name.startsWith("*.")) this.#suffixes.push(name.slice(1));
@@ -49,7 +54,7 @@ export class KnownHosts {
     const name = host.toLowerCase().replace(/\.$/, "");
     const known =
       isIP(address ?? name) !== 0 ||
-      (name !== "" && !name.includes(".")) ||
+      (this.#acceptsShortNames && name !== "" && !name.includes(".")) ||
       this.#names.has(name) ||
       this.#suffixes.some((suffix) => name.endsWith(suffix));
     if (known) this.#last = header;

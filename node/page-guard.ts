@@ -20,8 +20,11 @@ export interface PageGuardOptions {
   readonly hosts: readonly string[];
   /** Allowed origins, exactly as browsers send them. `*` allows all. */
   readonly origins: readonly string[];
-  /** Host names under which the port's own pages are allowed, like `hosts`. Absent if the port serves no pages. */
-  readonly ownHosts?: readonly string[];
+  /**
+   * Under which of `hosts` the port's own pages are allowed: all, or only the names that are listed (see KnownHosts).
+   * Absent if the port serves no pages.
+   */
+  readonly ownPages?: "all" | "listed";
 }
 
 export class PageGuard {
@@ -29,17 +32,18 @@ export class PageGuard {
   readonly #origins: ReadonlySet<string>;
   readonly #ownHosts: KnownHosts | undefined;
 
-  constructor({ hosts, origins, ownHosts }: PageGuardOptions) {
+  constructor({ hosts, origins, ownPages }: PageGuardOptions) {
     this.#hosts = new KnownHosts(hosts);
     this.#origins = new Set(origins);
-    this.#ownHosts = ownHosts && new KnownHosts(ownHosts);
+    this.#ownHosts = ownPages && new KnownHosts(hosts, ownPages === "listed");
   }
 
   /** Returns the reason to refuse the request, or undefined if it is allowed. */
   refusal({ host, origin, fetchSite }: RequestSource): string | undefined {
-    if (!this.#hosts.accepts(host))
+    const ownHosts = isSameOrigin(origin, host) ? this.#ownHosts : undefined;
+    if (!(ownHosts ?? this.#hosts).accepts(host))
       return `unknown host name ${quoted(host!.replace(/:\d*$/, ""))}: if clients use it, add it to the setting allowedHosts`;
-    if (origin !== undefined && !this.#isOwn(origin, host)) {
+    if (origin !== undefined && ownHosts === undefined) {
       if (this.allowedOrigin(origin) !== undefined) return undefined;
       return `web pages of origin ${quoted(origin)} have no access: to allow them on the DynamoDB endpoint, add the origin to the setting allowedOrigins`;
     }
@@ -54,12 +58,11 @@ export class PageGuard {
     if (this.#origins.has("*")) return "*";
     return this.#origins.has(origin) ? origin : undefined;
   }
+}
 
-  /** Either scheme is accepted, because a proxy may have ended TLS. `Sec-Fetch-Site` tells the two apart. */
-  #isOwn(origin: string, host: string | undefined): boolean {
-    if (!host || this.#ownHosts?.accepts(host) !== true) return false;
-    return origin === `http://${host}` || origin === `https://${host}`;
-  }
+/** Either scheme is accepted, because a proxy may have ended TLS. `Sec-Fetch-Site` tells the two apart. */
+function isSameOrigin(origin: string | undefined, host: string | undefined): boolean {
+  return Boolean(host) && (origin === `http://${host}` || origin === `https://${host}`);
 }
 
 /** Returns true for `*` or a well-formed `Origin` value. `null` is rejected, because any page can send it. */

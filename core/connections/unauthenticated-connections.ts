@@ -39,6 +39,7 @@ const PRINCIPALS_SHARE = 3 / 4;
 export class UnauthenticatedConnections {
   readonly #connectionsMax: number;
   readonly #bytesMax: (heldBytes: number) => number;
+  readonly #defaultOwner: string;
   /** Keyed by `connectionKey`. */
   readonly #byKey = new Map<string, Place>();
   /** Caches lookups, so that only a connection's first request has to build a key. */
@@ -50,9 +51,14 @@ export class UnauthenticatedConnections {
 
   /**
    * `connectionsMax` limits all connections to the port. `bytesMax` returns the memory limit for unauthenticated
-   * connections, given their current usage.
+   * connections, given their current usage. With a `defaultOwner`, callers that are no principal count as that one.
    */
-  constructor(connectionsMax: number, bytesMax: (heldBytes: number) => number = () => Infinity) {
+  constructor(
+    connectionsMax: number,
+    bytesMax: (heldBytes: number) => number = () => Infinity,
+    defaultOwner = "",
+  ) {
+    this.#defaultOwner = defaultOwner;
     this.#connectionsMax = connectionsMax;
     this.#bytesMax = bytesMax;
   }
@@ -82,7 +88,7 @@ export class UnauthenticatedConnections {
   /**
    * Marks the connection as authenticated, which exempts it from eviction. `owner` is the principal, if there is one.
    */
-  trust(connection: ConnectionEnds, owner: string = ""): void {
+  trust(connection: ConnectionEnds, owner: string = this.#defaultOwner): void {
     const place = this.#find(connection);
     if (place?.state !== "unauthenticated") return;
     place.owner = owner;

@@ -6,6 +6,7 @@
  *
  * The port also serves the console: its files, and `POST /`, which goes to the handler of the DynamoDB port.
  */
+import { once } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Caller } from "../../access/principal.js";
 import type { Clock } from "../../core/clock.js";
@@ -69,6 +70,8 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
   const unauthenticated = new UnauthenticatedConnections(
     ADMIN_CONNECTIONS_MAX,
     () => data.unverifiedBytesMax,
+    // Without signatures, all clients count as one principal, so that open consoles leave room for probes (W5).
+    "anonymous",
   );
   const dataPort: OtherPort = {
     unauthenticated,
@@ -81,7 +84,7 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
     ]),
   );
 
-  const handle = async (request: IncomingMessage): Promise<AdminResponse> => {
+  const handle = async (request: IncomingMessage, outgoing: ServerResponse): Promise<AdminResponse> => {
     const route = routesByPath.get(pathOf(request));
     const isProbe = route?.method === "GET" && route.isHealthy !== undefined;
     const denial = isProbe ? undefined : pageGuard.refusal(sourceOf(request));
@@ -94,6 +97,9 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
     const permission = route?.permission ?? UNKNOWN_PATH_PERMISSION;
     if (permission === "public") return await dispatch(route, request, NO_BODY);
 
+    // A pipelined request waits for its turn. Otherwise a client that reads nothing could pile up large responses.
+    // The large public ones share their buffers.
+    if (outgoing.socket === null) await once(outgoing, "socket");
     const { socket } = request;
     const admitted = await admit(gate, request, permission);
     unauthenticated.trust(socket, ownerOf(admitted.auth));
@@ -117,7 +123,7 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
   const respond = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     // Save the socket, because it is detached from the request if the body is too large.
     const { socket } = request;
-    const { status, headers, body } = await handle(request).catch((error: unknown) =>
+    const { status, headers, body } = await handle(request, response).catch((error: unknown) =>
       errorResponse(request, error),
     );
     response.writeHead(status, {

@@ -34,10 +34,16 @@ const SECURITY_HEADERS = {
   "Referrer-Policy": "same-origin",
 };
 
+interface StoredFile {
+  readonly gzipped: Buffer;
+  /** Unpacked only once, because anyone can ask for it without a signature. */
+  plain?: Promise<Buffer>;
+}
+
 export class ConsoleFiles {
   readonly #directory: string;
   /** By URL path. A request's path is only ever a key of this map, so it cannot name any other file. */
-  #files: Promise<ReadonlyMap<string, Buffer>> | undefined;
+  #files: Promise<ReadonlyMap<string, StoredFile>> | undefined;
 
   constructor(directory: string) {
     this.#directory = directory;
@@ -54,24 +60,27 @@ export class ConsoleFiles {
       throw error;
     });
     const name = path === "/" ? "/index.html" : path;
-    const gzipped = (await this.#files).get(name);
-    if (gzipped === undefined) throw new HttpError(404, "NotFound", "the console has no such file");
+    const file = (await this.#files).get(name);
+    if (file === undefined) throw new HttpError(404, "NotFound", "the console has no such file");
     const headers = {
       ...SECURITY_HEADERS,
       "Content-Type": CONTENT_TYPES[extname(name)] ?? "application/octet-stream",
       "Cache-Control": path === "/" ? "no-cache" : "max-age=31536000, immutable",
       Vary: "Accept-Encoding",
     };
-    if (acceptedCoding(acceptEncoding) !== "gzip") return { headers, body: await promisify(gunzip)(gzipped) };
-    return { headers: { ...headers, "Content-Encoding": "gzip" }, body: gzipped };
+    if (acceptedCoding(acceptEncoding) !== "gzip")
+      return { headers, body: await (file.plain ??= promisify(gunzip)(file.gzipped)) };
+    return { headers: { ...headers, "Content-Encoding": "gzip" }, body: file.gzipped };
   }
 
-  async #readAll(): Promise<ReadonlyMap<string, Buffer>> {
-    const files = new Map<string, Buffer>();
+  async #readAll(): Promise<ReadonlyMap<string, StoredFile>> {
+    const files = new Map<string, StoredFile>();
     for (const folder of ["/", ASSETS])
       for (const name of await readdir(join(this.#directory, folder)))
         if (name.endsWith(".gz"))
-          files.set(folder + name.slice(0, -3), await readFile(join(this.#directory, folder, name)));
+          files.set(folder + name.slice(0, -3), {
+            gzipped: await readFile(join(this.#directory, folder, name)),
+          });
     return files;
   }
 }

@@ -1,9 +1,10 @@
 import { once } from "node:events";
 import { connect } from "node:net";
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { SystemClock } from "../../../core/system.js";
 import { createMetrics } from "../../../node/metrics/metrics.js";
 import { sharedScrape } from "../../../node/metrics/shared-scrape.js";
+import { ADMIN_CONNECTIONS_MAX } from "../../../node/open-files.js";
 import { startAdminServer } from "./admin-fixture.js";
 
 it("is live unless a restart would help", async () => {
@@ -107,4 +108,29 @@ it("neither runs nor logs a request whose client disconnects before the end of t
   expect((await post("/undrain", {})).status).toBe(200);
   expect(end).toHaveBeenCalledOnce();
   expect(logLines).toEqual([]);
+});
+
+it("builds no response for a pipelined request while the client reads nothing", async () => {
+  // More than the buffers of a connection hold.
+  const status = vi.fn(() => "x".repeat(32 * 1024 * 1024) as never);
+  const { port, base } = await startAdminServer({ status });
+  const socket = connect(port, "127.0.0.1");
+  onTestFinished(() => void socket.destroy());
+  socket.write("GET /status HTTP/1.1\r\nHost: x\r\n\r\n".repeat(2));
+  await once(socket, "readable");
+  await fetch(`${base}/livez`);
+  expect(status).toHaveBeenCalledOnce();
+  socket.resume();
+  await expect.poll(() => status).toHaveBeenCalledTimes(2);
+});
+
+it("answers probes however many clients keep a connection open without a signature (W5)", async () => {
+  const { port, base } = await startAdminServer();
+  for (let i = 0; i < ADMIN_CONNECTIONS_MAX; i++) {
+    const socket = connect(port, "127.0.0.1");
+    onTestFinished(() => void socket.destroy());
+    socket.write("GET /status HTTP/1.1\r\nHost: x\r\n\r\n");
+    await once(socket, "data");
+  }
+  expect((await fetch(`${base}/livez`)).status).toBe(200);
 });

@@ -1,7 +1,12 @@
-import { expect, it } from "vitest";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import { expect, it, onTestFinished } from "vitest";
 import { consoleDataRefusal, consoleUrl } from "../../../node/admin/console-access.js";
+import { ConsoleFiles } from "../../../node/admin/console-files.js";
 import { resolveConfig } from "../../../node/config/resolve.js";
 import { PageGuard } from "../../../node/page-guard.js";
+import { TemporaryDirectory } from "../../support/guard.js";
 
 const OPEN = { COVEY_INSECURE: "true" };
 const SECURED = { COVEY_CLUSTER_SECRET_FILE: "secret" };
@@ -43,7 +48,20 @@ it.each([
   ],
   ["a sandboxed page", { host: "localhost:8080", origin: "null" }, false],
   ["a rebound name that only * allows", { host: "evil.example", origin: "http://evil.example" }, false],
+  ["a rebound name without a dot", { host: "evil:8080", origin: "http://evil:8080" }, false],
+  ["a tool that uses a name without a dot", { host: "covey:8080" }, true],
 ])("whether the admin port accepts %s", (_, source, isAccepted) => {
-  const guard = new PageGuard({ hosts: ["*"], origins: [], ownHosts: ["db.example"] });
+  const guard = new PageGuard({ hosts: ["*", "db.example"], origins: [], ownPages: "listed" });
   expect(guard.refusal(source) === undefined).toBe(isAccepted);
+});
+
+it("unpacks a file once for all clients that accept no gzip (W7)", async () => {
+  const directory = new TemporaryDirectory("covey-console-");
+  onTestFinished(() => directory.remove());
+  mkdirSync(join(directory.path, "assets"));
+  writeFileSync(join(directory.path, "index.html.gz"), gzipSync("page"));
+  const files = new ConsoleFiles(directory.path);
+  const [first, second] = await Promise.all([files.get("/"), files.get("/")]);
+  expect(first.body.toString()).toBe("page");
+  expect(second.body).toBe(first.body);
 });
