@@ -7,6 +7,7 @@ import type { ConsoleOptions } from "./console-link.js";
 import type { DrainOptions } from "./drain.js";
 import { durationOption } from "./duration.js";
 import { examplesText } from "./examples.js";
+import { escapeControls } from "./format.js";
 import type * as handlers from "./handlers.js";
 import { addIdentityCommands } from "./identities/commands.js";
 import { addInspectCommands } from "./inspect/commands.js";
@@ -120,7 +121,7 @@ export async function report(done: Promise<void>): Promise<void> {
     await done;
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    process.stderr.write(`covey: ${error.message.replaceAll("\n", " ")}\n`);
+    process.stderr.write(`covey: ${escapeControls(error.message.replaceAll("\n", " "))}\n`);
     process.exitCode = error.exitCode;
   }
 }

@@ -1,5 +1,7 @@
 /** Formats figures for people. The console uses this file too. */
 const UNITS = ["B", "kB", "MB", "GB", "TB"];
+/** Characters that a terminal would act on, including those that reverse the direction of text. */
+const CONTROLS = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
 
 export function formatBytes(bytes: number): string {
   let value = bytes;
@@ -38,4 +40,13 @@ export function table(rows: readonly (readonly string[])[]): string {
       .join("  ")
       .trimEnd();
   return rows.map((row) => `${line(row)}\n`).join("");
+}
+
+/** Replaces control characters with their JSON escapes. */
+export function escapeControls(text: string): string {
+  return text.replace(CONTROLS, (control) =>
+    control < " "
+      ? JSON.stringify(control).slice(1, -1)
+      : `\\u${control.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
 }

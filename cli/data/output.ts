@@ -2,13 +2,11 @@
 import { toJson as stringify, type Row } from "../../client/dynamodb/values.js";
 import { csvLines } from "../../client/dynamodb/write-items.js";
 import { CommandError } from "../command-context.js";
-import { table } from "../format.js";
+import { escapeControls, table } from "../format.js";
 import type { DataContext, Format } from "./context.js";
 
 /** Values are cut at the longest length in this range with which the table fits the terminal. */
 const CELL_LENGTH = { min: 12, max: 60 };
-/** Characters that a terminal would act on, including those that reverse the direction of text. */
-const CONTROLS = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
 
 type Pages = AsyncIterable<readonly Row[]> | Iterable<readonly Row[]>;
 
@@ -41,15 +39,6 @@ export async function printRow(context: DataContext, row: Row, layout: Layout): 
   const format = layout.output ?? (context.stdout().isTTY ? "json" : "jsonl");
   if (format === "json") await print(context, [`${toJson(row, 2)}\n`]);
   else await printRows(context, [[row]], layout);
-}
-
-/** Replaces control characters with their JSON escapes. */
-export function escapeControls(text: string): string {
-  return text.replace(CONTROLS, (control) =>
-    control < " "
-      ? JSON.stringify(control).slice(1, -1)
-      : `\\u${control.charCodeAt(0).toString(16).padStart(4, "0")}`,
-  );
 }
 
 /** Writes each chunk before it asks for the next, and returns early if the reader closes the pipe. */

@@ -11,7 +11,7 @@ import { CommandError, EXIT_FAILED, EXIT_TIMEOUT } from "../command-context.js";
 import { Connection, LOOPBACK } from "../connection.js";
 import type { DataContext, DataOptions } from "./context.js";
 import { HttpApi, NOT_CONNECTED, UncertainWrite, UNTRUSTED, type Patience } from "./http-api.js";
-import { escapeControls } from "./output.js";
+import { escapeControls } from "../format.js";
 
 const PLACEHOLDER = { accessKeyId: "covey", secretAccessKey: "covey" };
 

@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { VERSION } from "../../node/version.js";
 import type { AdminClient } from "../admin/admin-client.js";
 import { CommandError, type CommandContext } from "../command-context.js";
-import { counted } from "../format.js";
+import { counted, escapeControls } from "../format.js";
 import { findingsOf, type Finding } from "./findings.js";
 import { clientOf, jsonOf, type InspectOptions } from "./options.js";
 
@@ -62,6 +62,6 @@ async function pastOf(node: AdminClient) {
 }
 
 function describe({ level, check, message, advice }: Finding): string {
-  const line = `${LABELS[level].padEnd(LABEL_WIDTH)}${check.padEnd(CHECK_WIDTH)}${message}\n`;
+  const line = `${LABELS[level].padEnd(LABEL_WIDTH)}${check.padEnd(CHECK_WIDTH)}${escapeControls(message)}\n`;
   return advice === undefined ? line : `${line}${" ".repeat(LABEL_WIDTH + CHECK_WIDTH)}${advice}\n`;
 }

@@ -1,7 +1,7 @@
 /** What the commands in this folder have in common. */
 import { FailoverClient } from "../admin/failover-client.js";
 import { Connection, type ConnectionOptions } from "../connection.js";
-import { escapeControls } from "../data/output.js";
+import { escapeControls } from "../format.js";
 
 export interface InspectOptions extends ConnectionOptions {
   readonly admin: string;

@@ -2,8 +2,7 @@
 import { firstTokenOf } from "../../core/token.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { CommandError, type CommandContext } from "../command-context.js";
-import { escapeControls } from "../data/output.js";
-import { counted, formatToken, table } from "../format.js";
+import { counted, escapeControls, formatToken, table } from "../format.js";
 import { clientOf, jsonOf, type InspectOptions } from "./options.js";
 
 export async function ring(

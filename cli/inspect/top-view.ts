@@ -1,8 +1,7 @@
 /** The text of `covey top`. */
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { conditionOf, type Health } from "../../node/admin/api/summary.js";
-import { escapeControls } from "../data/output.js";
-import { formatBytes, formatPercent, table } from "../format.js";
+import { formatBytes, formatPercent, table, escapeControls } from "../format.js";
 
 export interface Snapshot extends RouteOutput<"nodes"> {
   readonly health: Health;
@@ -71,7 +70,7 @@ function nodeRow(node: Snapshot["nodes"][number]): string[] {
 
 function keyRow(hot: HotKey): string[] {
   const text = hot.key?.map(({ name, value }) => `${name}=${Object.values(value).join("")}`).join(", ");
-  const key = text === undefined ? "(you may not read this key)" : text;
+  const key = text === undefined ? "(hidden: needs dynamodb:Scan)" : text;
   return [
     hot.index === undefined ? hot.table : `${hot.table}/${hot.index}`,
     ...trafficCells(hot),

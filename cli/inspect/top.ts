@@ -1,6 +1,7 @@
 /** `covey top` shows the cluster's load: live on a terminal, and once anywhere else. */
 import { AdminError, type AdminClient } from "../admin/admin-client.js";
 import type { CommandContext } from "../command-context.js";
+import { escapeControls } from "../format.js";
 import { healthOf } from "../../node/admin/api/summary.js";
 import { FullScreen } from "./full-screen.js";
 import { clientOf, jsonOf, type InspectOptions } from "./options.js";
@@ -30,7 +31,7 @@ export async function top(options: InspectOptions, { clock, print }: CommandCont
         footer = "";
       } catch (error) {
         if (!(error instanceof AdminError)) throw error;
-        footer = `These figures are out of date: ${error.message}`;
+        footer = `These figures are out of date: ${escapeControls(error.message)}`;
       }
     }
   } finally {

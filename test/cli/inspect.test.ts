@@ -123,5 +123,5 @@ it("fits top into the screen, with nodes in trouble first and no control charact
   expect(lines[4]).toMatch(/^c +c +unreachable +- /);
   expect(lines[11]).toMatch(/^TABLE \(4 of 20\)/);
   expect(lines[12]).toMatch(/^chat +1,235 +0 +10% +1 +id=\\u001b\[2J\\n$/);
-  expect(lines[13]).toContain("you may not read this key");
+  expect(lines[13]).toContain("hidden: needs dynamodb:Scan");
 });

@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { CommanderError } from "commander";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { CommandError } from "../../cli/command-context.js";
+import { report } from "../../cli/commands.js";
 import { createProgram } from "../../cli/program.js";
 import { flagOf, variableOf } from "../../node/config/names.js";
 import { settingGroups, settingNames } from "../../node/config/settings.js";
@@ -131,4 +133,14 @@ describe("covey sink", () => {
     expect(exitCode).not.toBe(0);
     expect(printed).toEqual(typeof line === "string" ? line : expect.stringMatching(line));
   });
+});
+
+it("prints no escape sequence from an error, which may quote the name of a table's key", async () => {
+  const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  onTestFinished(() => {
+    write.mockRestore();
+    process.exitCode = undefined;
+  });
+  await report(Promise.reject(new CommandError("the key is \x1b[2J")));
+  expect(write).toHaveBeenCalledExactlyOnceWith("covey: the key is \\u001b[2J\n");
 });

@@ -5,9 +5,9 @@ import { planOf, readStatement } from "../../../client/dynamodb/statements.js";
 import { rowOf, type Row } from "../../../client/dynamodb/values.js";
 import type { SelectStatement } from "../../../core/partiql/statement.js";
 import type { TextPosition } from "../../../core/partiql/statement-error.js";
-import { counted } from "../../format.js";
+import { counted, escapeControls } from "../../format.js";
 import type { DataOptions } from "../context.js";
-import { escapeControls, printRows } from "../output.js";
+import { printRows } from "../output.js";
 import type { Session } from "../session.js";
 
 /** The prompt asks before it scans a table with more items than this. */

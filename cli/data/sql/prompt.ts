@@ -4,7 +4,7 @@ import { createInterface, type Interface } from "node:readline/promises";
 import { completionsAt, tableIn } from "../../../client/dynamodb/statements.js";
 import { listTables } from "../../../client/dynamodb/tables.js";
 import { CommandError } from "../../command-context.js";
-import { escapeControls } from "../output.js";
+import { escapeControls } from "../../format.js";
 import { explain, type Session } from "../session.js";
 import { describe, list } from "../tables.js";
 import { describeIfPossible, execute, markPosition, type SqlOptions } from "./execute.js";

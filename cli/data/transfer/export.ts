@@ -16,7 +16,8 @@ import { formatHeader, formatItems, LOSSES, type FileFormat } from "../../../cli
 import { CommandError } from "../../command-context.js";
 import { counted } from "../../format.js";
 import { projection } from "../items.js";
-import { escapeControls, print } from "../output.js";
+import { escapeControls } from "../../format.js";
+import { print } from "../output.js";
 import { confirmOrStop, describeTable, type Session } from "../session.js";
 import { Checkpoint, type ResumeOptions } from "./checkpoint.js";
 import { encode, ending, NO_TEXT, type TextSum } from "./encoder.js";

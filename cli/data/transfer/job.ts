@@ -2,9 +2,8 @@
 import { SingleBar } from "cli-progress";
 import { ApiError, type DynamoApi } from "../../../client/dynamodb/api.js";
 import { CommandError, EXIT_TIMEOUT } from "../../command-context.js";
-import { counted, formatDuration } from "../../format.js";
+import { counted, escapeControls, formatDuration } from "../../format.js";
 import type { DataOptions } from "../context.js";
-import { escapeControls } from "../output.js";
 import { explain, type Session } from "../session.js";
 
 /** As shells report a command that Ctrl-C ended. */

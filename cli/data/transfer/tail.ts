@@ -3,7 +3,8 @@ import type { Item, StreamRecord } from "../../../client/dynamodb/api.js";
 import { followStream } from "../../../client/dynamodb/follow-stream.js";
 import { rowOf, toJson, type Row } from "../../../client/dynamodb/values.js";
 import { CommandError } from "../../command-context.js";
-import { escapeControls, print } from "../output.js";
+import { escapeControls } from "../../format.js";
+import { print } from "../output.js";
 import { describeTable, type Session } from "../session.js";
 import { Job, type JobOptions } from "./job.js";
 
