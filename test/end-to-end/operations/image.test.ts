@@ -122,6 +122,7 @@ async function useImage(directory: string): Promise<void> {
     if (line.includes('"msg":"ready"')) break;
   }
   expect(readFileSync(`/proc/${node.pid!}/status`, "utf8")).toContain(`Uid:\t${USER}\t${USER}`);
+  expect(await (await fetch("http://127.0.0.1:18080/")).text()).toContain("<title>Covey</title>");
   const drain = execFileSync("unshare", [...enter, ...Entrypoint, "drain"], { encoding: "utf8" });
   expect(drain).toContain("drained");
   node.kill("SIGTERM");

@@ -111,6 +111,15 @@ describe("the tarball, installed in an empty folder", () => {
     expect(await project.run(covey, ...DEV)).toContain("covey ready");
   });
 
+  it("serves the console", async () => {
+    const script = `const db = await require("covey/testing").startCovey();
+      const page = await (await fetch(db.adminEndpoint)).text();
+      const code = await fetch(db.adminEndpoint + /src="(.*?)"/.exec(page)[1]);
+      console.log(code.status, code.headers.get("content-type"));
+      await db.stop();`;
+    expect(await project.run("node", "-e", `(async () => { ${script} })()`)).toContain("200 text/javascript");
+  });
+
   it("has types for covey/testing, for both import and require", async () => {
     const source = `import { startCovey } from "covey/testing";
       export async function region(): Promise<string> {
