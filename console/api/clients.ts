@@ -30,8 +30,8 @@ export interface Clients {
   readonly admin: AdminApi;
 }
 
-/** The clients sign with `credentials`, or else with those of whoever is signed in at the time. */
-export function createClients(connection: Connection, credentials?: Credentials): Clients {
+/** The clients stop working when the user of `credentials` signs out or is replaced. */
+export function createClients(connection: Connection, credentials: Credentials | undefined): Clients {
   return {
     dynamo: {
       async call(name, input, signal) {

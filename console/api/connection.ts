@@ -51,6 +51,7 @@ export interface ConnectionState {
 export class Connection {
   #state: ConnectionState = { isReachable: true, credentials: storedCredentials() };
   readonly #listeners = new Set<() => void>();
+  readonly #signedOut = new WeakSet<Credentials>();
 
   readonly state = (): ConnectionState => this.#state;
 
@@ -71,17 +72,18 @@ export class Connection {
   }
 
   signIn(credentials: Credentials): void {
-    storeCredentials(credentials);
-    this.#update({ credentials, signInError: undefined });
+    this.#replaceUser(credentials, undefined);
   }
 
   signOut(signInError?: Error): void {
-    storeCredentials(undefined);
-    this.#update({ credentials: undefined, signInError });
+    this.#replaceUser(undefined, signInError);
   }
 
   /** Sends the request once. Rejects with the signal's reason, or with an ApiError "Unreachable" of status 0. */
-  async send(request: NodeRequest, credentials = this.#state.credentials): Promise<NodeResponse> {
+  async send(request: NodeRequest, credentials: Credentials | undefined): Promise<NodeResponse> {
+    // This ends whatever still runs in the background for an earlier user, such as the sample load.
+    if (credentials !== undefined && this.#signedOut.has(credentials))
+      throw new Error("The user has signed out.");
     const { service, path = "/", body, signal, timeoutMs = DEFAULT_TIMEOUT_MS } = request;
     const method = body === undefined ? "GET" : "POST";
     const url = location.origin + path;
@@ -109,6 +111,12 @@ export class Connection {
     do await new Promise((resolve) => setTimeout(resolve, PROBE_INTERVAL_MS));
     while (document.hidden || !(await isLive()));
     this.#update({ isReachable: true });
+  }
+
+  #replaceUser(credentials: Credentials | undefined, signInError: Error | undefined): void {
+    if (this.#state.credentials !== undefined) this.#signedOut.add(this.#state.credentials);
+    storeCredentials(credentials);
+    this.#update({ credentials, signInError });
   }
 
   #update(change: Partial<ConnectionState>): void {

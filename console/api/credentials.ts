@@ -17,10 +17,11 @@ export function storedCredentials(): Credentials | undefined {
   return parse(sessionStorage.getItem(STORAGE_KEY) ?? "");
 }
 
-/** With undefined, forgets the credentials and all else that pages kept for this user. */
+/** Also forgets all that pages kept for the previous user. */
 export function storeCredentials(credentials: Credentials | undefined): void {
-  if (credentials === undefined) sessionStorage.clear();
-  else sessionStorage.setItem(STORAGE_KEY, new URLSearchParams(Object.entries(credentials)).toString());
+  sessionStorage.clear();
+  if (credentials !== undefined)
+    sessionStorage.setItem(STORAGE_KEY, new URLSearchParams(Object.entries(credentials)).toString());
 }
 
 /** Returns the credentials in the address, if there are any, and removes them from it. */

@@ -13,7 +13,7 @@ export function App({ connection }: { readonly connection: Connection }) {
     connection.subscribe,
     connection.state,
   );
-  const clients = useMemo(() => createClients(connection), [connection]);
+  const clients = useMemo(() => createClients(connection, credentials), [connection, credentials]);
   const { data, error } = useQuery({
     queryKey: ["authentication"],
     queryFn: () => clients.admin.call("authentication", undefined),

@@ -25,7 +25,7 @@ import {
 import { useQuery } from "@tanstack/react-query";
 import { Suspense, useEffect, useRef } from "react";
 import { textOf } from "../../client/dynamodb/iam.js";
-import { addressOf, useAddress } from "../api/address.js";
+import { addressOf, navigate, useAddress } from "../api/address.js";
 import { useClients } from "../api/clients.js";
 import type { Connection } from "../api/connection.js";
 import { Page } from "../components/page.js";
@@ -171,8 +171,8 @@ function UserMenu({ connection }: { readonly connection: Connection }) {
   });
   const signOut = (): void => {
     connection.signOut();
-    // End whatever still runs in the background for this user, such as an import.
-    location.reload();
+    // The address may hold a key or a statement.
+    navigate(addressOf("/"), { replace: true });
   };
   const name = arn?.replace(/^.*:([\w-]+\/)?/, "").replace(/^root$/, "administrator") ?? "Signed in";
   return (

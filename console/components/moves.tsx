@@ -31,7 +31,7 @@ export function Moves({ topology: { progress, waiting } }: { readonly topology: 
       <Progress value={(100 * partitionsDone) / total} color="blue" aria-label="Partitions moved" />
       {reasons.map((reason) => (
         <Text key={reason} size="xs" c="dimmed" mt={6}>
-          Waiting: {reason}
+          {reason.replace(/^./, (first) => first.toUpperCase())}
         </Text>
       ))}
       {isCanceling && (

@@ -1,15 +1,14 @@
 import { useSessionStorage } from "@mantine/hooks";
-import { storedCredentials } from "../../api/credentials.js";
 
 const STATEMENTS_KEPT = 30;
 
 /**
  * Returns the latest statements, newest first, and a function that adds one. Statements contain data, so they last only
- * as long as the tab, and each access key has its own.
+ * as long as the tab and its user.
  */
 export function useHistory(): readonly [readonly string[], (text: string) => void] {
   const [history, setHistory] = useSessionStorage<string[]>({
-    key: `covey-statements ${storedCredentials()?.accessKeyId ?? ""}`,
+    key: "covey-statements",
     defaultValue: [],
     getInitialValueInEffect: false,
   });

@@ -8,6 +8,7 @@ import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { IAM } from "@aws-sdk/client-iam";
+import type { Route } from "playwright-core";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { needs } from "../../harness/requirements.js";
 import { signedRequest } from "../../node/http/endpoint.js";
@@ -110,6 +111,25 @@ describe("the console of a secured cluster", needs("chromium"), () => {
     expect(await page.evaluate("polls")).toBe(0);
     await page.evaluate("delete document.visibilityState");
     await expect.poll(() => page.evaluate("polls")).toBeGreaterThan(0);
+  });
+
+  it("sends nothing more for a user after a link has signed in another", async () => {
+    const link = await consoleCommand({});
+    const page = await covey.open();
+    await page.getByText(HEALTHY).waitFor();
+    await page.evaluate("sessionStorage.setItem('statements', 'private')");
+    // Hold back ListTables, the first of the many requests that load the samples.
+    const held: Route[] = [];
+    await page.route(`${covey.nodes.admin[0]}/`, (route) =>
+      route.request().headers()["x-amz-target"] === undefined ? route.continue() : void held.push(route),
+    );
+    await page.getByRole("button", { name: "Load sample data" }).click();
+    await expect.poll(() => held.length).toBe(1);
+    await page.goto(link);
+    await expect.poll(() => page.evaluate("JSON.stringify(sessionStorage)")).not.toContain("private");
+    for (const route of held.splice(0)) await route.fulfill({ json: { TableNames: [] } });
+    await page.getByText("The user has signed out.").waitFor();
+    expect(held).toEqual([]);
   });
 
   it("says so if covey console --open finds no browser", async () => {
