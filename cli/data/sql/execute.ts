@@ -48,9 +48,10 @@ export async function execute(
     const items = table!.ItemCount ?? 0;
     const { owner, attributes } = keySchemaOf(table!, select!.index);
     const size = items > 0 ? ` (about ${counted(items, "item")} in the table)` : "";
+    const hint = /=\s*"/.test(text) ? "; strings need single quotes" : "";
     session.note(
       escapeControls(
-        `warning: this scans all of ${owner}${size}, because it does not say "${attributes[0]!.name} = …"`,
+        `warning: this scans all of ${owner}${size}, because it does not say "${attributes[0]!.name} = …"${hint}`,
       ),
     );
     if (items > LARGE_TABLE_ITEMS && reader && !(await reader.ask("Run it?", false))) return "not run";

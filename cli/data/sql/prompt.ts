@@ -14,7 +14,8 @@ import { onOneLine, Script } from "./script.js";
 const COMPLETION_TIMEOUT_MS = 1_500;
 /** How many attribute names to remember from results, for completion. */
 const ATTRIBUTES_MAX = 500;
-const HELP = String.raw`End a statement with a semicolon. Tab completes, and Ctrl-C cancels.
+const HELP = String.raw`End a statement with a semicolon, and put strings in single quotes.
+Tab completes, and Ctrl-C cancels.
   SELECT * FROM chat WHERE chat_id = 'garden' AND message_id > 7;
   SELECT * FROM chat.by_user WHERE user_id = 'ada';
   INSERT INTO carts VALUE {'user_id': 'zoe', 'products': []};

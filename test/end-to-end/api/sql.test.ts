@@ -53,6 +53,7 @@ describe("a script", () => {
     const { stdout, stderr } = run("", "SELECT game FROM leaderboard WHERE score > 0");
     expect(stderr).toMatch(/^warning: this scans all of table "leaderboard".*"game = …"\n$/);
     expect(stdout.split("\n")).toHaveLength(121);
+    expect(run("", `SELECT * FROM carts WHERE user_id = "ada"`).stderr).toMatch(/need single quotes\n$/);
   });
 
   it("refuses input that is not UTF-8", () => {
