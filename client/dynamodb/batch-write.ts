@@ -149,7 +149,8 @@ export class BatchWriter<E extends Entry> {
     const item = "PutRequest" in write ? write.PutRequest.Item : write.DeleteRequest.Key;
     const parts = this.#schema.attributes.map(({ name }) => {
       const { S, N, B } = item[name]!;
-      if (N === undefined) return S ?? atob(B!);
+      // Keys are stored as UTF-8, in which every lone surrogate becomes U+FFFD.
+      if (N === undefined) return S?.replace(/\p{Surrogate}/gu, "\ufffd") ?? atob(B!);
       const digits = N.replace(/e.*|\D/gi, "");
       let end = digits.length;
       while (digits[end - 1] === "0") end--;

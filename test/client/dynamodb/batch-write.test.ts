@@ -79,6 +79,20 @@ it("leaves the last valid write of each key, whichever batch the server finishes
   await fc.assert(property, { numRuns: 30 });
 });
 
+it("treats keys that differ only in lone surrogates as one key, as the server does", async () => {
+  const sizes: number[] = [];
+  const api = apiOf({
+    BatchWriteItem: ({ RequestItems }) => {
+      sizes.push(RequestItems!["things"]!.length);
+      return {};
+    },
+  });
+  const writer = new BatchWriter(api, tableWithKey("id", "S"), { parallel: 4, onDone: () => undefined });
+  await writer.add(["a\ud83d", "a\ud83e"].map((S) => ({ write: { PutRequest: { Item: { id: { S } } } } })));
+  await writer.finish();
+  expect(sizes).toEqual([1, 1]);
+});
+
 it("reports no entry after a batch that failed, although later batches succeeded", async () => {
   const failure = new ApiError("InternalServerError", "unknown", { status: 500 });
   const api = apiOf({
