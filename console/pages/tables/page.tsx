@@ -48,7 +48,7 @@ function TableList() {
     </>
   );
   return (
-    <Page title="Tables" description="Counts and sizes are estimates, up to a minute old." actions={actions}>
+    <Page title="Tables" description="Counts and sizes lag behind recent writes." actions={actions}>
       <Loaded query={names}>
         {(tables) =>
           tables.length === 0 ? (
