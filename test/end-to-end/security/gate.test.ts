@@ -91,13 +91,15 @@ function clientOf(credentials: Credentials): CoveyClient {
   return client;
 }
 
-it("serves only probes and metrics over HTTP without credentials", async () => {
+it("serves only probes, metrics and the console's files over HTTP without credentials", async () => {
   const missing = /^40[03] .*MissingAuthenticationToken/s;
   expect(await send(nodes.http[0]!, { body: "{}" })).toMatch(missing);
   expect(await send(nodes.http[0]!, { body: "Action=ListUsers", type: FORM })).toMatch(missing);
   expect(await send(`${nodes.http[0]}/localnodes`)).toMatch(missing);
+  expect(await send(`${nodes.admin[0]}/`)).toMatch(/^200 <!doctype html>/);
+  expect(await send(`${nodes.admin[0]}/`, { body: "{}" })).toMatch(missing);
   for (const path of [
-    "",
+    "cluster/hot",
     "status",
     "load",
     "topology",
