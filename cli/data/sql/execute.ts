@@ -1,5 +1,5 @@
 /** Runs one PartiQL statement and prints its result. */
-import { ApiError, type Item, type TableDescription } from "../../../client/dynamodb/api.js";
+import { ApiError, hasCode, type Item, type TableDescription } from "../../../client/dynamodb/api.js";
 import { keySchemaOf } from "../../../client/dynamodb/keys.js";
 import { planOf, readStatement } from "../../../client/dynamodb/statements.js";
 import { rowOf, type Row } from "../../../client/dynamodb/values.js";
@@ -8,7 +8,7 @@ import type { TextPosition } from "../../../core/partiql/statement-error.js";
 import { counted, escapeControls } from "../../format.js";
 import type { DataOptions } from "../context.js";
 import { printRows } from "../output.js";
-import type { Session } from "../session.js";
+import { describeTable, type Session } from "../session.js";
 
 /** The prompt asks before it scans a table with more items than this. */
 const LARGE_TABLE_ITEMS = 10_000;
@@ -65,7 +65,12 @@ export async function execute(
     elapsedMs += session.clock.monotonicMs() - startMs;
     return page;
   };
-  let page = await read();
+  let page = await read().catch(async (error: unknown) => {
+    // The server's message does not name the table. This one does, if the table is what is missing.
+    if (hasCode(error, "ResourceNotFoundException") && "table" in parsed)
+      await describeTable(session, parsed.table);
+    throw error;
+  });
   async function* pages(): AsyncIterable<Row[]> {
     for (;;) {
       const { Items = [], NextToken } = page;

@@ -56,6 +56,10 @@ describe("a script", () => {
     expect(run("", `SELECT * FROM carts WHERE user_id = "ada"`).stderr).toMatch(/need single quotes\n$/);
   });
 
+  it("names a table that does not exist", () => {
+    expect(run("", "DELETE FROM cart WHERE user_id = 'ada'").stderr).toContain('there is no table "cart"');
+  });
+
   it("refuses input that is not UTF-8", () => {
     expect(run(Buffer.from("INSERT INTO carts VALUE {'user_id': '\xe9'}", "latin1")).stderr).toContain(
       "not valid UTF-8",
