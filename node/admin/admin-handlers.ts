@@ -90,7 +90,8 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     drain: ({ timeoutMs }) => services.drain.begin(timeoutMs),
     undrain: () => services.drain.end(),
     drainMember: (input) => monitor().drainMember(input),
-    topology: () => topology().view(),
+    // `covey dev` has one replica by design, and cannot add the nodes that the warnings would ask for.
+    topology: () => ({ ...topology().view(), ...(services.dev && { warnings: [] }) }),
     plan: async (change) => {
       const plan = await topology().plan(change);
       if (plan.kind === "refused") throw conflict(plan);

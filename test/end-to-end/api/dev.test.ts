@@ -224,6 +224,8 @@ describe("covey dev", () => {
 
     expect((await second.client.listTables()).TableNames).toEqual(["items"]);
     expect(second.program.output).not.toMatch(/warn/);
+    const admin = /^admin +(\S+)/m.exec(second.program.output)![1]!;
+    expect(await (await fetch(`${admin}/topology`)).json()).toMatchObject({ warnings: [] });
     second.program.signal("SIGINT");
     expect(await second.program.ended).toBe(0);
   });
