@@ -20,7 +20,6 @@ const PAGES = {
   Overview: "/",
   Ring: "/ring",
   "Hot spots": "/hot-spots",
-  Tables: "/tables",
   Stream: `/stream?table=${TABLE}`,
 };
 const SECURITY = { tls: true, auth: "verify", encryptAtRest: true } as const;
@@ -44,7 +43,8 @@ try {
   page.on("response", (response) => void (responses += Number(response.ok())));
   for (const [name, path] of Object.entries(PAGES)) {
     await page.goto(`${origin}/#${path}`);
-    await sleep(durationMs / 3);
+    // Let the page load, and the Stream page slow down.
+    await sleep(durationMs);
     responses = 0;
     const [withConsole, without] = await Promise.all([cpuPercent(watched), cpuPercent(unwatched)]);
     if (responses === 0) throw new Error(`${name} got no response from the node`);

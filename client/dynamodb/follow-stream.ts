@@ -5,6 +5,8 @@ import { sleep } from "./sleep.js";
 const SHARDS_AT_ONCE = 8;
 /** The pause between two rounds over all shards. It doubles while nothing changes. */
 const PAUSE_MS_MIN = 200;
+/** After this long without a change, `pauseMsPerShard` counts four times. It grows evenly until then. */
+const IDLE_MS = 30_000;
 const LIST_INTERVAL_MS = 10_000;
 /** A response with this many records suggests that more are waiting. */
 const BEHIND_RECORDS = 100;
@@ -81,6 +83,7 @@ class Follower {
           }),
         );
     onReady?.();
+    let changedAtMs = performance.now();
     for (let pauseMs = PAUSE_MS_MIN; ;) {
       const groups = this.#readable();
       if (groups.length === 0 && this.#isOff) return;
@@ -91,7 +94,10 @@ class Follower {
         if (pages.some((page) => page.length > 0)) yield pages.flat();
       }
       pauseMs = Math.min(most > 0 ? PAUSE_MS_MIN : 2 * pauseMs, pauseMsMax);
-      if (most < BEHIND_RECORDS) await sleep(Math.max(pauseMs, pauseMsPerShard * this.#shards.size), signal);
+      if (most > 0) changedAtMs = performance.now();
+      const idleness = Math.min((performance.now() - changedAtMs) / IDLE_MS, 1);
+      const shortestMs = pauseMsPerShard * this.#shards.size * (1 + 3 * idleness);
+      if (most < BEHIND_RECORDS) await sleep(Math.max(pauseMs, shortestMs), signal);
       // A shard that closes is followed by new ones, unless the stream was turned off.
       const hasClosed = groups.length === 0 || groups.flat().some(({ isDone }) => isDone);
       if (hasClosed || performance.now() - this.#listedAtMs >= LIST_INTERVAL_MS) await this.#list(false);

@@ -7,7 +7,7 @@ import { useClients } from "../../api/clients.js";
 import { withRecords, type ChangeFilter } from "./changes.js";
 
 /** Each round sends one request for each shard, so this pace keeps an open page cheap for the node. */
-const PACE = { pauseMsPerShard: 30, pauseMsMax: 4_000 };
+const PACE = { pauseMsPerShard: 30 };
 const HOLD_CHECK_MS = 200;
 const ENABLING_CHECK_MS = 500;
 
