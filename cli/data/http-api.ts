@@ -88,7 +88,7 @@ export class HttpApi implements DynamoApi {
           // A later attempt that was refused says nothing about an earlier one.
           throw isUncertain ? new UncertainWrite(error.code, error.message, error) : error;
         // A busy partition may have forgotten whether it applied a write, and then fails every retry with a 500. A
-        // batch only puts and deletes, so it can go on as a new call.
+        // batch only puts and deletes, so it can continue as a new call.
         if (
           name === "BatchWriteItem" &&
           error.status === 500 &&

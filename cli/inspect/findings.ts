@@ -29,7 +29,7 @@ type ClusterNode = Nodes["nodes"][number];
 type Reachable = ClusterNode & { readonly [Key in "details" | "load"]-?: NonNullable<ClusterNode[Key]> };
 type Trouble = Omit<Finding, "check">;
 
-/** Returns each check's troubles, or one finding that all is well. */
+/** Returns the problems that each check found, or one "ok" finding for a check that passed. */
 export function findingsOf(cluster: Nodes, topology: Topology): Finding[] {
   const up = cluster.nodes.filter((node): node is Reachable => node.reachable);
   const zones = new Set(cluster.nodes.map(({ zone }) => zone)).size;
@@ -219,7 +219,7 @@ function securityTroubles(nodes: readonly Reachable[]): Trouble[] {
   ];
 }
 
-/** Returns one trouble for all nodes that match, or none. */
+/** Returns one finding that covers all matching nodes, or none if no node matches. */
 function forNodes<Node extends ClusterNode>(
   nodes: readonly Node[],
   matches: (node: Node) => boolean,

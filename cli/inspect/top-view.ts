@@ -31,7 +31,7 @@ export function topLines({ health, total, nodes, hot }: Snapshot, rowsMax = Infi
   const sections: Rows[] = [
     [
       ["NODE", "ZONE", "STATE", "REQ/S", "ERR/S", "P99", "CPU", "MEMORY", "DISK", "LEADS"],
-      // Nodes in trouble come first, so that they are never cut off.
+      // Unhealthy nodes come first, so that they are never cut off.
       ...nodes
         .toSorted((a, b) => Number(conditionOf(a) === "up") - Number(conditionOf(b) === "up"))
         .map(nodeRow),

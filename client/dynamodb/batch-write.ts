@@ -99,7 +99,7 @@ export class BatchWriter<E extends Entry> {
     this.#options = options;
   }
 
-  /** Resolves when all entries are on their way. Rejects like `writeBatch` if an earlier batch has failed. */
+  /** Resolves when all entries have been queued. Rejects like `writeBatch` if an earlier batch has failed. */
   async add(entries: Iterable<E>): Promise<void> {
     let [batch, writes, bytes] = [[] as E[], new Map<string, Write>(), 0];
     for (const entry of entries) {

@@ -1,6 +1,6 @@
 /**
  * Splits bytes into numbered lines, or into CSV records, which may span lines. The CSV libraries cannot do this for an
- * import: it must go on after a record that is malformed, too long or not UTF-8, and keep that record as it was.
+ * import: it must continue after a record that is malformed, too long or not UTF-8, and keep that record as it was.
  */
 
 /** An item has at most 400 KB, but a list of nulls that large takes over 3 MB as DynamoDB JSON. */

@@ -45,7 +45,7 @@ export interface Waiting {
   readonly onSlow?: (what: string) => void;
 }
 
-/** A change was accepted, but did not complete in time. It goes on in the cluster. */
+/** A change was accepted, but did not complete in time. The cluster keeps working on it. */
 export class WaitTimeout extends Error {
   override readonly name = "WaitTimeout";
 }

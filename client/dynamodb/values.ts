@@ -8,7 +8,7 @@ export type Row = Readonly<Record<string, unknown>>;
 const BASE64 = /^[A-Za-z0-9+/]*={0,2}$/;
 const NUMBER = /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i;
 
-/** What the user gave is not valid. The message is one line, written for that user. */
+/** The user's input is not valid. The message is one line, written for that user. */
 export class InputError extends Error {
   override readonly name = "InputError";
 }

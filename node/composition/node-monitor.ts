@@ -1,4 +1,4 @@
-/** Builds the cluster monitor, and what this node tells it and the monitors of the other nodes about itself. */
+/** Builds the cluster monitor, and this node's responses to the polls of all monitors. */
 import { totalmem } from "node:os";
 import type { Member } from "../../gossip/wire/member.js";
 import { keptHints } from "../../replication/kept-hints.js";

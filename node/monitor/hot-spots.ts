@@ -13,7 +13,7 @@ const PARTITIONS_REPORTED_MAX = 64;
 /** Whether the caller has a permission, as one of `count` that are checked for its request. */
 export type IsAllowed = (permission: Permission, count: number) => boolean;
 
-/** Cuts this node's report down to what it tells other nodes. */
+/** Trims this node's report to the part that it sends to other nodes. */
 export function hotAnswerOf({ tables, partitions, keys }: TrafficReport): Answer<"hot"> {
   return {
     perSecond: tables.reduce((sum, table) => sum + totalOf(table), 0),

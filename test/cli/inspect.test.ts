@@ -1,4 +1,4 @@
-/** What `covey doctor` and `covey top` make of the nodes' figures. */
+/** Tests how `covey doctor` and `covey top` interpret the nodes' stats. */
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { findingsOf } from "../../cli/inspect/findings.js";

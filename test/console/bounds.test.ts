@@ -1,4 +1,4 @@
-/** What keeps the data pages from reading or holding too much. */
+/** Tests the limits on how much the data pages read and keep in memory. */
 import { describe, expect, it } from "vitest";
 import type { Item, StreamRecord } from "../../client/dynamodb/api.js";
 import { exportFile } from "../../console/components/items/export-file.js";

@@ -1,6 +1,6 @@
 import type { Reading } from "../../node/monitor/questions.js";
 
-/** What a healthy node says about itself in `/cluster/nodes`. */
+/** Returns the details of a healthy node, as `/cluster/nodes` reports them. */
 export function nodeDetails(changes: Partial<Reading["details"]> = {}): Reading["details"] {
   return {
     version: "1.0.0",

@@ -32,7 +32,7 @@ export class Checkpoint<State> {
   constructor(session: Session, path: string, table: TableDescription, identity: Identity) {
     this.#session = session;
     this.#path = path;
-    // The id tells a table from an earlier one with the same name.
+    // The id distinguishes a table from an earlier one with the same name.
     this.#identity = { table: `${table.TableName} ${table.TableId ?? table.CreationDateTime}`, ...identity };
   }
 

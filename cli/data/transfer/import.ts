@@ -91,7 +91,7 @@ export async function importItems(
         for await (const chunk of source.chunks(job.signal)) await writer.add(reader.read(chunk));
         await writer.add(reader.end());
       } finally {
-        // If reading fails, the lines that are on their way still count.
+        // If reading fails, the lines that were already sent still count.
         await writer.finish();
       }
       rejects.flush();

@@ -4,7 +4,7 @@ import type { DynamoApi, Input, Item } from "../../../client/dynamodb/api.js";
 /** A full page of small items takes over ten times its size in memory once it is parsed. */
 const PAGE_ITEMS = 1_000;
 
-/** Where a segment goes on: at its start, after a key, or nowhere. */
+/** The position of a segment: not started, after a key, or finished. */
 export type Position = "start" | Item | "end";
 
 export interface Page {

@@ -116,7 +116,7 @@ const MARKS = { leaderboard: "rounds", carts: "gift_wrap", sessions: "csrf_token
 
 export interface LiveLoadOptions {
   readonly signal: AbortSignal;
-  /** Called after each request. The error is one that may pass, such as a node's restart; the load goes on. */
+  /** Called after each request. The error is transient, such as a node's restart, and the load continues. */
   readonly onRequest?: (error?: ApiError) => void;
 }
 

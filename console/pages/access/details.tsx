@@ -166,7 +166,7 @@ interface HeadingProps {
   /** The response that describes the entity. */
   readonly xml: string;
   readonly remove: ((iam: IamApi) => Promise<void>) | undefined;
-  /** What is lost with the entity. */
+  /** Describes what is deleted along with the entity. */
   readonly loss: string;
   readonly actions?: ReactNode;
   readonly children?: ReactNode;

@@ -4,7 +4,7 @@ import type { Topology } from "../../api/cluster.js";
 
 export const TOKENS = 2 ** 32;
 
-/** What can be the matter with a partition, worst first. */
+/** The conditions that the ring marks on a partition, worst first. */
 export const MARKS = {
   lost: { label: "no majority", color: "#ef4f4f" },
   moving: { label: "moving", color: "var(--mantine-color-text)" },

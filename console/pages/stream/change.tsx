@@ -30,7 +30,7 @@ export const Change = memo(function Change({
   const name = [item!, ...(item2 ? [item2] : [])].map((S) => preview({ S }, 80)).join(" / ");
   const rows = differences(OldImage, NewImage).filter(({ path }) => !valueIn(Keys, path[0]!));
   const at = ApproximateCreationDateTime! * 1_000;
-  // With only one image of a changed item, nobody knows which attributes changed.
+  // One image of a changed item does not show which attributes changed.
   const isKnown = record.eventName !== "MODIFY" || (OldImage !== undefined && NewImage !== undefined);
   return (
     <Box component="li" py="sm" style={{ borderTop: "1px solid var(--mantine-color-default-border)" }}>
