@@ -63,6 +63,13 @@ export interface Expiry {
   readonly attribute: string;
 }
 
+/** While a table has an archive, its writes leave change rows (B1). */
+export interface TableArchive {
+  readonly id: string;
+  /** Whether change rows also have the item as it was before the write (B10). */
+  readonly hasOldItems: boolean;
+}
+
 export interface DerivedData {
   /** The table revision that last changed the indexes or streams. */
   readonly revision: number;
@@ -78,6 +85,7 @@ export interface DerivedData {
   /** Oldest first. Only the last one can be enabled. */
   readonly streams: readonly TableStream[];
   readonly expiry?: Expiry;
+  readonly archive?: TableArchive | undefined;
 }
 
 /** The revision of a newly created table. */
