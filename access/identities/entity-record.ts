@@ -15,7 +15,7 @@ const holder = base.extend({
   policyIds: z.array(z.string()),
 });
 
-const entitySchema = z.discriminatedUnion("kind", [
+export const entitySchema = z.discriminatedUnion("kind", [
   holder.extend({ kind: z.literal("Group") }),
   holder.extend({
     kind: z.literal("User"),

@@ -117,7 +117,7 @@ export class Identities implements AccessKeys, WrappedKeys {
     const { put } = await this.catalog.change((account) => {
       const user = account.ownerOf(id);
       const key = user?.keys.find((one) => one.id === id);
-      const plain = key && this.#unwrap(key);
+      const plain = key && unwrapKey(this.secrets, key);
       if (user === undefined || plain === undefined) return {};
       const wrapped = wrapKey(this.secrets, id, plain);
       return { put: { ...user, keys: user.keys.map((one) => (one === key ? { ...one, wrapped } : one)) } };
@@ -133,10 +133,6 @@ export class Identities implements AccessKeys, WrappedKeys {
     return this.#storedKeys().filter((key) => sealerOf(sealedBytes(key)) !== this.secrets.first.fingerprint);
   }
 
-  #unwrap(key: StoredKey): string | undefined {
-    return this.secrets.open("wrap", sealedBytes(key), key.id)?.toString();
-  }
-
   #administratorKey(accessKeyId: string): AccessKey | undefined {
     if (!this.#hasAdministrator) return undefined;
     const key = this.secrets.all.map(administratorKey).find((one) => one.accessKeyId === accessKeyId);
@@ -146,7 +142,7 @@ export class Identities implements AccessKeys, WrappedKeys {
   #userKey(account: Account, accessKeyId: string): AccessKey | undefined {
     const user = account.ownerOf(accessKeyId);
     const key = user?.keys.find(({ id, isInactive }) => id === accessKeyId && !isInactive);
-    const secretAccessKey = key && this.#unwrap(key);
+    const secretAccessKey = key && unwrapKey(this.secrets, key);
     if (user === undefined || secretAccessKey === undefined) return undefined;
     const principal = userPrincipal(account, user);
     return principal && { secretAccessKey, principal };
@@ -173,6 +169,11 @@ export class Identities implements AccessKeys, WrappedKeys {
 /** Encrypts a secret access key for `StoredKey.wrapped`. */
 export function wrapKey(secrets: ClusterSecrets, accessKeyId: string, secretAccessKey: string): string {
   return secrets.seal("wrap", Buffer.from(secretAccessKey), accessKeyId).toString("base64");
+}
+
+/** Returns the secret access key, or undefined if none of `secrets` wraps it. */
+export function unwrapKey(secrets: ClusterSecrets, key: StoredKey): string | undefined {
+  return secrets.open("wrap", sealedBytes(key), key.id)?.toString();
 }
 
 function sealedBytes({ wrapped }: StoredKey): Buffer {

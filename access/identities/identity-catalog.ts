@@ -30,6 +30,11 @@ export interface Change {
   readonly remove?: Entity | undefined;
 }
 
+/** Returns a number that increases with every change of an identity. */
+export function identitiesVersion(group: Pick<SystemGroup, "get">): number {
+  return group.get(GUARD_KEY)?.version ?? 0;
+}
+
 export class IdentityCatalog {
   readonly #group: SystemGroup;
   readonly #scope: ArnScope;
@@ -93,7 +98,7 @@ export class IdentityCatalog {
       if (change === undefined) return decision;
       // If the guard record is newer than this snapshot, `decide` saw stale data. Expect the lower version so that the
       // compare-and-set fails and is retried.
-      const expectedVersion = Math.min(this.#versionOf(GUARD_KEY), this.#group.version);
+      const expectedVersion = Math.min(identitiesVersion(this.#group), this.#group.version);
       const guard = { key: GUARD_KEY, expectedVersion, value: new Uint8Array() };
       try {
         if ((await this.#group.compareAndSet([change, guard])) !== undefined) return decision;

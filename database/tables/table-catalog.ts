@@ -127,6 +127,11 @@ export class TableCatalog implements TableLookup {
     return this.#generation;
   }
 
+  /** The highest table id assigned so far. */
+  get lastId(): number {
+    return this.#lastId;
+  }
+
   get sealsNewTables(): boolean {
     return this.#sealing?.newKey !== undefined;
   }

@@ -87,7 +87,7 @@ const propertiesSchema = z.looseObject({
   tags: z.array(z.looseObject({ Key: z.string(), Value: z.string() })),
   policies: z.record(z.string(), z.looseObject({ json: z.string(), revisionId: z.string() })).exactOptional(),
 });
-const tableSchema = propertiesSchema.extend({ id: z.number() });
+export const tableSchema = propertiesSchema.extend({ id: z.number() });
 
 /**
  * Encodes a definition. Throws FormatError if `decodeTable` would reject the result, since committing such a record

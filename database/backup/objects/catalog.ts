@@ -1,0 +1,99 @@
+/**
+ * The object `catalog/<hash>`: everything besides items that a new cluster needs after the loss of this one. It holds no
+ * table keys, and nothing in it is wrapped with a cluster secret. The store seals it with an archive key, so it stays
+ * usable when the secret is rotated.
+ */
+import { createHash } from "node:crypto";
+import { z } from "zod";
+import type { Account } from "../../../access/identities/account.js";
+import { entitySchema } from "../../../access/identities/entity-record.js";
+import type { Entity } from "../../../access/identities/entity.js";
+import { unwrapKey } from "../../../access/identities/identities.js";
+import { identitiesVersion } from "../../../access/identities/identity-catalog.js";
+import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
+import type { ArnScope } from "../../../core/ids.js";
+import { parseDocument } from "../../../core/json-document.js";
+import type { SystemGroup } from "../../../replication/system-group/system-group.js";
+import type { TableCatalog } from "../../tables/table-catalog.js";
+import { tableSchema, type StoredTable } from "../../tables/table-record.js";
+
+export const CATALOG_PREFIX = "catalog/";
+
+export interface Catalog {
+  /** The region and account that the ARNs in its policies refer to. */
+  readonly scope: ArnScope;
+  /** Ordered by name, with their tags, TTL, streams and policies. Tables that are being deleted are left out. */
+  readonly tables: readonly StoredTable[];
+  /** Each comes after those that it refers to. */
+  readonly identities: readonly Entity[];
+  /** By access key id. A key is missing if the node that wrote the object lacked the secret that wraps it. */
+  readonly secretAccessKeys: Readonly<Record<string, string>>;
+}
+
+const catalogSchema = z.object({
+  scope: z.object({ region: z.string(), accountId: z.string() }),
+  tables: z.array(tableSchema),
+  identities: z.array(entitySchema),
+  secretAccessKeys: z.record(z.string(), z.string()),
+});
+
+export interface CatalogSources {
+  readonly group: SystemGroup;
+  readonly tables: TableCatalog;
+  readonly account: () => Account;
+  readonly secrets: ClusterSecrets | undefined;
+}
+
+interface Store {
+  put(name: string, content: Uint8Array, signal: AbortSignal): Promise<unknown>;
+  get(name: string, signal: AbortSignal): Promise<Uint8Array>;
+}
+
+export class CatalogWriter {
+  readonly #sources: CatalogSources;
+  #stored: { readonly name: string; readonly state: string } | undefined;
+
+  constructor(sources: CatalogSources) {
+    this.#sources = sources;
+  }
+
+  /**
+   * Resolves to the name of a stored object with this node's current catalog. It does no work if nothing has changed
+   * since the last call. A name never comes back once the catalog has changed, so an older object can be deleted while
+   * another node writes. Rejects with the store's errors.
+   */
+  async store(store: Store, signal: AbortSignal): Promise<string> {
+    const { group, tables, account, secrets } = this.#sources;
+    // With the tables' revisions, these counters make the content differ even after a change is undone.
+    const counters = [tables.lastId, identitiesVersion(group)];
+    const state = [tables.generation, ...counters].join();
+    if (state === this.#stored?.state) return this.#stored.name;
+
+    const current = account();
+    const catalog = {
+      counters,
+      scope: { region: current.scope.region, accountId: current.scope.accountId },
+      tables: tables
+        .all()
+        .filter(({ deletedAtMs }) => deletedAtMs === undefined)
+        .map((table) => ({ ...table, keyring: undefined }))
+        .sort((a, b) => (a.name < b.name ? -1 : 1)),
+      identities: (["Policy", "Group", "User", "Role"] as const).flatMap((kind) =>
+        current.all(kind).sort((a, b) => (a.id < b.id ? -1 : 1)),
+      ),
+    };
+    const name = CATALOG_PREFIX + createHash("sha256").update(JSON.stringify(catalog)).digest("hex");
+    const keys = current.all("User").flatMap((user) => user.keys);
+    const secretAccessKeys = Object.fromEntries(
+      keys.map((key) => [key.id, secrets && unwrapKey(secrets, key)]),
+    );
+    await store.put(name, Buffer.from(JSON.stringify({ ...catalog, secretAccessKeys })), signal);
+    this.#stored = { name, state };
+    return name;
+  }
+}
+
+/** Rejects with the store's errors, or with FormatError. */
+export async function readCatalog(store: Store, name: string, signal: AbortSignal): Promise<Catalog> {
+  return parseDocument(catalogSchema, await store.get(name, signal), Infinity);
+}
