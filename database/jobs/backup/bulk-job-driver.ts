@@ -1,0 +1,116 @@
+/**
+ * Runs the bulk jobs of one kind. The node that created a job starts at once. If the job's record does not change
+ * between two polls, the first replica takes the job over and continues from its cursor. The former owner stops when it
+ * next tries to change the record, so until then, the work must be safe to do on two nodes.
+ */
+import { CoveyError } from "../../../core/errors.js";
+import type { BulkJob, BulkJobs, Commit, JobFailure, JobUpdate } from "../../backup/records/bulk-jobs.js";
+import type { Attempt, Job, JobContext, JobHandle, Task } from "../runner/job.js";
+
+/** One attempt at a job. `save` and `end` throw a CoveyError if another node has taken over; let it propagate. */
+export interface BulkRun<State> extends Attempt {
+  /** The job as of the last `save`. */
+  readonly job: BulkJob<State>;
+  /** Greater than that of every earlier attempt at this job, on any node. */
+  readonly term: number;
+  /** Stores the cursor and the progress. Call it every few seconds, and await it before the next call. */
+  save(update: JobUpdate<State>): Promise<void>;
+  /** See `BulkJobs.end`. */
+  end(result: JobUpdate<State> & { readonly failure?: JobFailure }, commit?: Commit): Promise<void>;
+}
+
+export interface BulkWork<State> {
+  /** Labels the job's metrics and log lines. */
+  readonly name: string;
+  readonly jobs: BulkJobs<State>;
+  /** Continues a job from its cursor, and calls `run.end`. After a CoveyError, it is called again with backoff. */
+  perform(run: BulkRun<State>): Promise<void>;
+}
+
+interface BulkTask extends Task {
+  readonly jobId: string;
+  /** The version of the record when the task was found. */
+  readonly version: number;
+}
+
+class TakenOver extends CoveyError {
+  constructor() {
+    super("ServiceUnavailable", "another node has taken this job over");
+  }
+}
+
+export class BulkJobDriver<State> implements Job<BulkTask> {
+  readonly name: string;
+  readonly owner = "firstReplica";
+  readonly pollMs = 10_000;
+  /** The limit on running jobs is enforced when they are created. */
+  readonly concurrency = Infinity;
+  readonly retry = "backoff";
+  readonly #work: BulkWork<State>;
+  readonly #context: JobContext & { readonly newUuid: () => string };
+  /** Identifies this process in the records of the jobs that it runs. */
+  #ownerId: string | undefined;
+  /** The version of each running job's record at the previous poll, by job id. */
+  #versions = new Map<string, number>();
+
+  constructor(work: BulkWork<State>, context: JobContext & { readonly newUuid: () => string }) {
+    this.name = work.name;
+    this.#work = work;
+    this.#context = context;
+  }
+
+  listen(runner: JobHandle<BulkTask>): () => void {
+    const { jobs } = this.#work;
+    jobs.onOwnStart = (job) => runner.runNow(this.#taskFor(job));
+    return () => (jobs.onOwnStart = undefined);
+  }
+
+  /** Returns the jobs that have made no progress since the previous poll. */
+  find(): readonly BulkTask[] {
+    const before = this.#versions;
+    const running = this.#work.jobs.running();
+    this.#versions = new Map(running.map(({ id, version }) => [id, version]));
+    return running.filter(({ id, version }) => before.get(id) === version).map((job) => this.#taskFor(job));
+  }
+
+  async run(task: BulkTask, attempt: Attempt): Promise<void> {
+    const { jobs } = this.#work;
+    const claimed = await this.#claim(task);
+    if (claimed === undefined) return;
+    let job = claimed;
+    try {
+      await this.#work.perform({
+        ...attempt,
+        term: claimed.version,
+        get job() {
+          return job;
+        },
+        async save(update) {
+          const saved = await jobs.update(job, update);
+          if (saved === undefined) throw new TakenOver();
+          job = saved;
+        },
+        async end(result, commit) {
+          if (!(await jobs.end(job, result, commit))) throw new TakenOver();
+        },
+      });
+    } catch (error) {
+      if (!(error instanceof TakenOver)) throw error;
+    }
+  }
+
+  /** Makes this process the job's owner. Resolves to undefined if the job has ended, or another node is running it. */
+  async #claim({ jobId, version }: BulkTask): Promise<BulkJob<State> | undefined> {
+    const { jobs } = this.#work;
+    const owner = (this.#ownerId ??= this.#context.newUuid());
+    await jobs.refresh();
+    const job = jobs.get(jobId);
+    if (job === undefined || job.endedAtMs !== undefined) return undefined;
+    return job.version === version || job.owner === owner ? await jobs.update(job, { owner }) : undefined;
+  }
+
+  #taskFor({ id, version, startedAtMs }: BulkJob<State>): BulkTask {
+    const partition = startedAtMs % this.#context.partitions.partitionCount;
+    return { id: `${this.name} ${id}`, partition, jobId: id, version };
+  }
+}
