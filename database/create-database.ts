@@ -14,6 +14,11 @@ import type { CachedPartitions, LocalPartitions } from "../replication/local-par
 import type { Partitions } from "../replication/partitions.js";
 import { Freshness } from "../replication/system-group/freshness.js";
 import { TimeSlice } from "../replication/time-slice.js";
+import {
+  createBackupServices,
+  type BackupDependencies,
+  type BackupServices,
+} from "./backup/backup-services.js";
 import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import type { Database, RequestContext } from "./database.js";
 import { Inspector } from "./inspector.js";
@@ -48,6 +53,7 @@ export interface DatabaseDependencies {
   readonly expiryLeadMs?: () => number;
   /** Dependencies for key rotation. By default there are no cluster secrets and no other members to wait for. */
   readonly keys?: Pick<JobsOptions, "secrets" | "newKey" | "membersBehind">;
+  readonly backup: BackupDependencies;
   /** Maximum bytes of index rows per feed command; see `FeedDriverOptions`. */
   readonly commandBytesMax?: number;
   /** The mode of tables without the tag `covey:indexes`. Defaults to "asynchronous". */
@@ -71,6 +77,7 @@ export interface DatabaseDependencies {
 
 export interface DatabaseWithJobs extends Database {
   readonly jobs: Jobs;
+  readonly backup: BackupServices;
   readonly inspector: Inspector;
   readonly indexWaits: Readonly<IndexWaitCounters>;
 }
@@ -81,6 +88,7 @@ export function createDatabase(dependencies: DatabaseDependencies): DatabaseWith
 
 class Coordinator implements DatabaseWithJobs {
   readonly jobs: Jobs;
+  readonly backup: BackupServices;
   readonly inspector: Inspector;
   readonly operations: ReadonlySet<string> = new Set(OPERATIONS.map(({ name }) => name));
   readonly #services: Services;
@@ -98,7 +106,9 @@ class Coordinator implements DatabaseWithJobs {
       indexes = "asynchronous",
     } = dependencies;
     const isReachable = (nodeId: NodeId): boolean => nodeId === coordinator.nodeId || isLinked(nodeId);
-    this.jobs = new Jobs({ ...dependencies, ...keys, lastRecovery, isFirstReplica, isReachable });
+    const backup = createBackupServices(dependencies.backup, dependencies);
+    this.backup = backup;
+    this.jobs = new Jobs({ ...dependencies, ...keys, backup, lastRecovery, isFirstReplica, isReachable });
     const sweeps = this.jobs.runnerOf(this.jobs.tableSweeper);
     this.#transactions = new Transactions({ partitions, newUuid, coordinator });
     this.#freshness = new Freshness(() => tables.refresh(), clock);
@@ -113,6 +123,7 @@ class Coordinator implements DatabaseWithJobs {
       statistics: new TableStatistics(partitions, local, clock),
       sweepTable: (table) => sweeps.runNow(this.jobs.tableSweeper.taskFor(table)),
       untilClosed: (tableName, deadlineMs) => this.jobs.tableChanges.untilClosed(tableName, deadlineMs),
+      backup,
       transactions: this.#transactions,
       synchronousIndexes: new SynchronousIndexes(partitions, clock, indexes),
       meter,

@@ -20,6 +20,7 @@ import { CachedStore } from "../../storage/cache/cached-store.js";
 import { MemoryStore } from "../../test/support/memory-store.js";
 import { LocalPartitions, LocalSystemGroup } from "../../test/support/single-node.js";
 import { NO_LOG } from "../../test/support/no-log.js";
+import { backupDependencies } from "../../test/support/backup-dependencies.js";
 
 const ITEMS = 10_000;
 const ROWS_PER_QUERY = 10;
@@ -35,13 +36,15 @@ const sealing = {
   secrets: new ClusterSecrets([new ClusterSecret()]),
   newKey: values.plain ? undefined : randomTableKey,
 };
-const tables = new TableCatalog(new LocalSystemGroup(), undefined, sealing);
+const group = new LocalSystemGroup();
+const tables = new TableCatalog(group, undefined, sealing);
 const store = new CachedStore(new MemoryStore({ partitionCount: 128 }), {
   budgetBytes: 128 * 1024 * 1024,
   layout: CACHED_KEYS,
 });
 const partitions = new LocalPartitions(store, createMachine({ tables, clock }), clock);
 const database = createDatabase({
+  backup: backupDependencies(group),
   partitions,
   local: partitions,
   tables,

@@ -1,6 +1,7 @@
 /** All background jobs of a node. README.md says how to add one. */
 import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
+import type { BackupServices } from "../backup/backup-services.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { Expirer, type ExpirerOptions } from "./expirer.js";
 import { FeedDriver, type FeedDriverOptions } from "./feed/feed-driver.js";
@@ -24,7 +25,7 @@ export type JobsOptions = ExpirerOptions &
   FeedDriverOptions &
   IndexRepairOptions &
   KeyRotationOptions &
-  TransactionRecoveryOptions;
+  TransactionRecoveryOptions & { readonly backup: BackupServices };
 
 export class Jobs {
   readonly feed: FeedDriver;

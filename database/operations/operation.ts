@@ -4,6 +4,7 @@ import type { Permission } from "../../access/permission.js";
 import type { Clock } from "../../core/clock.js";
 import type { Partitions } from "../../replication/partitions.js";
 import type { TimeSlice } from "../../replication/time-slice.js";
+import type { BackupServices } from "../backup/backup-services.js";
 import type { DatabaseConfig } from "../database-config.js";
 import type { RequestContext } from "../database.js";
 import type { LocalReads } from "../replica/local-reads.js";
@@ -48,6 +49,7 @@ export interface Services {
   readonly untilClosed: (tableName: string, deadlineMs: number | undefined) => Promise<void>;
   readonly transactions: Pick<Transactions, "write" | "items">;
   readonly synchronousIndexes: SynchronousIndexes;
+  readonly backup: BackupServices;
   readonly meter: TableMeter;
   /** Every operation on items counts them here, to find hot keys. */
   readonly traffic: TrafficSampler;

@@ -26,6 +26,7 @@ import { lastRecoveryOf, type Topology } from "../../ring/topology.js";
 import type { CachedStore } from "../../storage/cache/cached-store.js";
 import type { NodeConfig } from "../config/settings.js";
 import { MajorityWatch } from "./majority-watch.js";
+import { backupDependenciesOf } from "./node-backup.js";
 import type { ProcessContext } from "./process-context.js";
 import { StartupCatchUp } from "./startup-catch-up.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
@@ -263,6 +264,10 @@ export class ClusterServices {
       isFirstReplica: (partition) => this.#isFirstReplica(partition),
       expiryLeadMs: () => this.expiryLeadMs,
       keys: { secrets, newKey: randomTableKey, membersBehind },
+      backup: backupDependenciesOf(this.#options, {
+        group: this.#systemGroup,
+        clusterId: topology.clusterId,
+      }),
       indexes: config.indexes,
       logger,
       meter,
@@ -275,6 +280,7 @@ export class ClusterServices {
       config: { ...topology.arnScope, endpoint, acceptKmsKeys: config.acceptKmsKeys },
     });
     secretLoader?.protect(this.keys);
+    secretLoader?.protect(this.#database.backup.stores);
   }
 
   #createReplication(): ReplicationDriver {

@@ -26,6 +26,7 @@ import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import { statisticsKey } from "../../database/records/record-key.js";
 import { withDerivedList } from "../../database/records/table-statistics-record.js";
 import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
+import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import type { RequestContext } from "../../database/database.js";
 import type { FeedDriver } from "../../database/jobs/feed/feed-driver.js";
 import type { JobContext } from "../../database/jobs/runner/job.js";
@@ -55,6 +56,8 @@ import { MemoryStore } from "./memory-store.js";
 import { checkEntry, checkPayload } from "./payloads.js";
 import type { Range, Row, Store } from "../../storage/store.js";
 import { seededKeys } from "./seeded-keys.js";
+import { backupDependencies } from "./backup-dependencies.js";
+import { MemoryObjectStore } from "./memory-objects.js";
 
 /** A clock that advances only when the test calls `advance`. Timers never fire on their own. */
 export class ManualClock implements Clock {
@@ -360,6 +363,7 @@ export class SingleNode {
   readonly clock = new ManualClock();
   readonly group = new LocalSystemGroup();
   readonly secrets = new ClusterSecrets([new ClusterSecret()]);
+  readonly objects = new MemoryObjectStore();
   readonly cache: RowCache;
   readonly tables: TableCatalog;
   readonly partitions: LocalPartitions;
@@ -379,6 +383,8 @@ export class SingleNode {
       readonly meter?: TableMeter;
       readonly indexes?: IndexMode;
       readonly cacheBytes?: number;
+      /** By default, the node has the store `objects` to itself. */
+      readonly backup?: Partial<BackupDependencies>;
       /** Defaults to true. */
       readonly encryptAtRest?: boolean;
     } = {},
@@ -417,6 +423,11 @@ export class SingleNode {
       isFirstReplica: () => true,
     };
     this.database = createDatabase({
+      backup: backupDependencies(this.group, {
+        secrets: this.secrets,
+        objects: this.objects,
+        ...options.backup,
+      }),
       ...this.jobContext,
       local: partitions,
       newUuid: randomUUID,

@@ -13,6 +13,7 @@ import type { SystemGroup } from "../../../replication/system-group/system-group
 import { SingleNode } from "../../support/single-node.js";
 import { createTable, globalIndex } from "../../support/tables.js";
 import { NO_LOG } from "../../support/no-log.js";
+import { backupDependencies } from "../../support/backup-dependencies.js";
 
 const TableName = "things";
 const Key = { pk: { S: "a" } };
@@ -62,6 +63,7 @@ function staleCoordinator(): (
     },
   };
   const database = createDatabase({
+    backup: backupDependencies(copy),
     partitions,
     local: partitions,
     tables: new TableCatalog(copy, undefined, { secrets, newKey: undefined }),

@@ -17,6 +17,7 @@ import { SimulatedCluster, type NodeLayer } from "../../simulator/cluster.js";
 import type { SimulatedNode } from "../../simulator/node.js";
 import { World } from "../../simulator/world/world.js";
 import { NO_LOG } from "../../support/no-log.js";
+import { backupDependencies } from "../../support/backup-dependencies.js";
 
 const SYSTEM = 1;
 const TableName = "things";
@@ -75,6 +76,7 @@ function layerOf(node: SimulatedNode): NodeLayer {
       tables = new TableCatalog(group);
       const random = world.stream(`database of ${nodeId}, life ${life}`);
       const database = createDatabase({
+        backup: backupDependencies(group),
         partitions: replication,
         local: replication,
         tables,

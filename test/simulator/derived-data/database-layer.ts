@@ -5,6 +5,7 @@
 import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
+import type { ObjectStore } from "../../../core/object-store.js";
 import { nextInteger, SeededRandom, type Random } from "../../../core/random.js";
 import { createDatabase, type DatabaseWithJobs } from "../../../database/create-database.js";
 import type { FeedCommand } from "../../../database/commands/feed-command.js";
@@ -25,6 +26,7 @@ import type { NodeLayer } from "../cluster.js";
 import { LateCopies } from "./late-copies.js";
 import { SIMULATED_TABLE } from "./simulated-table.js";
 import type { SimulatedClock } from "../world/clock.js";
+import { backupDependencies } from "../../support/backup-dependencies.js";
 
 /**
  * Interval between scans for expired items. It is shorter than on a real node, so that items expire while faults are
@@ -48,6 +50,8 @@ export interface DatabaseLayerOptions {
   readonly others: () => readonly string[];
   /** Undefined if tables are not encrypted. */
   readonly secrets: ClusterSecrets | undefined;
+  /** Shared by all nodes. Without it, the cluster has no backups. */
+  readonly objects?: ObjectStore | undefined;
   readonly rotatesKeys: boolean;
   /** The other nodes that are currently reachable. */
   readonly peers: () => readonly string[];
@@ -132,6 +136,7 @@ export class DatabaseLayer implements NodeLayer {
     const membersBehind = (version: number): string[] =>
       this.#options.others().filter((id) => replication.appliedBy(id, replication.systemPartition) < version);
     const database = createDatabase({
+      backup: backupDependencies(this.#systemGroup, { secrets, objects: this.#options.objects }),
       partitions,
       local: replication,
       tables,

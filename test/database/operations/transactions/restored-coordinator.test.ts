@@ -10,6 +10,7 @@ import { createDatabase } from "../../../../database/create-database.js";
 import type { SdkNode } from "../../../support/sdk-node.js";
 import { add, balances, check, holdBeforeDecision, IDS, put, startAccounts } from "./accounts.js";
 import { NO_LOG } from "../../../support/no-log.js";
+import { backupDependencies } from "../../../support/backup-dependencies.js";
 
 const DEPOSITS = IDS.map((id) => add(id, 1));
 
@@ -22,6 +23,7 @@ beforeEach(async () => {
 function transact(start: { startId: string; bootCount: number }, TransactItems: object[], token = "token") {
   const { partitions, tables, clock } = sdk.node;
   const database = createDatabase({
+    backup: backupDependencies(sdk.node.group),
     partitions,
     local: partitions,
     tables,

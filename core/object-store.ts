@@ -1,0 +1,87 @@
+/** The interface of a store of named objects, such as S3. `storage/objects` implements it. */
+import { CoveyError, quoted, validationError } from "./errors.js";
+
+export interface ObjectStore {
+  /** Does not check that the bucket exists. Throws ValidationException if the name is invalid. */
+  bucket(name: string): Bucket;
+}
+
+export interface ListedObject {
+  readonly name: string;
+  readonly bytes: number;
+}
+
+/**
+ * Every method rejects with ObjectStoreError if the store fails or `signal` is aborted, and with ValidationException if
+ * a name is invalid (`checkObjectName`).
+ */
+export interface Bucket {
+  /**
+   * Stores an object atomically and durably, replacing any of that name. If it rejects, the object may still have been
+   * stored.
+   */
+  put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void>;
+  /** Resolves to undefined if there is no such object. */
+  get(name: string, signal: AbortSignal): Promise<Uint8Array | undefined>;
+  /** Reads an object of any size in chunks. A missing object is an ObjectStoreError with the reason `no-object`. */
+  stream(name: string, signal: AbortSignal): AsyncIterable<Uint8Array>;
+  /** Lists the objects whose names start with `prefix` and come after `after`, in the order of their UTF-8 bytes. */
+  list(
+    prefix: string,
+    options: { readonly after?: string | undefined },
+    signal: AbortSignal,
+  ): AsyncIterable<ListedObject>;
+  /** Succeeds also if there is no such object. */
+  delete(name: string, signal: AbortSignal): Promise<void>;
+  /** Creates the bucket if it is a missing subfolder of a folder store. An S3 bucket is left to the operator. */
+  prepare(signal: AbortSignal): Promise<void>;
+}
+
+export type ObjectStoreFailure = "unreachable" | "denied" | "no-bucket" | "no-object";
+
+export class ObjectStoreError extends CoveyError {
+  readonly reason: ObjectStoreFailure;
+
+  constructor(reason: ObjectStoreFailure, message: string, options: { cause?: unknown } = {}) {
+    super("ServiceUnavailable", message, options);
+    this.reason = reason;
+  }
+}
+
+/** S3's limit. */
+const NAME_BYTES_MAX = 1024;
+
+/** Throws ValidationException unless the name is safe both as a folder's name and in a URL. */
+export function checkBucketName(name: string): void {
+  if (!/^[A-Za-z0-9][\w.-]{0,254}$/.test(name) || name.includes(".."))
+    throw validationError(`${quoted(name)} is not a valid bucket name`);
+}
+
+/** Throws ValidationException unless the name is a relative path that stays inside its bucket. */
+export function checkObjectName(name: string): void {
+  if (!isPath(name))
+    throw validationError(
+      `${quoted(name)} is not a valid object name: it must be a relative path without "." or ".." as a part`,
+    );
+}
+
+/** Throws ValidationException unless a valid object name can start with `prefix`. */
+export function checkPrefix(prefix: string): void {
+  if (!isPath(`${prefix}x`))
+    throw validationError(
+      `${quoted(prefix)} is not a valid prefix: it must be a relative path without "." or ".." as a part`,
+    );
+}
+
+/** Compares names as S3 sorts them, by their UTF-8 bytes. */
+export function compareNames(a: string, b: string): number {
+  return Buffer.compare(Buffer.from(a), Buffer.from(b));
+}
+
+function isPath(name: string): boolean {
+  return (
+    Buffer.byteLength(name) <= NAME_BYTES_MAX &&
+    !/[\p{Cc}\p{Cs}\\]/u.test(name) &&
+    name.split("/").every((part) => part !== "" && part !== "." && part !== "..")
+  );
+}

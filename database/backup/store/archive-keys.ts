@@ -1,0 +1,104 @@
+/**
+ * The keys that seal a cluster's backup objects, and the format of those objects.
+ *
+ *     object   format version (1 byte) · key id (8) · nonce (24) · ciphertext · tag (16)
+ *     keys     fingerprint of the cluster secret (8) · the 32-byte keys, oldest first, sealed with that secret
+ *
+ * A cluster without a secret stores its key in the clear, behind a fingerprint of zeros. Its objects are then not
+ * confidential, but damage is still detected.
+ */
+import { FINGERPRINT_BYTES } from "../../../access/secret/cluster-secret.js";
+import { sealerOf, type ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
+import { Aead, deriveKey, NONCE_BYTES } from "../../../core/crypto/aead.js";
+import { kernelRandomBytes } from "../../../core/crypto/kernel-random.js";
+import { DamagedObjectError } from "./backup-store.js";
+
+const FORMAT_VERSION = 1;
+const KEY_BYTES = 32;
+const KEY_ID_BYTES = 8;
+const HEADER_BYTES = 1 + KEY_ID_BYTES;
+
+/** Stands for the fingerprint if the cluster has no secret. */
+export const NO_SECRET = "00".repeat(FINGERPRINT_BYTES);
+
+export class ArchiveKeys {
+  readonly #clusterId: string;
+  readonly #bytes: Buffer;
+  readonly #keys: { readonly header: Buffer; readonly aead: Aead }[] = [];
+
+  private constructor(clusterId: string, bytes: Uint8Array) {
+    this.#clusterId = clusterId;
+    this.#bytes = Buffer.from(bytes);
+    for (let at = 0; at < bytes.length; at += KEY_BYTES) {
+      const key = bytes.subarray(at, at + KEY_BYTES);
+      const header = Buffer.of(FORMAT_VERSION, ...deriveKey(key, "key id").subarray(0, KEY_ID_BYTES));
+      this.#keys.push({ header, aead: new Aead(key) });
+    }
+  }
+
+  static generate(clusterId: string): ArchiveKeys {
+    return new ArchiveKeys(clusterId, kernelRandomBytes(KEY_BYTES));
+  }
+
+  /** Returns undefined if `wrapped` was altered, or needs a secret that is not among `secrets`. */
+  static unwrap(
+    clusterId: string,
+    wrapped: Uint8Array,
+    secrets: ClusterSecrets | undefined,
+  ): ArchiveKeys | undefined {
+    const bytes =
+      sealerOf(wrapped) === NO_SECRET
+        ? wrapped.subarray(FINGERPRINT_BYTES)
+        : secrets?.open("wrap", wrapped, ownerOf(clusterId));
+    return bytes?.length && bytes.length % KEY_BYTES === 0 ? new ArchiveKeys(clusterId, bytes) : undefined;
+  }
+
+  /** Wraps the keys with the first secret. */
+  wrap(secrets: ClusterSecrets | undefined): Buffer {
+    return (
+      secrets?.seal("wrap", this.#bytes, ownerOf(this.#clusterId)) ??
+      Buffer.concat([Buffer.from(NO_SECRET, "hex"), this.#bytes])
+    );
+  }
+
+  /** Returns these keys and a new one, which seals from then on. */
+  withNewKey(): ArchiveKeys {
+    return new ArchiveKeys(this.#clusterId, Buffer.concat([this.#bytes, kernelRandomBytes(KEY_BYTES)]));
+  }
+
+  /** The result opens only under the same name, in the same cluster's folder. */
+  seal(name: string, plain: Uint8Array): Buffer {
+    const { header, aead } = this.#keys.at(-1)!;
+    const sealed = aead.seal(
+      plain,
+      this.#binding(header, name),
+      kernelRandomBytes(NONCE_BYTES),
+      HEADER_BYTES,
+    );
+    sealed.set(header);
+    return sealed;
+  }
+
+  /** Throws DamagedObjectError. */
+  open(name: string, sealed: Uint8Array): Buffer {
+    if (sealed.length > 0 && sealed[0] !== FORMAT_VERSION)
+      throw new DamagedObjectError(
+        name,
+        `is damaged, or has the format ${sealed[0]} of a newer version of Covey`,
+      );
+    const key = this.#keys.find(({ header }) => header.equals(sealed.subarray(0, HEADER_BYTES)));
+    if (key === undefined)
+      throw new DamagedObjectError(name, "is damaged, or was sealed with an unknown key");
+    const plain = key.aead.open(sealed, this.#binding(key.header, name), HEADER_BYTES);
+    if (plain === undefined) throw new DamagedObjectError(name, "is damaged: it was changed or renamed");
+    return plain;
+  }
+
+  #binding(header: Buffer, name: string): Buffer {
+    return Buffer.concat([header, Buffer.from(`${this.#clusterId}/${name}`)]);
+  }
+}
+
+function ownerOf(clusterId: string): string {
+  return `archive keys of ${clusterId}`;
+}

@@ -1,0 +1,39 @@
+/** One cluster's folder in the backup bucket. It compresses and seals what it stores, and checks what it reads. */
+import { CoveyError } from "../../../core/errors.js";
+import type { Bucket } from "../../../core/object-store.js";
+
+export interface StoredObject {
+  readonly name: string;
+  /** The size in the store, after compression. */
+  readonly bytes: number;
+  /** Of the content before compression, in hex. */
+  readonly sha256: string;
+}
+
+/**
+ * Names are relative to the folder. Every method rejects with ObjectStoreError if the store fails, or if it is not the
+ * one that holds this folder (B18). So an unmounted volume never looks like a missing object or an empty list.
+ */
+export interface BackupStore extends Pick<Bucket, "list" | "delete"> {
+  put(name: string, content: Uint8Array, signal: AbortSignal): Promise<StoredObject>;
+  /** Rejects with DamagedObjectError if the object is missing or altered, or if its content has another `sha256`. */
+  get(name: string, signal: AbortSignal, sha256?: string): Promise<Uint8Array>;
+}
+
+/** A node runs these on other threads. */
+export interface Compression {
+  readonly gzip: (bytes: Uint8Array) => Promise<Uint8Array>;
+  readonly gunzip: (bytes: Uint8Array) => Promise<Uint8Array>;
+}
+
+/** An object of a backup is missing or has the wrong content. A retry will not help. */
+export class DamagedObjectError extends CoveyError {
+  /** Relative to the cluster's folder. */
+  readonly objectName: string;
+
+  /** `problem` completes the sentence "the backup object NAME …", as in "is missing". */
+  constructor(objectName: string, problem: string) {
+    super("InternalServerError", `the backup object ${objectName} ${problem}`);
+    this.objectName = objectName;
+  }
+}

@@ -1,0 +1,270 @@
+/**
+ * Opens the folders of the backup bucket: this cluster's own, and those of other clusters.
+ *
+ *     <cluster id>/id/<store id>        an empty object that identifies the store (B18)
+ *     <cluster id>/keys/<fingerprint>   the archive keys, wrapped with that cluster secret (K2)
+ *
+ * A record in the system group has the store id and the wrapped keys. So if two nodes set up the store at the same time,
+ * the system group picks one of them, and only its keys are ever written to the store.
+ */
+import { z } from "zod";
+import { sealerOf, type ClusterSecrets, type WrappedKeys } from "../../../access/secret/cluster-secrets.js";
+import { CoveyError } from "../../../core/errors.js";
+import { ObjectStoreError, type Bucket, type ObjectStore } from "../../../core/object-store.js";
+import { parseRecord, type SystemGroup } from "../../../replication/system-group/system-group.js";
+import { ArchiveKeys, NO_SECRET } from "./archive-keys.js";
+import { DamagedObjectError, type BackupStore, type Compression } from "./backup-store.js";
+import { SealedFolder } from "./sealed-folder.js";
+
+const RECORD_KEY = "object-store";
+const recordSchema = z.object({ id: z.string(), keys: z.base64() });
+/** Sorts after every character that Covey uses in names. */
+const LAST_CHARACTER = "~";
+
+interface StoreRecord {
+  readonly id: string;
+  readonly wrapped: Uint8Array;
+  readonly version: number;
+}
+
+export interface BackupStoresOptions {
+  readonly group: SystemGroup;
+  readonly clusterId: string;
+  /** Undefined if the setting `objectStore` is not set. */
+  readonly objects: ObjectStore | undefined;
+  readonly backupBucket: string;
+  readonly compression: Compression;
+  readonly secrets: ClusterSecrets | undefined;
+  readonly newUuid: () => string;
+  /** Asks every live member for its `problemWith(storeId)`, and resolves to those that have one. Never rejects. */
+  readonly membersWithout: (storeId: string) => Promise<readonly { name: string; problem: string }[]>;
+}
+
+/** Methods reject with a CoveyError, which is ContinuousBackupsUnavailableException if the node has no store. */
+export class BackupStores implements WrappedKeys {
+  readonly #options: BackupStoresOptions;
+  /** The keys of this version of the record. This node has seen them in the store. */
+  #opened: { readonly version: number; readonly keys: ArchiveKeys } | undefined;
+
+  constructor(options: BackupStoresOptions) {
+    this.#options = options;
+  }
+
+  /** Opens this cluster's folder. The first call in a cluster creates the store's id and the archive key. */
+  async own(signal: AbortSignal): Promise<BackupStore> {
+    const { clusterId, compression } = this.#options;
+    const bucket = this.#bucket();
+    const record = this.#record() ?? (await this.#create(signal));
+    if (this.#opened?.version !== record.version) await this.#open(record, signal);
+    const keys = (): ArchiveKeys => this.#opened!.keys;
+    const confirm = (signal: AbortSignal): Promise<void> => this.#confirm(record.id, signal);
+    return new SealedFolder({ bucket, clusterId, compression, isReadOnly: false, keys, confirm });
+  }
+
+  /**
+   * Call before accepting a request that needs the store. Rejects with ContinuousBackupsUnavailableException if this
+   * node or another live member does not see the store (B18).
+   */
+  async requireEverywhere(signal: AbortSignal): Promise<void> {
+    try {
+      const record = this.#record();
+      if (record !== undefined) await this.#requireMembers(record.id);
+      await this.own(signal);
+      await this.#confirm(this.#record()!.id, signal);
+    } catch (error) {
+      throw error instanceof ObjectStoreError ? unavailable(error.message) : error;
+    }
+  }
+
+  /** Resolves to the reason why this node does not see the store with this id, or to "" if it does. */
+  async problemWith(storeId: string, signal: AbortSignal): Promise<string> {
+    try {
+      await this.#confirm(storeId, signal);
+      return "";
+    } catch (error) {
+      if (error instanceof CoveyError) return error.message;
+      throw error;
+    }
+  }
+
+  /** Resolves to the ids of the other clusters that have a folder in the backup bucket. */
+  async others(signal: AbortSignal): Promise<string[]> {
+    const bucket = this.#bucket();
+    const ids: string[] = [];
+    // Reads one name of each folder, and skips the rest of it.
+    for (let name = await firstAfter(bucket, "", signal); name !== undefined;) {
+      const [id, inside] = name.split("/") as [string, string?];
+      const isOther = inside !== undefined && id !== this.#options.clusterId && /^[\w-]+$/.test(id);
+      if (isOther && (await this.#keyNames(id, signal)).length > 0) ids.push(id);
+      const end = `${id}/${LAST_CHARACTER}`;
+      name = await firstAfter(bucket, inside !== undefined && end > name ? end : name, signal);
+    }
+    return ids;
+  }
+
+  /**
+   * Opens a cluster's folder, read-only unless it is this cluster's. Rejects with BackupNotFoundException if there is
+   * none, and with ContinuousBackupsUnavailableException if this node lacks that cluster's secret.
+   */
+  async of(clusterId: string, signal: AbortSignal): Promise<BackupStore> {
+    const { compression, backupBucket } = this.#options;
+    if (clusterId === this.#options.clusterId) return await this.own(signal);
+    const keys = await this.#storedKeys(clusterId, signal);
+    const absent = `the bucket ${backupBucket} has no backups of cluster ${clusterId}`;
+    if (keys === undefined) throw new CoveyError("BackupNotFoundException", absent);
+    const confirm = async (signal: AbortSignal): Promise<void> => {
+      if ((await this.#keyNames(clusterId, signal)).length === 0)
+        throw new ObjectStoreError("unreachable", `${absent} any more`);
+    };
+    const bucket = this.#bucket();
+    return new SealedFolder({ bucket, clusterId, compression, isReadOnly: true, keys: () => keys, confirm });
+  }
+
+  wrappedKeys(): Uint8Array[] {
+    const record = this.#record();
+    return record === undefined || sealerOf(record.wrapped) === NO_SECRET ? [] : [record.wrapped];
+  }
+
+  /** The store gets the new copy before the record does, so the old secret stays in use until the store can do without it. */
+  async rewrap(signal: AbortSignal = new AbortController().signal): Promise<number> {
+    const { group, secrets, clusterId } = this.#options;
+    await group.refresh();
+    const record = this.#record();
+    if (record === undefined || secrets === undefined) return 0;
+    if (sealerOf(record.wrapped) === secrets.first.fingerprint) return 0;
+    const wrapped = this.#unwrap(record).wrap(secrets);
+    await this.#confirm(record.id, signal);
+    await this.#bucket().put(keysName(clusterId, wrapped), wrapped, signal);
+    if (!(await this.#save({ ...record, wrapped }))) return await this.rewrap(signal);
+    await this.#bucket().delete(keysName(clusterId, record.wrapped), signal);
+    return 1;
+  }
+
+  async #create(signal: AbortSignal): Promise<StoreRecord> {
+    const { group, clusterId, secrets, newUuid } = this.#options;
+    await group.refresh();
+    if (this.#record() !== undefined) return this.#record()!;
+    const bucket = this.#bucket();
+    await bucket.prepare(signal);
+    // An unsafe recovery may have lost the record. The keys in the store still open the older backups.
+    const keys = (await this.#storedKeys(clusterId, signal)) ?? ArchiveKeys.generate(clusterId);
+    const id = newUuid();
+    await bucket.put(idName(clusterId, id), new Uint8Array(), signal);
+    try {
+      // A store that only some members see is never recorded, so the operator can still choose another.
+      await this.#requireMembers(id);
+    } catch (error) {
+      await bucket.delete(idName(clusterId, id), signal);
+      throw error;
+    }
+    await this.#save({ id, wrapped: keys.wrap(secrets), version: 0 });
+    await group.refresh();
+    const record = this.#record()!;
+    if (record.id !== id) await bucket.delete(idName(clusterId, id), signal);
+    return record;
+  }
+
+  /** Makes sure that the store has the keys before anything is sealed with them. */
+  async #open(record: StoreRecord, signal: AbortSignal): Promise<void> {
+    const keys = this.#unwrap(record);
+    const name = keysName(this.#options.clusterId, record.wrapped);
+    await this.#confirm(record.id, signal);
+    const stored = await this.#bucket().get(name, signal);
+    if (stored === undefined || Buffer.compare(stored, record.wrapped) !== 0)
+      await this.#bucket().put(name, record.wrapped, signal);
+    this.#opened = { version: record.version, keys };
+  }
+
+  async #confirm(storeId: string, signal: AbortSignal): Promise<void> {
+    const { clusterId, backupBucket } = this.#options;
+    const name = idName(clusterId, storeId);
+    if ((await this.#bucket().get(name, signal)) === undefined)
+      throw new ObjectStoreError(
+        "unreachable",
+        `the object store is not the one that this cluster uses, because it lacks ${backupBucket}/${name}: check that the volume is mounted, and that all nodes share one objectStore`,
+      );
+  }
+
+  async #requireMembers(storeId: string): Promise<void> {
+    const members = await this.#options.membersWithout(storeId);
+    if (members.length > 0)
+      throw unavailable(
+        `${members.map(({ name }) => name).join(", ")} cannot use the object store: ${members[0]!.problem}`,
+      );
+  }
+
+  /** Resolves to undefined if the folder has no keys. */
+  async #storedKeys(clusterId: string, signal: AbortSignal): Promise<ArchiveKeys | undefined> {
+    const { secrets } = this.#options;
+    const stored = await this.#keyNames(clusterId, signal);
+    if (stored.length === 0) return undefined;
+    const known = [...(secrets?.all.map(({ fingerprint }) => fingerprint) ?? []), NO_SECRET];
+    const fingerprint = known.find((one) => stored.includes(one));
+    if (fingerprint === undefined) throw lacksSecret(clusterId, stored);
+    const wrapped = await this.#bucket().get(`${clusterId}/keys/${fingerprint}`, signal);
+    const keys = wrapped && ArchiveKeys.unwrap(clusterId, wrapped, secrets);
+    if (keys === undefined) throw new DamagedObjectError(`keys/${fingerprint}`, "is damaged");
+    return keys;
+  }
+
+  async #keyNames(clusterId: string, signal: AbortSignal): Promise<string[]> {
+    const prefix = `${clusterId}/keys/`;
+    const names: string[] = [];
+    for await (const { name } of this.#bucket().list(prefix, {}, signal))
+      names.push(name.slice(prefix.length));
+    return names;
+  }
+
+  #unwrap({ wrapped }: StoreRecord): ArchiveKeys {
+    const { clusterId, secrets } = this.#options;
+    const keys = ArchiveKeys.unwrap(clusterId, wrapped, secrets);
+    if (keys === undefined) throw lacksSecret(clusterId, [sealerOf(wrapped)]);
+    return keys;
+  }
+
+  #record(): StoreRecord | undefined {
+    const record = this.#options.group.get(RECORD_KEY);
+    if (record === undefined) return undefined;
+    const { id, keys } = parseRecord(recordSchema, record);
+    return { id, wrapped: Buffer.from(keys, "base64"), version: record.version };
+  }
+
+  /** Resolves to false if the record is no longer at `version`. */
+  async #save({ id, wrapped, version }: StoreRecord): Promise<boolean> {
+    const value = Buffer.from(JSON.stringify({ id, keys: Buffer.from(wrapped).toString("base64") }));
+    const change = { key: RECORD_KEY, expectedVersion: version, value };
+    return (await this.#options.group.compareAndSet([change])) !== undefined;
+  }
+
+  #bucket(): Bucket {
+    const { objects, backupBucket } = this.#options;
+    if (objects === undefined)
+      throw unavailable(
+        "backups need an object store: set objectStore to a folder or to the URL of an S3 service",
+      );
+    return objects.bucket(backupBucket);
+  }
+}
+
+async function firstAfter(bucket: Bucket, after: string, signal: AbortSignal): Promise<string | undefined> {
+  for await (const { name } of bucket.list("", { after }, signal)) return name;
+  return undefined;
+}
+
+function idName(clusterId: string, storeId: string): string {
+  return `${clusterId}/id/${storeId}`;
+}
+
+function keysName(clusterId: string, wrapped: Uint8Array): string {
+  return `${clusterId}/keys/${sealerOf(wrapped)}`;
+}
+
+function lacksSecret(clusterId: string, fingerprints: readonly string[]): CoveyError {
+  return unavailable(
+    `the backups of cluster ${clusterId} need the cluster secret with the fingerprint ${fingerprints.join(" or ")}: add it as another line to every node's secret file`,
+  );
+}
+
+function unavailable(message: string): CoveyError {
+  return new CoveyError("ContinuousBackupsUnavailableException", message);
+}

@@ -1,0 +1,78 @@
+/** Implements `BackupStore` on a bucket. */
+import { createHash } from "node:crypto";
+import type { Bucket, ListedObject } from "../../../core/object-store.js";
+import type { ArchiveKeys } from "./archive-keys.js";
+import { DamagedObjectError, type BackupStore, type Compression, type StoredObject } from "./backup-store.js";
+
+export interface SealedFolderOptions {
+  readonly bucket: Bucket;
+  readonly clusterId: string;
+  readonly compression: Compression;
+  readonly isReadOnly: boolean;
+  readonly keys: () => ArchiveKeys;
+  /** Rejects with ObjectStoreError unless the bucket is the one that holds this folder (B18). */
+  readonly confirm: (signal: AbortSignal) => Promise<void>;
+}
+
+export class SealedFolder implements BackupStore {
+  readonly #options: SealedFolderOptions;
+  readonly #path: string;
+
+  constructor(options: SealedFolderOptions) {
+    this.#options = options;
+    this.#path = `${options.clusterId}/`;
+  }
+
+  async put(name: string, content: Uint8Array, signal: AbortSignal): Promise<StoredObject> {
+    const { bucket, compression, keys } = this.#options;
+    const sha256 = digestOf(content);
+    const compressed = await compression.gzip(content);
+    const sealed = keys().seal(name, compressed);
+    await this.#confirmWritable(signal);
+    await bucket.put(this.#path + name, sealed, signal);
+    return { name, bytes: sealed.length, sha256 };
+  }
+
+  async get(name: string, signal: AbortSignal, sha256?: string): Promise<Uint8Array> {
+    const { bucket, compression, keys, confirm } = this.#options;
+    let sealed = await bucket.get(this.#path + name, signal);
+    if (sealed === undefined) {
+      await confirm(signal);
+      // The volume may have been mounted again between the two reads.
+      sealed = await bucket.get(this.#path + name, signal);
+    }
+    if (sealed === undefined) throw new DamagedObjectError(name, "is missing");
+    const content = await compression.gunzip(keys().open(name, sealed));
+    if (sha256 !== undefined && digestOf(content) !== sha256)
+      throw new DamagedObjectError(name, "was replaced: its SHA-256 is not the recorded one");
+    return content;
+  }
+
+  async *list(
+    prefix: string,
+    { after }: { readonly after?: string | undefined },
+    signal: AbortSignal,
+  ): AsyncIterable<ListedObject> {
+    const { bucket, confirm } = this.#options;
+    await confirm(signal);
+    for await (const one of bucket.list(this.#path + prefix, { after: after && this.#path + after }, signal))
+      yield { name: one.name.slice(this.#path.length), bytes: one.bytes };
+    // A volume that is unmounted meanwhile ends the list early.
+    await confirm(signal);
+  }
+
+  async delete(name: string, signal: AbortSignal): Promise<void> {
+    await this.#confirmWritable(signal);
+    await this.#options.bucket.delete(this.#path + name, signal);
+  }
+
+  async #confirmWritable(signal: AbortSignal): Promise<void> {
+    const { isReadOnly, clusterId, confirm } = this.#options;
+    if (isReadOnly) throw new Error(`the folder of cluster ${clusterId} is read-only`);
+    await confirm(signal);
+  }
+}
+
+function digestOf(content: Uint8Array): string {
+  return createHash("sha256").update(content).digest("hex");
+}

@@ -1,0 +1,20 @@
+/** Gives the database what backups need from a real node: the object store, threads for compression, and its peers. */
+import { promisify } from "node:util";
+import { gunzip, gzip } from "node:zlib";
+import type { BackupDependencies } from "../../database/backup/backup-services.js";
+import type { SystemGroup } from "../../replication/system-group/system-group.js";
+import type { ProcessContext } from "./process-context.js";
+
+export function backupDependenciesOf(
+  { secretLoader }: ProcessContext,
+  cluster: { readonly group: SystemGroup; readonly clusterId: string },
+): BackupDependencies {
+  return {
+    ...cluster,
+    objects: undefined,
+    backupBucket: "covey-backups",
+    compression: { gzip: promisify(gzip), gunzip: promisify(gunzip) },
+    secrets: secretLoader?.secrets,
+    membersWithout: () => Promise.resolve([]),
+  };
+}

@@ -1,0 +1,20 @@
+import type { BackupDependencies } from "../../database/backup/backup-services.js";
+import type { SystemGroup } from "../../replication/system-group/system-group.js";
+import { INLINE_COMPRESSION } from "./memory-objects.js";
+
+/** The dependencies of backups for a database in a test or in the simulator. By default it has no object store. */
+export function backupDependencies(
+  group: SystemGroup,
+  overrides: Partial<BackupDependencies> = {},
+): BackupDependencies {
+  return {
+    group,
+    clusterId: "test-cluster",
+    objects: undefined,
+    backupBucket: "covey-backups",
+    compression: INLINE_COMPRESSION,
+    secrets: undefined,
+    membersWithout: () => Promise.resolve([]),
+    ...overrides,
+  };
+}

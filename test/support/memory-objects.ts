@@ -1,0 +1,75 @@
+/** An object store in memory, for unit tests and the simulator. */
+import { gunzipSync, gzipSync } from "node:zlib";
+import {
+  checkBucketName,
+  checkObjectName,
+  checkPrefix,
+  compareNames,
+  ObjectStoreError,
+  type Bucket,
+  type ObjectStore,
+} from "../../core/object-store.js";
+import type { Compression } from "../../database/backup/store/backup-store.js";
+
+/** Small, so that readers of a stream see lines that span chunks. */
+const CHUNK_BYTES = 4096;
+
+/** Uses no threads, so it also works in virtual time. */
+export const INLINE_COMPRESSION: Compression = {
+  gzip: async (bytes) => gzipSync(bytes, { level: 1 }),
+  gunzip: async (bytes) => gunzipSync(bytes),
+};
+
+type Action = "put" | "get" | "list" | "delete";
+
+export class MemoryObjectStore implements ObjectStore {
+  /** While true, every call fails as unreachable. */
+  isAway = false;
+  /** Every bucket exists, except these. */
+  readonly missingBuckets = new Set<string>();
+  /** Runs before each call takes effect. It can count the call, delay it, or fail it. */
+  before: ((action: Action, name: string) => void | Promise<void>) | undefined;
+  readonly #buckets = new Map<string, Map<string, Uint8Array>>();
+
+  /** The bucket's objects by name, which a test may read, damage or delete. */
+  objectsIn(bucket: string): Map<string, Uint8Array> {
+    if (!this.#buckets.has(bucket)) this.#buckets.set(bucket, new Map());
+    return this.#buckets.get(bucket)!;
+  }
+
+  bucket(bucket: string): Bucket {
+    checkBucketName(bucket);
+    const reach = async (action: Action, name: string, signal: AbortSignal) => {
+      (action === "list" ? checkPrefix : checkObjectName)(name);
+      await this.before?.(action, name);
+      if (this.isAway || signal.aborted)
+        throw new ObjectStoreError("unreachable", "the object store cannot be reached");
+      if (this.missingBuckets.has(bucket))
+        throw new ObjectStoreError("no-bucket", `the bucket ${bucket} does not exist`);
+      return this.objectsIn(bucket);
+    };
+    const get: Bucket["get"] = async (name, signal) => {
+      const bytes = (await reach("get", name, signal)).get(name);
+      return bytes && Buffer.from(bytes);
+    };
+    return {
+      get,
+      put: async (name, bytes, signal) =>
+        void (await reach("put", name, signal)).set(name, Buffer.from(bytes)),
+      delete: async (name, signal) => void (await reach("delete", name, signal)).delete(name),
+      prepare: () => Promise.resolve(),
+      async *stream(name, signal) {
+        const bytes = await get(name, signal);
+        if (bytes === undefined)
+          throw new ObjectStoreError("no-object", `the bucket ${bucket} has no object ${name}`);
+        for (let at = 0; at < bytes.length; at += CHUNK_BYTES) yield bytes.subarray(at, at + CHUNK_BYTES);
+      },
+      async *list(prefix, { after = "" }, signal) {
+        yield* [...(await reach("list", prefix, signal))]
+          .filter(([name]) => name.startsWith(prefix) && compareNames(name, after) > 0)
+          .sort(([a], [b]) => compareNames(a, b))
+          .map(([name, { length }]) => ({ name, bytes: length }));
+      },
+    };
+  }
+}
