@@ -1,0 +1,171 @@
+/** The reader: makes the items of a point from a base and the segments after its start. */
+import type { Clock } from "../../../core/clock.js";
+import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
+import { baseObjects, changesFor, fetchAhead, readLines } from "./archive-objects.js";
+import { ChangeSorter, mergeLines, type SortLimits } from "./change-sorter.js";
+import { itemsOf, type Line } from "./lines.js";
+import type { Point } from "./point.js";
+import type { Scratch } from "./scratch.js";
+
+/** The reader yields a page, and lets other work run, after about this many bytes of items and changes. */
+const PAGE_BYTES = 256 * 1024;
+const TOKEN_COUNT = 2 ** 32;
+/** Sorts after every position. */
+const END_CURSOR = "ffffffffz";
+
+export interface ReadOptions {
+  readonly scratch: Scratch;
+  readonly clock: Pick<Clock, "atTurnEnd">;
+  /** Aborting it makes the reader throw its reason. */
+  readonly signal: AbortSignal;
+  /** The cursor of a page. Reading continues after that page. */
+  readonly after?: string | undefined;
+  /** Replaces the default limits of the sort and the size of a page. */
+  readonly limits?: SortLimits;
+}
+
+/** Items in the order of their tokens and keys. A page may be empty: it then only shows that the reader is at work. */
+export interface Page<T> {
+  readonly items: T[];
+  /** Up to a few kilobytes of hex digits, which contain an item's key. */
+  readonly cursor: string;
+  /** How much of the table has been read, from 0 to 1. It stays the same while the changes are being sorted. */
+  readonly fraction: number;
+}
+
+/** One item at two points. Each image is canonical DynamoDB JSON, or undefined if the item did not exist then. */
+export interface ItemVersions {
+  readonly before: Uint8Array | undefined;
+  readonly after: Uint8Array | undefined;
+  /** The second of the item's last change between the two points, if there was one. */
+  readonly changedIn: number | undefined;
+}
+
+/**
+ * Yields the items of `point` as canonical DynamoDB JSON. The caller must have pinned the point (B13). Throws a
+ * DamagedObjectError if an object is missing or damaged, possibly after some pages, and the store's other errors.
+ */
+export function readPoint(
+  store: BackupStore,
+  point: Point,
+  options: ReadOptions,
+): AsyncGenerator<Page<Uint8Array>> {
+  return read(store, point, point.second, options, ({ after }) => after);
+}
+
+/** Like `readPoint`, but yields the items that changed from the second `from` until `point`. The base must be valid at `from`. */
+export function readChangedItems(
+  store: BackupStore,
+  point: Point,
+  from: number,
+  options: ReadOptions,
+): AsyncGenerator<Page<ItemVersions>> {
+  return read(store, point, from, options, (versions) =>
+    versions.changedIn === undefined ? undefined : versions,
+  );
+}
+
+async function* read<T>(
+  store: BackupStore,
+  point: Point,
+  from: number,
+  { scratch, clock, signal, after = "", limits }: ReadOptions,
+  select: (versions: ItemVersions) => T | undefined,
+): AsyncGenerator<Page<T>> {
+  if (from < point.base.validFrom) throw new RangeError(`the base is not valid at second ${from}`);
+  const pageOf = async (items: T[], cursor: string): Promise<Page<T>> => {
+    await new Promise<void>((resolve) => clock.atTurnEnd(resolve));
+    signal.throwIfAborted();
+    return { items, cursor, fraction: cursor === END_CURSOR ? 1 : tokenAt(cursor) / TOKEN_COUNT };
+  };
+  const sorter = new ChangeSorter(scratch, signal, limits);
+  try {
+    for await (const { lines, span } of changesFor(store, point, signal)) {
+      const lacksOldItem = (line: Line): boolean =>
+        line.second >= from && line.second < point.base.end && itemsOf(line).old === undefined;
+      if (lines.some(lacksOldItem))
+        throw new DamagedObjectError(span.name, "has a change without its old item");
+      await sorter.add(lines.filter(({ position }) => position > after));
+      yield await pageOf([], after);
+    }
+
+    let history: ItemHistory | undefined;
+    let cursor = after;
+    const finish = (items: T[]): void => {
+      if (history === undefined) return;
+      const selected = select(history);
+      if (selected !== undefined) items.push(selected);
+      cursor = history.position;
+    };
+    const sources = [baseLines(store, point, after, signal), ...sorter.sources()];
+    for await (const lines of mergeLines(sources, limits?.blockBytes ?? PAGE_BYTES)) {
+      const items: T[] = [];
+      for (const line of lines) {
+        if (line.position !== history?.position) {
+          finish(items);
+          history = new ItemHistory(line.position, from, point.second);
+        }
+        history.add(line);
+      }
+      yield await pageOf(items, cursor);
+    }
+    const items: T[] = [];
+    finish(items);
+    yield await pageOf(items, END_CURSOR);
+  } finally {
+    await sorter.close();
+  }
+}
+
+const tokenAt = (cursor: string): number => (cursor === "" ? 0 : parseInt(cursor.slice(0, 8), 16));
+
+/** The second of a base's lines while they are merged with changes. */
+const SCANNED = -1;
+
+async function* baseLines(
+  store: BackupStore,
+  { base }: Point,
+  after: string,
+  signal: AbortSignal,
+): AsyncGenerator<Line[]> {
+  const objects = baseObjects(store, { name: base.list }, signal, tokenAt(after));
+  for await (const all of fetchAhead(objects, 2, (object) => readLines(store, object, signal))) {
+    const lines = all
+      .filter(({ position }) => position > after)
+      .map((line) => ({ ...line, second: SCANNED }));
+    if (lines.length > 0) yield lines;
+  }
+}
+
+/**
+ * Follows one item through its line in the base and then its changes. The item at a second is the last change before
+ * it; else the old item of the first change after it, which the scan may have seen (B10); else the base's.
+ */
+class ItemHistory implements ItemVersions {
+  readonly position: string;
+  readonly #from: number;
+  readonly #to: number;
+  #hasChange = false;
+  before: Uint8Array | undefined;
+  after: Uint8Array | undefined;
+  changedIn: number | undefined;
+
+  constructor(position: string, from: number, to: number) {
+    this.position = position;
+    this.#from = from;
+    this.#to = to;
+  }
+
+  add(line: Line): void {
+    const { item, old } = itemsOf(line);
+    if (line.second < this.#from) this.before = this.after = item;
+    else {
+      if (!this.#hasChange && old !== undefined) this.before = this.after = old.item;
+      if (line.second < this.#to) {
+        this.after = item;
+        this.changedIn = line.second;
+      }
+    }
+    this.#hasChange = line.second !== SCANNED;
+  }
+}
