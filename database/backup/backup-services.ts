@@ -2,6 +2,7 @@
 import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import type { ObjectStore } from "../../core/object-store.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
+import { Backups } from "./records/backups.js";
 import type { Compression } from "./store/backup-store.js";
 import { BackupStores, type BackupStoresOptions } from "./store/backup-stores.js";
 
@@ -19,6 +20,7 @@ export interface BackupDependencies {
 
 export interface BackupServices extends BackupDependencies {
   readonly stores: BackupStores;
+  readonly backups: Backups;
 }
 
 /** The parts of the database that the backup services use. */
@@ -31,5 +33,6 @@ export function createBackupServices(dependencies: BackupDependencies, parts: Da
   return {
     ...dependencies,
     stores,
+    backups: new Backups(dependencies.group, stores),
   };
 }
