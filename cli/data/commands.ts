@@ -1,9 +1,8 @@
 /** The arguments, options and examples of the data commands (docs/cli.md). */
-import { InvalidArgumentError, Option, type Command } from "commander";
-import { withConnectionOptions } from "../connection-flags.js";
+import { Option, type Command } from "commander";
 import { durationOption } from "../duration.js";
-import { examplesText } from "../examples.js";
-import { FORMATS, type DataContext, type DataOptions } from "./context.js";
+import type { DataContext, DataOptions } from "./context.js";
+import { add, collect, outputOption, wholeNumber, yesOption } from "./flags.js";
 import type * as handlers from "./handlers.js";
 import type { ReadOptions } from "./items.js";
 import type { SampleOptions } from "./sample.js";
@@ -255,18 +254,6 @@ function addTransferCommands(program: Command, run: Run): void {
     );
 }
 
-function add(parent: Command, usage: string, description: string, examples: readonly string[]): Command {
-  const command = parent.command(usage).description(description).optionsGroup("Connection:");
-  command
-    .option(
-      "--endpoint <url>",
-      "DynamoDB endpoint (AWS_ENDPOINT_URL, or the profile's endpoint_url); default: the node on this machine",
-    )
-    .option("--profile <name>", "AWS profile with the endpoint, region and credentials (AWS_PROFILE)")
-    .option("--region <name>", "region to sign for (AWS_REGION, or the profile's); default: us-east-1");
-  return withConnectionOptions(command).optionsGroup("Options:").addHelpText("after", examplesText(examples));
-}
-
 function reading(command: Command): Command {
   return command.addOption(attributesOption()).addOption(outputOption()).addOption(typedOption());
 }
@@ -284,25 +271,6 @@ function attributesOption(): Option {
   );
 }
 
-function outputOption(): Option {
-  return new Option("--output <format>", "default: readable on a terminal, otherwise jsonl").choices(FORMATS);
-}
-
 function typedOption(): Option {
   return new Option("--dynamodb-json", 'use the typed form, such as {"N": "7"}, which keeps sets and binary');
-}
-
-function yesOption(): Option {
-  return new Option("--yes", "do not ask for confirmation");
-}
-
-function collect(value: string, earlier: readonly string[] = []): string[] {
-  return [...earlier, value];
-}
-
-function wholeNumber(max: number): (text: string) => number {
-  return (text) => {
-    if (/^[1-9]\d*$/.test(text) && Number(text) <= max) return Number(text);
-    throw new InvalidArgumentError(`It must be a whole number from 1 to ${max}.`);
-  };
 }
