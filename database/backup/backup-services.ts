@@ -2,6 +2,7 @@
 import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import type { ObjectStore } from "../../core/object-store.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
+import type { Scratch } from "./objects/scratch.js";
 import { Backups } from "./records/backups.js";
 import type { Compression } from "./store/backup-store.js";
 import { BackupStores, type BackupStoresOptions } from "./store/backup-stores.js";
@@ -14,6 +15,7 @@ export interface BackupDependencies {
   readonly objects: ObjectStore | undefined;
   readonly backupBucket: string;
   readonly compression: Compression;
+  readonly scratch: Scratch;
   readonly secrets: ClusterSecrets | undefined;
   readonly membersWithout: BackupStoresOptions["membersWithout"];
 }

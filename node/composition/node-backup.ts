@@ -3,10 +3,11 @@ import { promisify } from "node:util";
 import { gunzip, gzip } from "node:zlib";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
+import { ScratchFolder } from "../../storage/directory/scratch-folder.js";
 import type { ProcessContext } from "./process-context.js";
 
 export function backupDependenciesOf(
-  { secretLoader }: ProcessContext,
+  { secretLoader, directory }: ProcessContext,
   cluster: { readonly group: SystemGroup; readonly clusterId: string },
 ): BackupDependencies {
   return {
@@ -14,6 +15,7 @@ export function backupDependenciesOf(
     objects: undefined,
     backupBucket: "covey-backups",
     compression: { gzip: promisify(gzip), gunzip: promisify(gunzip) },
+    scratch: new ScratchFolder(directory.path),
     secrets: secretLoader?.secrets,
     membersWithout: () => Promise.resolve([]),
   };

@@ -1,6 +1,7 @@
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
 import { INLINE_COMPRESSION } from "./memory-objects.js";
+import { MemoryScratch } from "./memory-scratch.js";
 
 /** The dependencies of backups for a database in a test or in the simulator. By default it has no object store. */
 export function backupDependencies(
@@ -13,6 +14,7 @@ export function backupDependencies(
     objects: undefined,
     backupBucket: "covey-backups",
     compression: INLINE_COMPRESSION,
+    scratch: new MemoryScratch(),
     secrets: undefined,
     membersWithout: () => Promise.resolve([]),
     ...overrides,
