@@ -29,6 +29,7 @@ jobs:
             indexes,
             dev,
             transfer,
+            backup,
             handoff,
             growth,
             autoscale,

@@ -65,6 +65,11 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "imports a million items while the import and two nodes are killed, and exports them",
     command: endToEnd("faults/import-export.test.ts"),
   },
+  backup: {
+    summary:
+      "restores backups and every second of a table's past, after killed nodes and outages of the store",
+    command: endToEnd("backup"),
+  },
   handoff: {
     summary: "keeps a replica away for a minute under full load and times its recovery",
     command: endToEnd("faults/handoff.test.ts"),

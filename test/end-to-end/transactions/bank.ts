@@ -1,25 +1,15 @@
-/**
- * Bank accounts in a table, accessed through an AWS SDK client that sends each attempt to a random node, as a load
- * balancer would. It retries until it gets a definite response, so the caller always knows whether a transfer happened.
- */
-import { setTimeout as delay } from "node:timers/promises";
+/** Bank accounts in a table, accessed through all nodes. The caller always knows whether a transfer happened. */
 import {
-  DynamoDBClient,
   TransactGetItemsCommand,
   TransactionCanceledException,
   TransactWriteItemsCommand,
+  type DynamoDBClient,
   type TransactWriteItem,
 } from "@aws-sdk/client-dynamodb";
-import { nextInteger, SeededRandom } from "../../../core/random.js";
-import { SEED } from "../../harness/mode.js";
+import { balancedClient } from "../support/balanced-client.js";
 import { createMessageTable } from "../support/message-table.js";
-import { PATIENCE_MS } from "../support/patience.js";
-
-const random = new SeededRandom(SEED);
 
 const TableName = "accounts";
-const RETRY_MS = 50;
-const SOCKETS_MAX = 128;
 
 export class Bank {
   /** Transfer attempts whose connection broke because the coordinator was killed. */
@@ -30,29 +20,10 @@ export class Bank {
   /** `endpoints` are URLs that differ only in their ports. */
   constructor(endpoints: readonly string[]) {
     this.#endpoints = endpoints;
-    this.#client = new DynamoDBClient({
-      endpoint: endpoints[0]!,
-      region: "local",
-      credentials: { accessKeyId: "any", secretAccessKey: "any" },
-      requestHandler: { httpAgent: { maxSockets: SOCKETS_MAX } },
-      maxAttempts: PATIENCE_MS / RETRY_MS,
-      // Use a custom strategy, because the SDK's default has a retry budget that a dead node would exhaust.
-      retryStrategy: {
-        acquireInitialRetryToken: async () => retryToken(0),
-        refreshRetryTokenForRetry: async (token, { errorType }) => {
-          if (errorType === "CLIENT_ERROR" || token.getRetryCount() * RETRY_MS > PATIENCE_MS)
-            throw new Error("no retry");
-          await delay(RETRY_MS);
-          return retryToken(token.getRetryCount() + 1);
-        },
-        recordSuccess: () => undefined,
-      },
-    });
-    const ports = endpoints.map((endpoint) => Number(new URL(endpoint).port));
+    this.#client = balancedClient(endpoints);
     this.#client.middlewareStack.add(
       (next, { commandName }) =>
         async (args) => {
-          (args.request as { port: number }).port = ports[nextInteger(random, ports.length)]!;
           try {
             return await next(args);
           } catch (error) {
@@ -97,10 +68,6 @@ export class Bank {
     const output = await unlessCanceled(this.#client.send(new TransactGetItemsCommand({ TransactItems })));
     return output?.Responses!.map(({ Item }) => Number(Item!["balance"]!.N));
   }
-}
-
-function retryToken(count: number): { getRetryCount: () => number; getRetryDelay: () => number } {
-  return { getRetryCount: () => count, getRetryDelay: () => 0 };
 }
 
 function change(id: string, sign: "+" | "-", amount: number): TransactWriteItem {
