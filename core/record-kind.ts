@@ -21,6 +21,8 @@ export const RecordKind = {
   stream: 0x11,
   /** A change waiting to be forwarded to a global index partition. */
   outbox: 0x12,
+  /** A change to an item, waiting to be archived. */
+  change: 0x13,
   /** Metadata, keyed by name. */
   meta: 0x20,
 } as const;

@@ -13,6 +13,7 @@ import type {
   WriteCommand,
 } from "../replication/machine.js";
 import { TimeSlice } from "../replication/time-slice.js";
+import { encodeClockState, encodeOpenedPage } from "./commands/change-commands.js";
 import {
   decodeReadRequest,
   type DeliveryRequest,
@@ -41,6 +42,8 @@ import {
   readTableStats,
 } from "./records/table-statistics-record.js";
 import { adoptWrite } from "./replica/adopt-write.js";
+import { readChangePage, readClockState, readItemPage } from "./replica/archive-read.js";
+import { ChangeRows, markWrite } from "./replica/change-rows.js";
 import { feedWrite, fenceWrite } from "./replica/feed-write.js";
 import { backfillWrite } from "./replica/backfill-write.js";
 import { readVersionedItems, readStoredItems, readTransactionRow } from "./replica/item-read.js";
@@ -76,6 +79,8 @@ export interface MachineDependencies {
    * deliveries are never confirmed.
    */
   readonly outboxes?: Pick<FeedDriver, "fullness" | "delivery">;
+  /** Shared with this node's database. By default, cluster time is the time on `clock`. */
+  readonly changeRows?: ChangeRows;
   /** Maximum bytes of a committed transaction to apply per entry (T17). Default: FINISH_BYTES_MAX. */
   readonly finishBytesMax?: number;
   /** See `ExpirerOptions`. */
@@ -93,12 +98,22 @@ class DatabaseMachine implements PartitionMachine {
   readonly #slice: TimeSlice;
   readonly #outboxes: MachineDependencies["outboxes"];
   readonly #outboxBound: OutboxBound | undefined;
+  readonly #changeRows: ChangeRows;
   readonly #finishBytesMax: number;
   readonly #expiryLeadMs: () => number;
 
-  constructor({ tables, clock, outboxes, finishBytesMax, expiryLeadMs, config }: MachineDependencies) {
+  constructor({
+    tables,
+    clock,
+    outboxes,
+    changeRows,
+    finishBytesMax,
+    expiryLeadMs,
+    config,
+  }: MachineDependencies) {
     this.#expiryLeadMs = expiryLeadMs ?? (() => 0);
     this.#finishBytesMax = finishBytesMax ?? FINISH_BYTES_MAX;
+    this.#changeRows = changeRows ?? new ChangeRows(() => clock.wallMs());
     this.#tables = tables;
     this.#slice = new TimeSlice(clock);
     this.#outboxes = outboxes;
@@ -126,10 +141,13 @@ class DatabaseMachine implements PartitionMachine {
         return backfillWrite(command, this.#tables, this.#outboxBound);
       case "reseal":
         return resealWrite(command, this.#tables);
+      case "mark":
+        return markWrite(command);
       case "transaction":
         return participantWrite(command, {
           tables: this.#tables,
           outboxBound: this.#outboxBound,
+          changeRows: this.#changeRows,
           finishBytesMax: this.#finishBytesMax,
         });
       case "expire":
@@ -160,6 +178,12 @@ class DatabaseMachine implements PartitionMachine {
         return await readDerived(request, view);
       case "delivery":
         return await this.#awaitDelivery(request);
+      case "clock":
+        return encodeClockState(await readClockState(view));
+      case "changes":
+        return encodeOpenedPage(await readChangePage(request, view, this.#tables));
+      case "items":
+        return encodeOpenedPage(await readItemPage(request, view, this.#tables));
       case "inspect":
         return await readVersionedItems(request, view, this.#tables, this.#slice);
       case "record":
@@ -182,13 +206,15 @@ class DatabaseMachine implements PartitionMachine {
       if (!this.#tables.hasIssued(id)) return always({ kind: "tooEarly" });
       return { keys: [statisticsKey(id)], evaluate: ({ values }) => tableNotFound(values[0]) };
     }
-    return {
+    const write: WriteCommand = {
       keys: keysOfItemWrite(command.key, table),
       evaluate: (context) =>
         context.lockOf(command.key) === undefined
           ? evaluateItemWrite(command, table, context, this.#outboxBound)
           : HELD,
     };
+    const archive = table.derived?.archive;
+    return archive === undefined ? write : this.#changeRows.archived(write, archive);
   }
 }
 

@@ -12,8 +12,6 @@ export interface LocalPartition {
   readonly position: Position;
   /** The applied state, which includes only committed changes. */
   readonly view: PartitionView;
-  /** Returns the values of the lock rows in the applied state. */
-  locks(): readonly Uint8Array[];
   /** Call when a read from `view` fails. Corruption quarantines the replica, and any other error stops the node. */
   readFailed(error: unknown): void;
   /**

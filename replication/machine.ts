@@ -82,6 +82,8 @@ export interface PartitionView {
   getVersions(keys: readonly Uint8Array[]): Promise<(VersionedValue | undefined)[]>;
   /** Returns the value of the item's lock row. Call this before reading the item (T14). */
   lockOf(itemKey: Uint8Array): Uint8Array | undefined;
+  /** Returns the values of all lock rows. */
+  locks(): readonly Uint8Array[];
   /** Returns up to `limit` rows of [gte, lt) in order. Fewer rows mean that the range is exhausted. */
   scan(range: Range): Promise<Row[]>;
 }

@@ -275,6 +275,11 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     return this.#context.agreedTime.of(this.configurationOf(this.systemPartition));
   }
 
+  /** Returns cluster time (B4): like `agreedMs`, but nearly the same on every node. */
+  clusterMs(): number | undefined {
+    return this.#context.agreedTime.precise(this.configurationOf(this.systemPartition));
+  }
+
   /** Returns how many milliseconds each linked peer's clock is ahead of ours, minus the latency of its last message. */
   clockOffsets(): Map<NodeId, number> {
     const { transport } = this.#options;

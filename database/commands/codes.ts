@@ -17,6 +17,7 @@ export const WriteCode = uniqueCodes({
   fence: 11,
   transaction: 12,
   reseal: 13,
+  mark: 14,
 });
 export type WriteCode = (typeof WriteCode)[keyof typeof WriteCode];
 
@@ -30,6 +31,9 @@ export const ReadCode = uniqueCodes({
   transaction: 7,
   delivery: 8,
   sizes: 9,
+  clock: 10,
+  changes: 11,
+  items: 12,
 });
 export type ReadCode = (typeof ReadCode)[keyof typeof ReadCode];
 

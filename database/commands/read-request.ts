@@ -9,9 +9,16 @@
  *     stream      see stream-request.ts
  *     derived     table id, index id: returns its backfill record (backfill-record.ts) and statistics
  *     delivery    item keys: waits until their global index rows have been delivered
+ *     clock, changes, items   see change-commands.ts
  *     inspect, record, claim  see transaction-read.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
+import {
+  encodeArchiveRead,
+  readChangesRequest,
+  readItemsRequest,
+  type ArchiveRead,
+} from "./change-commands.js";
 import { readClauses, writeClauses, type Clauses } from "./clauses.js";
 import { ReadCode } from "./codes.js";
 import {
@@ -95,6 +102,7 @@ export type ReadRequest =
   | KeysRequest
   | DerivedReadRequest
   | DeliveryRequest
+  | ArchiveRead
   | TransactionRead
   | StreamPageRequest
   | StreamTimeRequest;
@@ -158,6 +166,10 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
       for (const key of request.keys) writer.bytes(key);
       return writer.finish();
     }
+    case "clock":
+    case "changes":
+    case "items":
+      return encodeArchiveRead(request);
     case "inspect":
     case "record":
     case "claim":
@@ -209,6 +221,12 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
       return { kind: "derived", tableId: reader.uint32(), derivedId: reader.varint() };
     case ReadCode.delivery:
       return { kind: "delivery", keys: Array.from({ length: reader.varint() }, () => reader.bytes()) };
+    case ReadCode.clock:
+      return { kind: "clock" };
+    case ReadCode.changes:
+      return readChangesRequest(reader);
+    case ReadCode.items:
+      return readItemsRequest(reader);
     default:
       throw new MalformedRecordError(`unknown read request code ${code satisfies never}`);
   }

@@ -25,12 +25,12 @@ export const TRANSACTION_ENTRY_BYTES_MAX = 16 * MEBIBYTE;
 
 /**
  * Limit on the combined size of a transaction's old and new items in one partition. The prepare stores all the new
- * items in one row.
+ * items in one row. This is also the limit for its change rows, which the other limits do not count.
  */
 export const TRANSACTION_ITEMS_BYTES_MAX = 12 * MEBIBYTE;
 
 /**
  * Maximum bytes of a committed transaction that one log entry applies. Leaves room for the items not yet applied, which
- * the entry also stores.
+ * the entry also stores, and for the change rows of the others.
  */
 export const FINISH_BYTES_MAX = PAYLOAD_BYTES_MAX - TRANSACTION_ITEMS_BYTES_MAX - RESERVE_BYTES;

@@ -5,8 +5,8 @@
  *     code, kind, token, then
  *     transact  0  hash, actions: the whole transaction in one entry (T1)
  *     prepare   1  hash, operation id, attempt, decider, whether this partition is the decider, actions (T3)
- *     decide    2  hash, attempt, places, item keys (T5)
- *     finish    3  attempt, index of the prepare or 0 to drop it, item keys (T6)
+ *     decide    2  hash, attempt, places, highest clock of the prepares, item keys (T5, B2)
+ *     finish    3  attempt, index of the prepare or 0 to drop it, second, item keys (T6, B2)
  *     settle    4  attempt (T8)
  *     refuse    5  operation id, attempt, reasons (T12)
  *     claim     6  hash (T13)
@@ -64,6 +64,8 @@ export interface DecideCommand extends ForToken {
   readonly hash: Uint8Array;
   readonly attempt: Attempt;
   readonly places: readonly PrepareLocation[];
+  /** The highest clock that a prepare returned (B2). */
+  readonly clock: number;
   /** Keys of the items prepared in this partition. */
   readonly keys: readonly Uint8Array[];
 }
@@ -73,6 +75,8 @@ export interface FinishCommand extends ForToken {
   readonly attempt: Attempt;
   /** Log index of the prepare to apply, or 0 to discard the prepare. */
   readonly index: LogIndex;
+  /** The second that the decision chose (B2). Unused if the prepare is discarded. */
+  readonly second: number;
   /** Keys of the items prepared in this partition. Empty if the items only need unlocking. */
   readonly keys: readonly Uint8Array[];
 }
@@ -133,9 +137,10 @@ export function encodeTransaction(command: TransactionCommand): Uint8Array {
       return writeActions(writer, command.actions).finish();
     case "decide":
       writePlaces(writeAttempt(writer.raw(command.hash), command.attempt), command.places);
-      return writeKeys(writer, command.keys).finish();
+      return writeKeys(writer.varint(command.clock), command.keys).finish();
     case "finish":
-      return writeKeys(writeAttempt(writer, command.attempt).varint(command.index), command.keys).finish();
+      writeAttempt(writer, command.attempt).varint(command.index).varint(command.second);
+      return writeKeys(writer, command.keys).finish();
     case "settle":
       return writeAttempt(writer, command.attempt).finish();
     case "refuse":
@@ -176,6 +181,7 @@ export function readTransaction(reader: ByteReader): TransactionCommand {
         hash: reader.raw(HASH_BYTES),
         attempt: readAttempt(reader),
         places: readPlaces(reader),
+        clock: reader.varint(),
         keys: readKeys(reader),
       };
     case "finish":
@@ -184,6 +190,7 @@ export function readTransaction(reader: ByteReader): TransactionCommand {
         step,
         attempt: readAttempt(reader),
         index: reader.varint(),
+        second: reader.varint(),
         keys: readKeys(reader),
       };
     case "settle":

@@ -1,8 +1,8 @@
 /**
  * Wire format of the results of transaction commands.
  *
- *     evaluated   0, whether all actions are allowed, index of the entry, results of the actions
- *     committed   1, hash, attempt if there was one, places
+ *     evaluated   0, whether all actions are allowed, index of the entry, clock, results of the actions
+ *     committed   1, hash, attempt if there was one, places, second
  *     inProgress  2, attempt
  *     refused     3, reasons
  *     fenced      5, fence
@@ -34,10 +34,12 @@ export type TransactionResult =
       readonly isGranted: boolean;
       /** Log index of the entry, or 0 if nothing was logged. */
       readonly index: LogIndex;
+      /** The clock in the locks of a granted prepare (B2), and otherwise 0. */
+      readonly clock: number;
       readonly results: readonly Uint8Array[];
     }
   /** This transaction was committed. */
-  | ({ readonly kind: "committed" } & Pick<CommittedRecord, "hash" | "attempt" | "places">)
+  | ({ readonly kind: "committed" } & Pick<CommittedRecord, "hash" | "attempt" | "places" | "second">)
   /** Another attempt with the same token is in progress. */
   | { readonly kind: "inProgress"; readonly attempt: Attempt }
   /** The operation was already refused, with these reasons (T12). */
@@ -69,12 +71,15 @@ export function encodeTransactionResult(result: TransactionResult): Uint8Array {
   const writer = new ByteWriter(64).byte(KINDS.indexOf(result.kind));
   switch (result.kind) {
     case "evaluated":
-      writer.byte(result.isGranted ? 1 : 0).varint(result.index);
+      writer
+        .byte(result.isGranted ? 1 : 0)
+        .varint(result.index)
+        .varint(result.clock);
       return writeList(writer, result.results).finish();
     case "committed":
       writer.raw(result.hash).byte(result.attempt === undefined ? 0 : 1);
       if (result.attempt !== undefined) writeAttempt(writer, result.attempt);
-      return writePlaces(writer, result.places).finish();
+      return writePlaces(writer, result.places).varint(result.second).finish();
     case "inProgress":
       return writeAttempt(writer, result.attempt).finish();
     case "refused":
@@ -93,13 +98,20 @@ export function decodeTransactionResult(bytes: Uint8Array): TransactionResult {
   const kind = KINDS[reader.byte()];
   switch (kind) {
     case "evaluated":
-      return { kind, isGranted: reader.byte() === 1, index: reader.varint(), results: readList(reader) };
+      return {
+        kind,
+        isGranted: reader.byte() === 1,
+        index: reader.varint(),
+        clock: reader.varint(),
+        results: readList(reader),
+      };
     case "committed":
       return {
         kind,
         hash: reader.raw(HASH_BYTES),
         attempt: reader.byte() === 0 ? undefined : readAttempt(reader),
         places: readPlaces(reader),
+        second: reader.varint(),
       };
     case "inProgress":
       return { kind, attempt: readAttempt(reader) };

@@ -9,6 +9,7 @@
  *     feed, fence          see feed-command.ts
  *     adopt, backfill      see derived-commands.ts
  *     reseal               see reseal-command.ts
+ *     mark                 see change-commands.ts
  *     transaction          see transaction-command.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
@@ -20,6 +21,7 @@ import {
   type AdoptCommand,
   type BackfillCommand,
 } from "./derived-commands.js";
+import { encodeMark, readMark, type MarkCommand } from "./change-commands.js";
 import { WriteCode } from "./codes.js";
 import { encodeExpire, readExpire, type ExpireCommand } from "./expire-command.js";
 import { encodeReseal, readReseal, type ResealCommand } from "./reseal-command.js";
@@ -57,6 +59,7 @@ export type DatabaseCommand =
   | AdoptCommand
   | BackfillCommand
   | ResealCommand
+  | MarkCommand
   | TransactionCommand;
 
 export function encodeCommand(command: DatabaseCommand): Uint8Array {
@@ -86,6 +89,8 @@ export function encodeCommand(command: DatabaseCommand): Uint8Array {
       return encodeBackfill(command);
     case "reseal":
       return encodeReseal(command);
+    case "mark":
+      return encodeMark(command);
     case "transaction":
       return encodeTransaction(command);
   }
@@ -120,6 +125,8 @@ export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
       return readBackfill(reader);
     case WriteCode.reseal:
       return readReseal(reader);
+    case WriteCode.mark:
+      return readMark(reader);
     case WriteCode.transaction:
       return readTransaction(reader);
     default:

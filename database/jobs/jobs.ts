@@ -3,6 +3,7 @@ import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
 import type { BackupServices } from "../backup/backup-services.js";
 import type { TableDefinition } from "../tables/table-definition.js";
+import { BacklogBound, type BacklogBoundOptions } from "./archive/backlog-bound.js";
 import { Expirer, type ExpirerOptions } from "./expirer.js";
 import { FeedDriver, type FeedDriverOptions } from "./feed/feed-driver.js";
 import { IndexRepair, type IndexRepairOptions } from "./indexes/index-repair.js";
@@ -21,7 +22,8 @@ import { TransactionSweeper } from "./transaction-sweeper.js";
 
 const EXPIRE_POLL_MS = 20;
 
-export type JobsOptions = ExpirerOptions &
+export type JobsOptions = BacklogBoundOptions &
+  ExpirerOptions &
   FeedDriverOptions &
   IndexRepairOptions &
   KeyRotationOptions &
@@ -34,6 +36,7 @@ export class Jobs {
   readonly tableChanges: TableChanges;
   readonly tableSweeper: TableSweeper;
   readonly keyRotation: KeyRotation;
+  readonly backlog: BacklogBound;
   readonly #context: JobContext;
   readonly #runners = new Map<Job, JobRunner>();
   /** Runners for jobs that run only when an operator requests them. */
@@ -51,6 +54,7 @@ export class Jobs {
     this.#add(new StreamRemover(options));
     this.#add(new TransactionRecovery(options));
     this.#add(new TransactionSweeper(options));
+    this.backlog = this.#add(new BacklogBound(options));
     this.keyRotation = new KeyRotation(options, this.#addOnDemand("key-rotation"));
   }
 

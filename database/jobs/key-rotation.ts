@@ -12,7 +12,7 @@ import { decodeResealResult } from "../commands/reseal-command.js";
 import { encodeCommand } from "../commands/write-command.js";
 import { rangeOfKind } from "../records/record-key.js";
 import { readKeys } from "../tables/read-keys.js";
-import type { TableDefinition } from "../tables/table-definition.js";
+import { needsItems, type TableDefinition } from "../tables/table-definition.js";
 import type { Attempt, JobContext } from "./runner/job.js";
 import type { TaskRunner } from "./runner/task-runner.js";
 
@@ -66,9 +66,9 @@ export class KeyRotation implements WrappedKeys {
     this.#runner = runner;
   }
 
-  /** Returns the wrapped keys of all tables, except those being deleted, since deletion needs no keys. */
+  /** Returns the wrapped keys of all tables that still need them. */
   wrappedKeys(): Uint8Array[] {
-    const tables = this.#options.tables.all().filter(({ deletedAtMs }) => deletedAtMs === undefined);
+    const tables = this.#options.tables.all().filter(needsItems);
     return tables.flatMap(({ keyring }) => keyring?.wrappedKeys() ?? []);
   }
 

@@ -48,7 +48,7 @@ export class TransactionRecovery implements Job<PrepareTask> {
     const polls = new Map<string, number>();
     const abandoned: PrepareTask[] = [];
     for (const replica of local.localPartitions())
-      for (const lock of replica
+      for (const lock of replica.view
         .locks()
         .filter((value) => !isTableLock(value))
         .map(decodeLock)) {

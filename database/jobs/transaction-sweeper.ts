@@ -77,11 +77,11 @@ export class TransactionSweeper implements Job {
     await forEachBounded(rows, DECISION_CONCURRENCY, async (row) => {
       const record = decodeRecord(row.value);
       if (record.kind === "prepared" || signal.aborted) return;
-      const { attempt, places } = record;
+      const { attempt } = record;
       const token = tokenOfRecordKey(row.key);
       try {
         if (attempt !== undefined)
-          await this.#participants.finishAll(partition, { token, attempt }, places, {});
+          await this.#participants.finishAll(partition, { token, attempt }, record, {});
         finished.push(row);
       } catch (error) {
         // Report the error later, so that one transaction that cannot be finished does not hold up the others.

@@ -60,6 +60,12 @@ export function tableIdOfItemKey(key: Uint8Array): number {
   return ((key[1]! << 24) | (key[2]! << 16) | (key[3]! << 8) | key[4]!) >>> 0;
 }
 
+/** Returns an item key's token, and the bytes after it, which identify the item within the token. */
+export function splitItemKey(itemKey: Uint8Array): { readonly token: number; readonly key: Uint8Array } {
+  const reader = new KeyReader(itemKey.subarray(INDEX_AT));
+  return { token: reader.uint32(), key: reader.raw() };
+}
+
 export interface LocalIndexAddress extends ItemAddress {
   readonly indexId: number;
   readonly indexSortKey: Uint8Array;

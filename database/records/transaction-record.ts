@@ -41,6 +41,8 @@ export interface Lock {
   readonly index: LogIndex;
   /** The partition that decides the transaction (T2). */
   readonly decider: PartitionId;
+  /** The clock of the item's partition at the prepare. The transaction gets no earlier second (B2). */
+  readonly clock: number;
 }
 
 /** A transaction's prepared change to one item. */
@@ -63,7 +65,14 @@ export interface PrepareLocation {
   readonly index: LogIndex;
 }
 
-export interface CommittedRecord {
+/** What a partition needs to apply its part of a committed transaction. */
+export interface Commit {
+  readonly places: readonly PrepareLocation[];
+  /** The second of all the transaction's changes (B2). */
+  readonly second: number;
+}
+
+export interface CommittedRecord extends Commit {
   readonly kind: "committed";
   /** Hash of the request (T13). */
   readonly hash: Uint8Array;
@@ -71,7 +80,6 @@ export interface CommittedRecord {
   readonly timeMs: number;
   /** `undefined` for a single-partition transaction, which needs no prepare (T1). */
   readonly attempt: Attempt | undefined;
-  readonly places: readonly PrepareLocation[];
 }
 
 export type TransactionRecord = PreparedRecord | CommittedRecord;
@@ -110,8 +118,8 @@ export function tokenOfRecordKey(key: Uint8Array): string {
   return Buffer.from(key.subarray(2)).toString("utf8");
 }
 
-export function encodeLock({ token, attempt, index, decider }: Lock): Uint8Array {
-  const writer = new ByteWriter(64).string(token).varint(index).varint(decider);
+export function encodeLock({ token, attempt, index, decider, clock }: Lock): Uint8Array {
+  const writer = new ByteWriter(64).string(token).varint(index).varint(decider).varint(clock);
   return writeAttempt(writer, attempt).finish();
 }
 
@@ -121,17 +129,18 @@ export function decodeLock(value: Uint8Array): Lock {
     token: reader.string(),
     index: reader.varint(),
     decider: reader.varint(),
+    clock: reader.varint(),
     attempt: readAttempt(reader),
   };
 }
 
-export function encodePrepared({ attempt, index, decider, items }: PreparedRecord): Uint8Array {
+export function encodePrepared({ attempt, index, decider, clock, items }: PreparedRecord): Uint8Array {
   const bytes = items.reduce(
     (sum, { key, change }) => sum + 16 + key.length + (change?.stored?.length ?? 0),
     64,
   );
   const writer = writeAttempt(new ByteWriter(bytes).byte(PREPARED), attempt).varint(index).varint(decider);
-  writer.varint(items.length);
+  writer.varint(clock).varint(items.length);
   for (const { key, change, pendingIndexIds = [] } of items) {
     writer.bytes(key).byte(change === undefined ? KEPT : change.stored === undefined ? DELETED : PUT);
     if (change?.stored !== undefined) writer.bytes(change.stored);
@@ -141,14 +150,14 @@ export function encodePrepared({ attempt, index, decider, items }: PreparedRecor
   return writer.finish();
 }
 
-export function encodeCommitted({ hash, timeMs, attempt, places }: CommittedRecord): Uint8Array {
+export function encodeCommitted({ hash, timeMs, attempt, places, second }: CommittedRecord): Uint8Array {
   const writer = new ByteWriter(64)
     .byte(COMMITTED)
     .uint48(timeMs)
     .raw(hash)
     .byte(attempt === undefined ? 0 : 1);
   if (attempt !== undefined) writeAttempt(writer, attempt);
-  return writePlaces(writer, places).finish();
+  return writePlaces(writer, places).varint(second).finish();
 }
 
 /** Decodes a transaction record; its byte arrays alias `value`. */
@@ -162,6 +171,7 @@ export function decodeRecord(value: Uint8Array): TransactionRecord {
       hash: reader.raw(HASH_BYTES),
       attempt: reader.byte() === 0 ? undefined : readAttempt(reader),
       places: readPlaces(reader),
+      second: reader.varint(),
     };
   if (kind !== PREPARED) throw new MalformedRecordError(`unknown transaction record kind ${kind}`);
   return {
@@ -169,6 +179,7 @@ export function decodeRecord(value: Uint8Array): TransactionRecord {
     attempt: readAttempt(reader),
     index: reader.varint(),
     decider: reader.varint(),
+    clock: reader.varint(),
     items: Array.from({ length: reader.varint() }, () => ({
       key: reader.bytes(),
       change: readChange(reader),

@@ -5,6 +5,7 @@ import { validationError } from "../../core/errors.js";
 import type { Effect } from "../../replication/machine.js";
 import { MEBIBYTE } from "../../replication/message-limits.js";
 import { STORED_ITEM_BYTES_MAX, WRITE_BYTES_MAX } from "../commands/size-limits.js";
+import { isChangeKey } from "../records/change-record.js";
 
 /**
  * Throws ValidationException if the item or the entry is too large. The first effect must be the item itself. The
@@ -24,7 +25,12 @@ export function checkEntrySize(effects: readonly Effect[]): void {
     );
 }
 
-/** Returns the total size of the effects' keys and values. */
+/**
+ * Returns the total size of the effects' keys and values. Change rows do not count, so that an archive never makes a
+ * transaction too large; see TRANSACTION_ITEMS_BYTES_MAX.
+ */
 export function bytesOfEffects(effects: readonly Effect[]): number {
-  return effects.reduce((sum, { key, value }) => sum + key.length + (value?.length ?? 0), 0);
+  let bytes = 0;
+  for (const { key, value } of effects) if (!isChangeKey(key)) bytes += key.length + (value?.length ?? 0);
+  return bytes;
 }

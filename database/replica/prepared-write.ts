@@ -9,6 +9,7 @@ import { jsonOfStored, sizeOfStored } from "../records/stored-item.js";
 import type { PreparedItem } from "../records/transaction-record.js";
 import { openItem, unlessUnreadable } from "../sealing/sealed-item.js";
 import type { TableLookup } from "../tables/table-catalog.js";
+import { needsItems } from "../tables/table-definition.js";
 import type { Draft } from "./draft.js";
 import { bytesOfEffects } from "./entry-size.js";
 import { backfillWrite } from "./backfill-write.js";
@@ -117,7 +118,7 @@ function preparedWrite(
   if (row === undefined) return { kind: "delete", ...common };
   const table = tables.byId(tableIdOfItemKey(key));
   // An unknown or dropped table accepts no writes, so there is no need to decrypt the row.
-  const isUsable = table !== undefined && table.deletedAtMs === undefined;
+  const isUsable = table !== undefined && needsItems(table);
   const stored = isUsable ? unlessUnreadable(() => openItem(table, key, row)) : row;
   return stored && { kind: "put", ...common, size: sizeOfStored(stored), json: jsonOfStored(stored) };
 }

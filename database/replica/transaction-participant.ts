@@ -31,6 +31,7 @@ import {
   TRANSACTION_ITEMS_BYTES_MAX,
 } from "../commands/size-limits.js";
 import { decodeWriteResult, encodeWriteResult } from "../commands/write-result.js";
+import { CLOCK_KEY, decodeClock, raiseClock, type PartitionClock } from "../records/change-record.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
 import { isClosedTable } from "../records/table-statistics-record.js";
 import {
@@ -55,7 +56,8 @@ import {
   type PreparedRecord,
 } from "../records/transaction-record.js";
 import type { TableLookup } from "../tables/table-catalog.js";
-import type { TableDefinition } from "../tables/table-definition.js";
+import { needsItems, type TableDefinition } from "../tables/table-definition.js";
+import type { ChangeRows } from "./change-rows.js";
 import { Draft, distinctKeys } from "./draft.js";
 import { bytesOfEffects } from "./entry-size.js";
 import { evaluateItemWrite, keysOfItemWrite, tableNotFound, type WriteRole } from "./item-write.js";
@@ -65,6 +67,7 @@ import { applyPrepared } from "./prepared-write.js";
 export interface ParticipantInputs {
   readonly tables: TableLookup;
   readonly outboxBound: OutboxBound | undefined;
+  readonly changeRows: ChangeRows;
   /** Maximum bytes that one `finish` entry applies (T17). */
   readonly finishBytesMax: number;
 }
@@ -77,7 +80,7 @@ export function participantWrite(command: TransactionCommand, inputs: Participan
     keys: readonly Uint8Array[],
     evaluate: (transaction: TransactionWrite) => Evaluation,
   ): WriteCommand => {
-    const loaded = distinctKeys([record, ...keys]);
+    const loaded = distinctKeys([record, CLOCK_KEY, ...keys]);
     return {
       keys: loaded,
       evaluate: (context) =>
@@ -179,7 +182,9 @@ class TransactionWrite {
     if (record?.kind === "committed") return resultOnly(committedResult(record, hash));
     // Single-partition requests are never prepared, so the token must belong to another request.
     if (record?.kind === "prepared") return resultOnly({ kind: "mismatch" });
-    const results = this.#evaluate(actions);
+    const second = this.#inputs.changeRows.secondOf(this.#clock, this.#context);
+    if (second === undefined) return TOO_EARLY;
+    const results = this.#evaluate(actions, second);
     if (results === undefined) return TOO_EARLY;
     if (!results.every(isPositive))
       return refused(
@@ -191,10 +196,10 @@ class TransactionWrite {
     this.#draft.add([
       {
         key: recordKey(this.#token),
-        value: encodeCommitted({ kind: "committed", hash, timeMs, attempt: undefined, places: [] }),
+        value: encodeCommitted({ kind: "committed", hash, timeMs, attempt: undefined, places: [], second }),
       },
     ]);
-    return logged(this.#draft.effects, this.#granted(results));
+    return logged(this.#draft.effects, this.#granted(results, 0));
   }
 
   /** Checks the actions, then locks their items and stores the new values (T3, T4, T9, T11). */
@@ -215,12 +220,18 @@ class TransactionWrite {
     if (isOther) return resultOnly({ kind: "mismatch" });
     if (record?.kind === "prepared" && !sameAttempt(record.attempt, attempt))
       return resultOnly({ kind: "inProgress", attempt: record.attempt });
-    const results = this.#evaluate(actions, record?.kind === "prepared");
+    const results = this.#evaluate(actions, undefined, record?.kind === "prepared");
     if (results === undefined) return TOO_EARLY;
     // This is a duplicate prepare, so grant it again. The items have been locked since the original and cannot have
     // changed.
     if (record?.kind === "prepared")
-      return resultOnly({ kind: "evaluated", isGranted: true, index: record.index, results });
+      return resultOnly({
+        kind: "evaluated",
+        isGranted: true,
+        index: record.index,
+        clock: record.clock,
+        results,
+      });
     if (!results.every(isPositive)) return refused(results);
     const { index } = this.#context.position;
     const changes = new Map(this.#draft.effects.map((effect) => [bytesToMapKey(effect.key), effect]));
@@ -228,21 +239,22 @@ class TransactionWrite {
       const effect = changes.get(bytesToMapKey(key));
       return { key, change: effect && { stored: effect.value } };
     });
-    const lock = encodeLock({ token: this.#token, attempt, index, decider });
+    const { clock } = this.#clock;
+    const lock = encodeLock({ token: this.#token, attempt, index, decider, clock });
     return logged(
       [
         {
           key: recordKey(this.#token),
-          value: encodePrepared({ kind: "prepared", attempt, index, decider, items }),
+          value: encodePrepared({ kind: "prepared", attempt, index, decider, clock, items }),
         },
         ...items.map(({ key }) => ({ key: lockKey(key), value: lock })),
       ],
-      this.#granted(results),
+      this.#granted(results, clock),
     );
   }
 
-  /** Commits the transaction at the decider and applies the decider's changes (T5, T17). */
-  decide({ hash, attempt, places }: DecideCommand): Evaluation {
+  /** Commits the transaction at the decider and applies the decider's changes (T5, T17, B2). */
+  decide({ hash, attempt, places, clock }: DecideCommand): Evaluation {
     const record = this.#record;
     if (record?.kind === "committed" && sameAttempt(record.attempt, attempt))
       return resultOnly(committedResult(record, hash));
@@ -252,13 +264,15 @@ class TransactionWrite {
       places.some(({ partition, index }) => partition === record.decider && index === record.index);
     if (!isNamed) return resultOnly({ kind: "canceled" });
     const timeMs = this.#context.agreedMs();
-    if (timeMs === undefined) return TOO_EARLY;
-    const left = this.#apply(record, FINISH_BYTES_MAX);
+    const own = this.#inputs.changeRows.secondOf(this.#clock, this.#context);
+    if (timeMs === undefined || own === undefined) return TOO_EARLY;
+    const second = Math.max(own, clock);
+    const left = this.#apply(record, second, FINISH_BYTES_MAX);
     if (left === "tooEarly") return TOO_EARLY;
     // If the changes do not fit in one entry, cancel the attempt instead of committing it. The cancellation must be
     // logged, or a late duplicate of this command could still commit.
     if (left !== "done") return this.#cancel(attempt, record);
-    const committed: CommittedRecord = { kind: "committed", hash, timeMs, attempt, places };
+    const committed: CommittedRecord = { kind: "committed", hash, timeMs, attempt, places, second };
     this.#draft.add([
       ...locksOf(record).map((key) => ({ key })),
       { key: recordKey(this.#token), value: encodeCommitted(committed) },
@@ -270,11 +284,11 @@ class TransactionWrite {
    * Applies the prepare if it is the one that was committed, and otherwise discards it. Releases the locks once all
    * changes are applied (T6, T17).
    */
-  finish({ attempt, index }: FinishCommand): Evaluation {
+  finish({ attempt, index, second }: FinishCommand): Evaluation {
     const record = this.#record;
     if (record?.kind !== "prepared" || !sameAttempt(record.attempt, attempt))
       return resultOnly({ kind: "finished" });
-    const left = index === record.index ? this.#apply(record, this.#inputs.finishBytesMax) : "done";
+    const left = index === record.index ? this.#apply(record, second, this.#inputs.finishBytesMax) : "done";
     if (left === "tooEarly") return TOO_EARLY;
     if (left !== "done") {
       this.#draft.add([{ key: recordKey(this.#token), value: encodePrepared({ ...record, items: left }) }]);
@@ -330,8 +344,19 @@ class TransactionWrite {
     return value && decodeRecord(value);
   }
 
-  /** Returns each action's result or refusal, or `undefined` if this node is not ready to evaluate them. */
-  #evaluate(actions: readonly TransactionAction[], isHeldByUs = false): readonly Uint8Array[] | undefined {
+  get #clock(): PartitionClock {
+    return decodeClock(this.#draft.get(CLOCK_KEY));
+  }
+
+  /**
+   * Returns each action's result or refusal, or `undefined` if this node is not ready to evaluate them. A prepare has no
+   * `second`, because it changes no item.
+   */
+  #evaluate(
+    actions: readonly TransactionAction[],
+    second: number | undefined,
+    isHeldByUs = false,
+  ): readonly Uint8Array[] | undefined {
     const results: Uint8Array[] = [];
     const oldBytes = this.#itemBytes(actions);
     // Skip the transaction budget for a single action, which has the same limit as a plain write, and for a prepare
@@ -342,7 +367,7 @@ class TransactionWrite {
         results.push(CONFLICT);
         continue;
       }
-      const evaluation = this.#evaluateOne(write, { number, isCheck, isDecided: false, budget });
+      const evaluation = this.#evaluateOne(write, { number, isCheck, isDecided: false, budget }, second);
       if (evaluation.kind === "tooEarly") return undefined;
       if (evaluation.kind === "write") this.#draft.add(evaluation.effects);
       results.push(evaluation.result);
@@ -358,19 +383,23 @@ class TransactionWrite {
     return written.reduce((sum, { write }) => sum + (this.#draft.get(write.key)?.length ?? 0), 0);
   }
 
-  #apply({ items }: PreparedRecord, bytesMax: number): ReturnType<typeof applyPrepared> {
-    return applyPrepared(items, {
+  #apply({ items }: PreparedRecord, second: number, bytesMax: number): ReturnType<typeof applyPrepared> {
+    const left = applyPrepared(items, {
       draft: this.#draft,
       context: this.#context,
       tables: this.#inputs.tables,
       bytesMax,
-      evaluate: (write, number) => this.#evaluateOne(write, { number, isCheck: false, isDecided: true }),
+      evaluate: (write, number) =>
+        this.#evaluateOne(write, { number, isCheck: false, isDecided: true }, second),
     });
+    // B3: later writes to these items must not get an earlier second, even if this entry has no change rows.
+    this.#draft.add(raiseClock(this.#clock, { clock: second }));
+    return left;
   }
 
-  #evaluateOne(write: ItemWriteCommand, part: WriteRole): Evaluation {
-    const { tables, outboxBound } = this.#inputs;
-    const table = usableTable(write.key, tables);
+  #evaluateOne(write: ItemWriteCommand, part: WriteRole, second: number | undefined): Evaluation {
+    const { tables, outboxBound, changeRows } = this.#inputs;
+    const table = usableTable(write.key, tables, part);
     if (table === "unknown") return TOO_EARLY;
     if (table === "dropped") return tableNotFound(this.#tableRecordOf(write.key));
     const keys = keysOfItemWrite(write.key, table);
@@ -378,11 +407,21 @@ class TransactionWrite {
     if (!keys.every((key) => this.#draft.isLoaded(key))) return TOO_EARLY;
     const values = keys.map((key) => this.#draft.get(key));
     const context = { ...this.#context, values };
-    return evaluateItemWrite(write, table, context, part.isDecided ? undefined : outboxBound, part);
+    const evaluation = evaluateItemWrite(
+      write,
+      table,
+      context,
+      part.isDecided ? undefined : outboxBound,
+      part,
+    );
+    const archive = table.derived?.archive;
+    if (evaluation.kind !== "write" || archive === undefined || second === undefined) return evaluation;
+    const stamped = { archive, clock: this.#clock, second, number: part.number, context };
+    return { ...evaluation, effects: changeRows.addTo(evaluation.effects, stamped) };
   }
 
-  #granted(results: readonly Uint8Array[]): TransactionResult {
-    return { kind: "evaluated", isGranted: true, index: this.#context.position.index, results };
+  #granted(results: readonly Uint8Array[], clock: number): TransactionResult {
+    return { kind: "evaluated", isGranted: true, index: this.#context.position.index, clock, results };
   }
 
   /** Returns the effects that delete a prepare and release its locks. */
@@ -402,10 +441,15 @@ const TOO_LARGE = encodeWriteResult({
   message: `The transaction is too large for one partition: more than ${TRANSACTION_ITEMS_BYTES_MAX / MEBIBYTE} MB of old and new items, or more than ${TRANSACTION_ENTRY_BYTES_MAX / MEBIBYTE} MB with indexes and stream records`,
 });
 
-function usableTable(key: Uint8Array, tables: TableLookup): TableDefinition | "unknown" | "dropped" {
+/** A committed transaction still changes a DELETING table that has an archive, or its last backup would have half of it. */
+function usableTable(
+  key: Uint8Array,
+  tables: TableLookup,
+  { isDecided }: WriteRole,
+): TableDefinition | "unknown" | "dropped" {
   const id = tableIdOfItemKey(key);
   const table = tables.byId(id);
-  if (table !== undefined && table.deletedAtMs === undefined) return table;
+  if (table !== undefined && (isDecided ? needsItems(table) : table.deletedAtMs === undefined)) return table;
   return tables.hasIssued(id) ? "dropped" : "unknown";
 }
 
@@ -435,7 +479,13 @@ function refused(results: readonly Uint8Array[], isPermanent = false): Evaluatio
   });
   const bytes = results.reduce((sum, one) => sum + one.length, 0);
   const reasons = bytes > REASONS_BYTES_MAX ? withoutItems(results) : results;
-  const result = encodeTransactionResult({ kind: "evaluated", isGranted: false, index: 0, results: reasons });
+  const result = encodeTransactionResult({
+    kind: "evaluated",
+    isGranted: false,
+    index: 0,
+    clock: 0,
+    results: reasons,
+  });
   return { kind: "result", result, isTransient, isPermanent };
 }
 

@@ -1,6 +1,6 @@
 /**
- * A table's derived data: its global indexes, streams and expiry index. Each has an id that is part of its row keys and
- * is therefore never reused within the table.
+ * A table's derived data: its global indexes, streams, expiry index and archive. Each index and stream has an id that is
+ * part of its row keys and is therefore never reused within the table.
  */
 import { CoveyError } from "../../core/errors.js";
 import type { Epoch } from "../../core/ids.js";

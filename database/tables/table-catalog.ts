@@ -20,6 +20,7 @@ import {
 } from "../../replication/system-group/system-group.js";
 import { derivedDataOf, skipDerivedIds } from "./derived-data.js";
 import {
+  needsItems,
   statusOf,
   unclosedTable,
   type DeletedTable,
@@ -263,7 +264,7 @@ export class TableCatalog implements TableLookup {
 
   /**
    * Like `change`, but for the keyring. The callback receives the
-   * new revision number. Does nothing if the table is unencrypted or deleted.
+   * new revision number. Does nothing if the table is unencrypted or no longer needs its keys.
    */
   async changeKeys(
     { name, id }: TableDefinition,
@@ -273,7 +274,7 @@ export class TableCatalog implements TableLookup {
       const entry = this.#byName.get(name);
       if (entry?.table.id !== id) return this.#group.version;
       const { table, version } = entry;
-      if (table.keyring === undefined || table.deletedAtMs !== undefined) return version;
+      if (table.keyring === undefined || !needsItems(table)) return version;
       const revision = table.revision + 1;
       const keyring = change(table.keyring, revision);
       if (keyring === table.keyring) return version;

@@ -88,6 +88,11 @@ export function statusOf({ deletedAtMs }: TableDefinition): TableStatus {
   return deletedAtMs === undefined ? "ACTIVE" : "DELETING";
 }
 
+/** Whether the table's items and keys are still needed. A DELETING table needs them for its last backup (B11). */
+export function needsItems({ deletedAtMs, derived }: TableDefinition): boolean {
+  return deletedAtMs === undefined || derived?.archive !== undefined;
+}
+
 /** Returns what is needed to close and sweep a DELETING table, or undefined for any other. */
 export function unclosedTable({ name, id, deletedAtMs, derived }: TableDefinition): DeletedTable | undefined {
   return deletedAtMs === undefined

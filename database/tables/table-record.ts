@@ -56,6 +56,7 @@ const derived = z.looseObject({
     }),
   ),
   expiry: z.looseObject({ id: z.number(), state, attribute: z.string() }).exactOptional(),
+  archive: z.looseObject({ id: z.string(), hasOldItems: z.boolean() }).exactOptional(),
 });
 
 const deletedSchema = z.looseObject({

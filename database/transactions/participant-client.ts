@@ -11,6 +11,7 @@ import {
   decodeRecord,
   sameAttempt,
   type Attempt,
+  type Commit,
   type PrepareLocation,
   type TransactionRecord,
 } from "../records/transaction-record.js";
@@ -25,8 +26,7 @@ export type CallOptions = Pick<WriteOptions, "deadlineMs" | "session" | "trace">
 
 /** The final outcome of an attempt. */
 export type Settled =
-  | { readonly kind: "committed"; readonly places: readonly PrepareLocation[]; readonly hash: Uint8Array }
-  | { readonly kind: "canceled" };
+  ({ readonly kind: "committed"; readonly hash: Uint8Array } & Commit) | { readonly kind: "canceled" };
 
 /** All methods are safe to retry, and throw CoveyError if a partition does not reply in time. */
 export class ParticipantClient {
@@ -69,12 +69,12 @@ export class ParticipantClient {
 
   /** Makes a partition apply its part of a committed transaction (T6). `keys` identifies the items prepared there. */
   async finish(
-    { partition, index }: PrepareLocation,
+    { partition, index, second }: PrepareLocation & Pick<Commit, "second">,
     { token, attempt }: AttemptRef,
     keys: readonly Uint8Array[],
     options: CallOptions,
   ): Promise<void> {
-    const command = { kind: "transaction", step: "finish", token, attempt, index, keys } as const;
+    const command = { kind: "transaction", step: "finish", token, attempt, index, second, keys } as const;
     // Omit the caller's operation id, because each repetition must be a new command that applies the next part (T17).
     const { deadlineMs, session, trace } = options;
     let result: TransactionResult;
@@ -84,7 +84,7 @@ export class ParticipantClient {
 
   /** Makes a partition discard the prepare of a canceled attempt. */
   async drop(partition: PartitionId, attempt: AttemptRef, options: CallOptions): Promise<void> {
-    await this.finish({ partition, index: 0 }, attempt, [], options);
+    await this.finish({ partition, index: 0, second: 0 }, attempt, [], options);
   }
 
   /**
@@ -94,26 +94,25 @@ export class ParticipantClient {
   async finishFromRecord(
     partition: PartitionId,
     attempt: AttemptRef,
-    settled:
-      | { readonly kind: "canceled" }
-      | { readonly kind: "committed"; readonly places: readonly PrepareLocation[] },
+    settled: { readonly kind: "canceled" } | ({ readonly kind: "committed" } & Commit),
     options: CallOptions,
   ): Promise<void> {
     const record = await this.readRecord(partition, attempt.token, options);
     if (record?.kind !== "prepared" || !sameAttempt(record.attempt, attempt.attempt)) return;
     const index = settled.kind === "committed" ? indexAt(partition, settled.places) : 0;
+    const second = settled.kind === "committed" ? settled.second : 0;
     const keys = record.items.map(({ key }) => key);
-    await this.finish({ partition, index }, attempt, keys, options);
+    await this.finish({ partition, index, second }, attempt, keys, options);
   }
 
   /** Resolves once every partition other than the decider has applied its part (T7). */
   async finishAll(
     decider: PartitionId,
     attempt: AttemptRef,
-    places: readonly PrepareLocation[],
+    { places, second }: Commit,
     options: CallOptions,
   ): Promise<void> {
-    const settled = { kind: "committed", places } as const;
+    const settled = { kind: "committed", places, second } as const;
     const others = places.filter(({ partition }) => partition !== decider);
     await Promise.all(
       others.map(({ partition }) => this.finishFromRecord(partition, attempt, settled, options)),

@@ -13,7 +13,7 @@ import {
   withoutItems,
   type TransactionResult,
 } from "../commands/transaction-result.js";
-import type { Attempt, CommittedRecord, PrepareLocation } from "../records/transaction-record.js";
+import type { Attempt, Commit, CommittedRecord, PrepareLocation } from "../records/transaction-record.js";
 import type { Attempts } from "./attempts.js";
 import type { CallOptions, ParticipantClient, Settled } from "./participant-client.js";
 
@@ -128,7 +128,8 @@ export class TransactionCoordinator {
         partition: this.#parts[i]!.partition,
         index,
       }));
-      const decided = await this.#decide(attempt, places);
+      const clock = Math.max(...results.map((result) => result.clock));
+      const decided = await this.#decide(attempt, places, clock);
       if (decided !== undefined) {
         await this.#finish(attempt, decided);
         return { isCommitted: true, results: this.#inOrder(results) };
@@ -176,16 +177,26 @@ export class TransactionCoordinator {
   }
 
   /**
-   * Asks the decider to commit (T5). Returns the locations of the prepares, or `undefined` if the attempt was canceled.
+   * Asks the decider to commit (T5). Returns the commit, or `undefined` if the attempt was canceled.
    * Throws if the outcome is unknown.
    */
   async #decide(
     attempt: Attempt,
     places: readonly PrepareLocation[],
-  ): Promise<readonly PrepareLocation[] | undefined> {
+    clock: number,
+  ): Promise<Commit | undefined> {
     const { token, hash } = this.#request;
     const keys = this.#keysAt(this.#decider);
-    const command = { kind: "transaction", step: "decide", token, hash, attempt, places, keys } as const;
+    const command = {
+      kind: "transaction",
+      step: "decide",
+      token,
+      hash,
+      attempt,
+      places,
+      clock,
+      keys,
+    } as const;
     let result: TransactionResult | Settled;
     try {
       result = await this.#participants.send(this.#decider, command, this.#options);
@@ -195,15 +206,20 @@ export class TransactionCoordinator {
         this.#participants.settle(this.#decider, { token, attempt }, this.#options),
       );
     }
-    return result.kind === "committed" ? result.places : undefined;
+    return result.kind === "committed" ? result : undefined;
   }
 
   /** Waits until all other partitions have applied their parts (T7). */
-  async #finish(attempt: Attempt, places: readonly PrepareLocation[]): Promise<void> {
+  async #finish(attempt: Attempt, { places, second }: Commit): Promise<void> {
     const { token } = this.#request;
     const others = places.filter(({ partition }) => partition !== this.#decider);
     const finished = others.map((place) =>
-      this.#participants.finish(place, { token, attempt }, this.#keysAt(place.partition), this.#options),
+      this.#participants.finish(
+        { ...place, second },
+        { token, attempt },
+        this.#keysAt(place.partition),
+        this.#options,
+      ),
     );
     await this.#orUnknown(Promise.all(finished));
   }
@@ -259,12 +275,12 @@ export class TransactionCoordinator {
   async #committedBefore({
     hash,
     attempt,
-    places,
-  }: Pick<CommittedRecord, "hash" | "attempt" | "places">): Promise<TransactionOutcome> {
+    ...commit
+  }: Pick<CommittedRecord, "hash" | "attempt"> & Commit): Promise<TransactionOutcome> {
     if (Buffer.compare(hash, this.#request.hash) !== 0) throw mismatch();
     // Send `finish` even if every partition is done, because the replies give eventual reads the log index to wait for
     // (R37).
-    if (attempt !== undefined) await this.#finish(attempt, places);
+    if (attempt !== undefined) await this.#finish(attempt, commit);
     return { isCommitted: true, results: undefined };
   }
 

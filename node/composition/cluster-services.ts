@@ -10,6 +10,7 @@ import type { Database } from "../../database/database.js";
 import type { Jobs } from "../../database/jobs/jobs.js";
 import type { KeyRotation } from "../../database/jobs/key-rotation.js";
 import { createMachine } from "../../database/machine.js";
+import { ChangeRows } from "../../database/replica/change-rows.js";
 import { mayBeCached } from "../../database/tables/cache-tag.js";
 import { skipLostNumbers, TableCatalog } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
@@ -89,6 +90,7 @@ export class ClusterServices {
   readonly #options: ClusterServicesOptions;
   readonly #startedMs: number;
   readonly #systemGroup: SystemGroupFollower;
+  readonly #changeRows = new ChangeRows(() => this.replication.clusterMs());
   #tables: TableCatalog | undefined;
   #database: DatabaseWithJobs | undefined;
   #loggedWarnings: readonly string[] = [];
@@ -267,6 +269,8 @@ export class ClusterServices {
       backup: backupDependenciesOf(this.#options, {
         group: this.#systemGroup,
         clusterId: topology.clusterId,
+        changeRows: this.#changeRows,
+        store,
       }),
       indexes: config.indexes,
       logger,
@@ -319,6 +323,7 @@ export class ClusterServices {
           byId: (id) => this.#tables!.byId(id),
           hasIssued: (id) => this.#tables!.hasIssued(id),
         },
+        changeRows: this.#changeRows,
         outboxes: {
           fullness: (itemToken, rowToken) => this.jobs.feed.fullness(itemToken, rowToken),
           delivery: (itemKeys) => this.jobs.feed.delivery(itemKeys),

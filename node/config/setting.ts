@@ -87,6 +87,17 @@ function quantity(kind: Quantity, standard: string, { range: [min, max], ...word
   });
 }
 
+/** Defines a percentage above 0, which may have a fraction. */
+export function percent(standard: number, max: number, words: SettingText) {
+  const schema = z.union([z.string(), z.number()]).transform(Number).pipe(z.number().positive().max(max));
+  return setting(schema.default(standard), {
+    kind: "text",
+    expected: `a number above 0 and up to ${max}, such as 5 or 0.5`,
+    placeholder: "percent",
+    ...words,
+  });
+}
+
 export function count(standard: number, words: NumberSettingText) {
   return integer(words, (schema) => schema.default(standard));
 }

@@ -16,6 +16,7 @@ import {
   host,
   optionalCount,
   optionalHost,
+  percent,
   port,
   setting,
   size,
@@ -205,6 +206,10 @@ const storage = {
     range: ["1KiB", "64GiB"],
     summary: "Rate limit for reading this node's disk to compare replicas",
     cost: "A higher value takes more disk and CPU time from clients; with a lower value a comparison may not finish before the next is due.",
+  }),
+  backupBacklogPercent: percent(10, 50, {
+    summary: "Share of the disk that changes may take while they cannot be written to the object store",
+    cost: "Beyond it, they are deleted, and point-in-time recovery has a gap. A higher value outlasts a longer outage but needs more free space.",
   }),
 };
 

@@ -221,6 +221,7 @@ export function partitionView(store: Reader, family: Family, locks = new Locks()
         (stored) => stored && { version: versionOf(stored), value: withoutVersion(stored) },
       ),
     lockOf: (itemKey) => locks.of(itemKey),
+    locks: () => locks.values(),
     scan: async (range) => (await store.scan(family, range)).map(bareRow),
   };
 }

@@ -81,5 +81,5 @@ export class Overlay {
 }
 
 function isNeverRead(kind: number): boolean {
-  return kind === RecordKind.stream || kind === RecordKind.outbox;
+  return kind === RecordKind.stream || kind === RecordKind.outbox || kind === RecordKind.change;
 }

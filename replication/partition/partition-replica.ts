@@ -190,11 +190,6 @@ export class PartitionReplica {
     return this.#applied.isIntactSince(generation) ? found : undefined;
   }
 
-  /** Returns the values of the lock rows in the applied state. */
-  locks(): readonly Uint8Array[] {
-    return this.#locks.values();
-  }
-
   /**
    * Returns the latest Unix timestamp, in milliseconds, that the clocks of a majority of the partition's voters have
    * passed (X16).

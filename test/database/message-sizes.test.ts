@@ -224,3 +224,21 @@ describe("a transaction whose table gets 20 indexes and a stream after its prepa
       expect(await rowCount(node, kind)).toBe(0);
   });
 });
+
+it("fits the largest transaction with the old and new items that an archive adds", async () => {
+  const node = await start({ partitionCount: 1, encryptAtRest: true }, { globalIndexes: indexes(2) });
+  const transact = (character: string) =>
+    node.run("TransactWriteItems", {
+      TransactItems: range(2).map((sk) => ({
+        Put: { TableName, Item: { ...keyOf(sk), value: controls(character) } },
+      })),
+    });
+  await transact("\u0001");
+  await node.tables.change(TableName, ({ table }) =>
+    withDerivedData(table, { ...derivedDataOf(table), archive: { id: "a", hasOldItems: true } }),
+  );
+  // The items and index rows take 14 MB, which is just within the limit. The change rows add 10 MB.
+  await transact("\u0002");
+  const rows = await node.partitions.rows(0);
+  expect(rows.filter(({ key }) => key[0] === RecordKind.change)).toHaveLength(4);
+});

@@ -20,7 +20,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: REPLICA,
-        from: 'value: encodeCommitted({ kind: "committed", hash, timeMs, attempt: undefined, places: [] }),',
+        from: 'value: encodeCommitted({ kind: "committed", hash, timeMs, attempt: undefined, places: [], second }),',
         to: "",
       },
     ],

@@ -10,3 +10,18 @@ it("tells how far the clocks of other nodes are ahead, however long ago they tol
   clock.advance(30_000);
   expect(Object.fromEntries(time.offsets())).toEqual({ fast: 5_000, slow: -60_000 });
 });
+
+it("takes cluster time from the least delayed report of the last 10 seconds (B4)", () => {
+  const clock = new ManualClock();
+  const time = new AgreedTime("self", clock);
+  const configuration = { epoch: 1, voters: [["self", "middle", "slow"]], learners: [] };
+  const hear = (delayMs: number): number => {
+    time.heard("middle", clock.wallMs() - 5_000 - delayMs);
+    time.heard("slow", clock.wallMs() - 60_000);
+    const behindMs = clock.wallMs() - time.precise(configuration)!;
+    clock.advance(4_000);
+    return behindMs;
+  };
+  expect(time.precise(configuration)).toBeUndefined();
+  expect([300, 1, 200, 100, 400].map(hear)).toEqual([5_300, 5_001, 5_001, 5_001, 5_100]);
+});

@@ -1,4 +1,5 @@
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
+import { ChangeRows } from "../../database/replica/change-rows.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
 import { INLINE_COMPRESSION } from "./memory-objects.js";
 import { MemoryScratch } from "./memory-scratch.js";
@@ -17,6 +18,8 @@ export function backupDependencies(
     scratch: new MemoryScratch(),
     secrets: undefined,
     membersWithout: () => Promise.resolve([]),
+    changeRows: new ChangeRows(() => undefined),
+    disk: { approximateBytes: () => Promise.resolve(0), backlogBytesMax: () => Promise.resolve(Infinity) },
     ...overrides,
   };
 }

@@ -21,6 +21,7 @@ import {
 } from "../../database/records/derived-key.js";
 import { CoveyError } from "../../core/errors.js";
 import { SeededRandom } from "../../core/random.js";
+import { ChangeRows } from "../../database/replica/change-rows.js";
 import { derivedListOf } from "../../database/replica/derived-list.js";
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import { statisticsKey } from "../../database/records/record-key.js";
@@ -170,7 +171,7 @@ export class LocalSystemGroup implements SystemGroup {
 
 /** A partition's rows. Their versions are kept in a separate map. */
 class LocalView implements PartitionView {
-  readonly locks = new Locks();
+  readonly #locks = new Locks();
   readonly #store: Store;
   readonly #partition: number;
   /** Keyed by `bytesToMapKey` of the row's key. */
@@ -201,7 +202,11 @@ class LocalView implements PartitionView {
   }
 
   lockOf(itemKey: Uint8Array): Uint8Array | undefined {
-    return this.locks.of(itemKey);
+    return this.#locks.of(itemKey);
+  }
+
+  locks(): readonly Uint8Array[] {
+    return this.#locks.values();
   }
 
   async apply(effects: readonly Effect[], version: number): Promise<void> {
@@ -209,7 +214,7 @@ class LocalView implements PartitionView {
     await this.#store.write(mutations, { sync: "none" });
     for (const { key, value } of effects) {
       this.#versions.set(bytesToMapKey(key), version);
-      if (isLockKey(key)) this.locks.changed(key, value);
+      if (isLockKey(key)) this.#locks.changed(key, value);
     }
   }
 }
@@ -259,7 +264,6 @@ export class LocalPartitions implements Partitions, Replicas {
     return {
       partition,
       view: this.#views[partition]!,
-      locks: () => this.#views[partition]!.locks.values(),
       get isProposing() {
         return isProposing();
       },
@@ -360,6 +364,7 @@ type Json = any;
 export class SingleNode {
   /** The users and roles that resource policies can name. */
   account = new Account([], DEFAULT_ARN_SCOPE);
+  backlogBytesMax = Infinity;
   readonly clock = new ManualClock();
   readonly group = new LocalSystemGroup();
   readonly secrets = new ClusterSecrets([new ClusterSecret()]);
@@ -401,7 +406,9 @@ export class SingleNode {
       newKey,
     });
     this.cache.admits = (key) => mayBeCached(this.tables, key);
+    const changeRows = new ChangeRows(() => this.clock.wallMs());
     const machine = createMachine({
+      changeRows,
       clock: this.clock,
       tables: this.tables,
       outboxes: {
@@ -426,6 +433,11 @@ export class SingleNode {
       backup: backupDependencies(this.group, {
         secrets: this.secrets,
         objects: this.objects,
+        changeRows,
+        disk: {
+          approximateBytes: (partition, range) => store.approximateBytes(partition, range),
+          backlogBytesMax: () => Promise.resolve(this.backlogBytesMax),
+        },
         ...options.backup,
       }),
       ...this.jobContext,

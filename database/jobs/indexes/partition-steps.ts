@@ -6,10 +6,9 @@ import { forEachBounded } from "../../../core/for-each-bounded.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { Position } from "../../../core/position.js";
 import { RecordKind } from "../../../core/record-kind.js";
-import { REPEATABLE, type Partitions } from "../../../replication/partitions.js";
+import type { Partitions } from "../../../replication/partitions.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
 import { decodeKeys } from "../../commands/read-result.js";
-import { encodeCommand } from "../../commands/write-command.js";
 import {
   backfillKey,
   indexStatisticsKey,
@@ -18,9 +17,7 @@ import {
   rangeOfDerived,
 } from "../../records/derived-key.js";
 import { rangeOfPrefix, type KeyRange } from "../../records/record-key.js";
-import { derivedDataOf } from "../../tables/derived-data.js";
 import { sweepRanges } from "../../tables/range-sweep.js";
-import type { TableDefinition } from "../../tables/table-definition.js";
 
 /**
  * Poll interval while waiting for an outbox to drain. Rows stay in the outbox for a second after they are delivered.
@@ -35,15 +32,6 @@ export async function forEachPartition<R>(
 ): Promise<R[]> {
   const all = Array.from({ length: partitionCount }, (_, partition) => partition);
   return await forEachBounded(all, concurrency, work);
-}
-
-/** Resolves once every partition has adopted the table's current list of indexes and streams, or a newer one. */
-export async function adoptEverywhere(partitions: Partitions, table: TableDefinition): Promise<void> {
-  const { revision } = derivedDataOf(table);
-  const command = encodeCommand({ kind: "adopt", tableId: table.id, revision });
-  const all = Array.from({ length: partitions.partitionCount }, (_, partition) => partition);
-  // No concurrency limit is needed, because the entries are small and share disk syncs.
-  await Promise.all(all.map((partition) => partitions.write(partition, command, REPEATABLE)));
 }
 
 /** Deletes a partition's rows for the dropped indexes numbered `id` through `lastId`. */

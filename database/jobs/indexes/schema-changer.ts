@@ -9,6 +9,7 @@
  */
 import type { PartitionId } from "../../../core/ids.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
+import { adoptEverywhere } from "../../tables/adopt-everywhere.js";
 import { derivedDataOf, type DerivedData, type Expiry, type GlobalIndex } from "../../tables/derived-data.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import {
@@ -22,7 +23,7 @@ import {
 import type { TableChanges } from "../table-changes.js";
 import { Backfill } from "./backfill.js";
 import type { IndexRepair } from "./index-repair.js";
-import { adoptEverywhere, forEachPartition, sweepDerivedData } from "./partition-steps.js";
+import { forEachPartition, sweepDerivedData } from "./partition-steps.js";
 
 const PARTITION_CONCURRENCY = 8;
 /** Poll interval while a backfilled index waits for the table's indexes to be repaired. */

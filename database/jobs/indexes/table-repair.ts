@@ -20,6 +20,7 @@ import { decodeBackfillResult, type BackfilledItem } from "../../commands/derive
 import { encodeCommand } from "../../commands/write-command.js";
 import { addressOfExpiryKey, rangeOfDerived } from "../../records/derived-key.js";
 import { rangeOfKind, type KeyRange } from "../../records/record-key.js";
+import { adoptEverywhere } from "../../tables/adopt-everywhere.js";
 import {
   derivedDataOf,
   FIRST_DERIVED_ID,
@@ -32,7 +33,7 @@ import { readKeys } from "../../tables/read-keys.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { BackfillPace } from "./backfill-pace.js";
 import { IndexCheck, isUnchanged, type Difference } from "./index-check.js";
-import { adoptEverywhere, forEachPartition, sweepDerivedData, untilDelivered } from "./partition-steps.js";
+import { forEachPartition, sweepDerivedData, untilDelivered } from "./partition-steps.js";
 import type { RepairProgress } from "./repair-progress.js";
 
 const PARTITION_CONCURRENCY = 4;

@@ -114,7 +114,7 @@ async function prepare(pk: string): Promise<Uint8Array> {
   };
   await node.partitions.write(0, encodeCommand({ ...common, step: "prepare", ...part }), {});
   const { index } = node.partitions.localPartition(0)!.position;
-  return encodeCommand({ ...common, step: "finish", index, keys: [write.key] });
+  return encodeCommand({ ...common, step: "finish", second: 1, index, keys: [write.key] });
 }
 
 beforeEach(() => start());

@@ -12,6 +12,7 @@ import type { FeedCommand } from "../../../database/commands/feed-command.js";
 import type { FeedDriver } from "../../../database/jobs/feed/feed-driver.js";
 import type { KeyRotation } from "../../../database/jobs/key-rotation.js";
 import { createMachine } from "../../../database/machine.js";
+import { ChangeRows } from "../../../database/replica/change-rows.js";
 import { TableCatalog } from "../../../database/tables/table-catalog.js";
 import type { PartitionMachine } from "../../../replication/machine.js";
 import type { Partitions } from "../../../replication/partitions.js";
@@ -78,6 +79,8 @@ export class DatabaseLayer implements NodeLayer {
   readonly #options: DatabaseLayerOptions;
   #systemGroup: SystemGroupFollower | undefined;
   #running: RunningDatabase | undefined;
+  #replication: ReplicationDriver | undefined;
+  readonly #changeRows = new ChangeRows(() => this.#replication!.clusterMs());
   #lateUntilMs = 0;
   readonly #lateChanges: (() => void)[] = [];
   readonly #splits: boolean;
@@ -87,6 +90,7 @@ export class DatabaseLayer implements NodeLayer {
     this.#splits = options.random.next() < SPLITTING;
     this.machine = createMachine({
       clock: options.clock,
+      changeRows: this.#changeRows,
       ...(this.#splits && { finishBytesMax: 1 }),
       tables: {
         byId: (id) => this.#running!.tables.byId(id),
@@ -123,6 +127,7 @@ export class DatabaseLayer implements NodeLayer {
 
   async start(replication: ReplicationDriver, cache: RowCache): Promise<void> {
     const { clock, random, nodeId, peers, lastRecovery, onFeed, fail } = this.#options;
+    this.#replication = replication;
     this.#systemGroup = new SystemGroupFollower({ replication, clock, peers, fail });
     await this.#systemGroup.start();
     const { secrets } = this.#options;
@@ -136,7 +141,11 @@ export class DatabaseLayer implements NodeLayer {
     const membersBehind = (version: number): string[] =>
       this.#options.others().filter((id) => replication.appliedBy(id, replication.systemPartition) < version);
     const database = createDatabase({
-      backup: backupDependencies(this.#systemGroup, { secrets, objects: this.#options.objects }),
+      backup: backupDependencies(this.#systemGroup, {
+        secrets,
+        objects: this.#options.objects,
+        changeRows: this.#changeRows,
+      }),
       partitions,
       local: replication,
       tables,

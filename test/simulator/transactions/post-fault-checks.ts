@@ -15,7 +15,7 @@ const REPLY_MS = 20_000;
 export function lockCount(cluster: DatabaseCluster): number {
   return cluster.partitions
     .flatMap(({ replicas }) => replicas)
-    .reduce((sum, { replica }) => sum + replica.locks().length, 0);
+    .reduce((sum, { replica }) => sum + replica.view.locks().length, 0);
 }
 
 /**

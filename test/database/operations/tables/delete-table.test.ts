@@ -53,7 +53,7 @@ describe("DeleteTable", () => {
   }
 
   const status = async () => (await node.run("DescribeTable", { TableName })).Table.TableStatus;
-  const locks = () => node.partitions.localPartitions().flatMap((replica) => replica.locks());
+  const locks = () => node.partitions.localPartitions().flatMap((replica) => replica.view.locks());
 
   it("shows DELETING, then deletes every row of this table and of no other, and forgets it", async () => {
     const { id } = node.tables.usable(TableName);

@@ -63,5 +63,5 @@ it("a repeated success writes to all partitions, so that eventual reads wait for
 it("a canceled transaction has freed its items when its client hears of it", async () => {
   beforeStep("finish", () => setImmediate());
   await expect(write(REFUSED)).rejects.toMatchObject(CANCELED);
-  expect(node.partitions.localPartitions().flatMap((replica) => replica.locks())).toEqual([]);
+  expect(node.partitions.localPartitions().flatMap((replica) => replica.view.locks())).toEqual([]);
 });

@@ -42,7 +42,7 @@ describe("the claim of a token", () => {
     return node.run("TransactWriteItems", { ClientRequestToken: TOKEN, TransactItems }, context);
   }
 
-  const locks = () => node.partitions.localPartitions().flatMap((partition) => partition.locks());
+  const locks = () => node.partitions.localPartitions().flatMap((partition) => partition.view.locks());
 
   async function stored(): Promise<string[]> {
     const { Items } = await node.run("Scan", { TableName, ConsistentRead: true });

@@ -112,6 +112,6 @@ describe.each([1, 8])("a transaction's token on %i partitions", (partitionCount)
     }
     expect(expected["a"]).toBeGreaterThan(10);
     expect(await balances(sdk)).toEqual(expected);
-    expect(sdk.node.partitions.localPartitions().flatMap((replica) => replica.locks())).toEqual([]);
+    expect(sdk.node.partitions.localPartitions().flatMap((replica) => replica.view.locks())).toEqual([]);
   });
 });

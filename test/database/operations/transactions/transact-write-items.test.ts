@@ -32,7 +32,7 @@ describe.each([1, 8])("TransactWriteItems on %i partitions", (partitionCount) =>
     sdk = await startAccounts(partitionCount);
   });
 
-  const locks = () => sdk.node.partitions.localPartitions().flatMap((replica) => replica.locks());
+  const locks = () => sdk.node.partitions.localPartitions().flatMap((replica) => replica.view.locks());
   /** Builds one action of each kind, all requiring a balance above `amount`. */
   const conditional = (amount: number, more: object = {}) => {
     const members = {
