@@ -5,7 +5,7 @@ import { LIST_SUFFIX, logPrefix, parseName, segmentName, tokensIn } from "./name
 import type { Point } from "./point.js";
 
 /** How many segments are fetched at once. Most are tiny, so the store's latency would dominate otherwise. */
-const SEGMENT_CONCURRENCY = 8;
+export const SEGMENT_CONCURRENCY = 8;
 
 /** A segment, and the seconds that are read from it: `from` and later, but before `to`. */
 export interface SegmentSpan {
@@ -38,44 +38,50 @@ export async function readLines(
 
 /**
  * Yields segments that cover every second that `point` needs exactly once, oldest first (B14). Rounds that lost a race
- * leave segments that overlap others. Each is complete for its seconds, so any of them will do.
+ * leave segments that overlap others. Each is complete for its seconds, so the one that reaches furthest is taken.
  *
- * Throws a DamagedObjectError at a gap, with the name that a single segment for the gap would have.
+ * A gap is a DamagedObjectError with the name that a single segment for it would have. It is thrown, unless there is
+ * `onGap`.
  */
 export async function* segmentsFor(
   store: BackupStore,
   point: Point,
   signal: AbortSignal,
+  onGap?: (error: DamagedObjectError) => void,
 ): AsyncGenerator<SegmentSpan> {
-  const { archiveId, base } = point;
-  const end = Math.min(Math.max(point.second, base.end), point.logEnd);
+  const { archiveId, base, logEnd } = point;
+  const end = Math.min(Math.max(point.second, base.end), logEnd);
   let covered = base.start;
-  if (covered >= end) return;
-  const gapUntil = (to: number): DamagedObjectError =>
-    new DamagedObjectError(
-      segmentName(archiveId, covered === base.start ? base.logFrom : covered, to),
-      "is missing",
-    );
-
-  // Of the segments that begin at or before `covered`, the one that reaches furthest.
   let best = { name: "", to: covered };
-  for await (const { name } of store.list(
-    logPrefix(archiveId),
-    { after: logPrefix(archiveId, base.logFrom) },
-    signal,
-  )) {
-    const segment = parseName(name);
-    if (segment?.kind !== "segment") continue;
-    if (segment.from > covered && best.to > covered) {
-      yield { name: best.name, from: covered, to: best.to };
+
+  /** Call when all segments that begin before `next` have been listed. */
+  function* coverUntil(next: number): Generator<SegmentSpan> {
+    if (best.to > covered) {
+      yield { name: best.name, from: covered, to: Math.min(best.to, end) };
       covered = best.to;
     }
-    if (segment.from > covered) throw gapUntil(Math.min(segment.from, point.logEnd));
-    if (segment.to >= end) return yield { name, from: covered, to: end };
+    if (covered >= Math.min(next, end)) return;
+    const name = segmentName(
+      archiveId,
+      covered === base.start ? base.logFrom : covered,
+      Math.min(next, logEnd),
+    );
+    const gap = new DamagedObjectError(name, "is missing");
+    if (onGap === undefined) throw gap;
+    onGap(gap);
+    covered = next;
+  }
+
+  if (covered >= end) return;
+  const after = logPrefix(archiveId, base.logFrom);
+  for await (const { name } of store.list(logPrefix(archiveId), { after }, signal)) {
+    const segment = parseName(name);
+    if (segment?.kind !== "segment") continue;
+    if (segment.from > covered) yield* coverUntil(segment.from);
+    if (covered >= end) return;
     if (segment.to > best.to) best = { name, to: segment.to };
   }
-  covered = best.to;
-  throw gapUntil(point.logEnd);
+  yield* coverUntil(Infinity);
 }
 
 /** Yields the changes that `point` needs, one object at a time. The changes of each item are in order. */

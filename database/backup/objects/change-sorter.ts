@@ -2,6 +2,7 @@
  * An external merge sort of changes by token and key. The changes of one item keep their order. Memory does not depend
  * on how many changes there are, or on how they are spread over the tokens.
  */
+import { CoveyError } from "../../../core/errors.js";
 import { asBuffer, linesOf, type Line } from "./lines.js";
 import type { Scratch, ScratchFile } from "./scratch.js";
 
@@ -80,10 +81,14 @@ export class ChangeSorter {
 
   async *#blocks(sources: readonly SortedLines[]): AsyncGenerator<Buffer> {
     for await (const lines of mergeLines(sources, this.#limits.blockBytes)) {
-      this.#signal.throwIfAborted();
+      throwIfStopped(this.#signal);
       yield Buffer.concat(lines.map(({ bytes }) => bytes));
     }
   }
+}
+
+export function throwIfStopped(signal: AbortSignal): void {
+  if (signal.aborted) throw new CoveyError("ServiceUnavailable", "reading the backup was stopped");
 }
 
 async function* linesIn(file: ScratchFile): AsyncGenerator<Line[]> {

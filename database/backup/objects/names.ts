@@ -4,6 +4,7 @@
  *     <archive>/base/<start>/<tokens>.<random>        items
  *     <archive>/base/<start>/<tokens>.<random>.list   a list of such objects, or of other lists
  *     <archive>/log/<from>-<to>.<tokens>              a segment
+ *     <archive>/log/<from>-<to>.<tokens>.list         a segment that also lists parts
  *     <archive>/log/<from>.<random>                   a part of a large segment; sorts after the segments that may list it
  */
 
@@ -15,8 +16,11 @@ export type ParsedName =
   | { readonly kind: "segment"; readonly from: number; readonly to: number }
   | { readonly kind: "part"; readonly from: number };
 
+export const TOKEN_COUNT = 2 ** 32;
 const ALL_TOKENS = "00000000-ffffffff";
-const NAME = new RegExp(`/base/(\\d{12})/[^/]+$|/log/(\\d{12})(?:-(\\d{12})\\.${ALL_TOKENS}|\\.[^/]+)$`);
+const NAME = new RegExp(
+  `/base/(\\d{12})/[^/]+$|/log/(\\d{12})(?:-(\\d{12})\\.${ALL_TOKENS}(?:\\.list)?|\\.[^/]+)$`,
+);
 
 const secondText = (second: number): string => String(second).padStart(12, "0");
 
@@ -36,6 +40,7 @@ export function baseObjectName(archiveId: string, start: number, [first, last]: 
   return `${basePrefix(archiveId, start)}${tokenText(first)}-${tokenText(last)}.${id}`;
 }
 
+/** Marks objects that name others, so that a check for missing objects has to open only these. */
 export const LIST_SUFFIX = ".list";
 
 /** Returns the tokens in the name of a base's object or list. */

@@ -2,23 +2,23 @@
 import type { Clock } from "../../../core/clock.js";
 import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
 import { baseObjects, changesFor, fetchAhead, readLines } from "./archive-objects.js";
-import { ChangeSorter, mergeLines, type SortLimits } from "./change-sorter.js";
+import { ChangeSorter, mergeLines, throwIfStopped, type SortLimits } from "./change-sorter.js";
 import { itemsOf, type Line } from "./lines.js";
+import { TOKEN_COUNT } from "./names.js";
 import type { Point } from "./point.js";
 import type { Scratch } from "./scratch.js";
 
 /** The reader yields a page, and lets other work run, after about this many bytes of items and changes. */
 const PAGE_BYTES = 256 * 1024;
-const TOKEN_COUNT = 2 ** 32;
 /** Sorts after every position. */
 const END_CURSOR = "ffffffffz";
 
 export interface ReadOptions {
   readonly scratch: Scratch;
   readonly clock: Pick<Clock, "atTurnEnd">;
-  /** Aborting it makes the reader throw its reason. */
+  /** Aborting it makes the reader throw ServiceUnavailable. */
   readonly signal: AbortSignal;
-  /** The cursor of a page. Reading continues after that page. */
+  /** The cursor of a page or an item. Reading continues after it. */
   readonly after?: string | undefined;
   /** Replaces the default limits of the sort and the size of a page. */
   readonly limits?: SortLimits;
@@ -35,6 +35,8 @@ export interface Page<T> {
 
 /** One item at two points. Each image is canonical DynamoDB JSON, or undefined if the item did not exist then. */
 export interface ItemVersions {
+  /** Continues reading after this item. */
+  readonly cursor: string;
   readonly before: Uint8Array | undefined;
   readonly after: Uint8Array | undefined;
   /** The second of the item's last change between the two points, if there was one. */
@@ -45,37 +47,26 @@ export interface ItemVersions {
  * Yields the items of `point` as canonical DynamoDB JSON. The caller must have pinned the point (B13). Throws a
  * DamagedObjectError if an object is missing or damaged, possibly after some pages, and the store's other errors.
  */
-export function readPoint(
+export async function* readPoint(
   store: BackupStore,
   point: Point,
   options: ReadOptions,
 ): AsyncGenerator<Page<Uint8Array>> {
-  return read(store, point, point.second, options, ({ after }) => after);
+  for await (const page of readVersions(store, point, point.second, options))
+    yield { ...page, items: page.items.flatMap(({ after }) => after ?? []) };
 }
 
-/** Like `readPoint`, but yields the items that changed from the second `from` until `point`. The base must be valid at `from`. */
-export function readChangedItems(
-  store: BackupStore,
-  point: Point,
-  from: number,
-  options: ReadOptions,
-): AsyncGenerator<Page<ItemVersions>> {
-  return read(store, point, from, options, (versions) =>
-    versions.changedIn === undefined ? undefined : versions,
-  );
-}
-
-async function* read<T>(
+/** Like `readPoint`, but yields each item as it was at the second `from` and at `point`. The base must be valid at `from`. */
+export async function* readVersions(
   store: BackupStore,
   point: Point,
   from: number,
   { scratch, clock, signal, after = "", limits }: ReadOptions,
-  select: (versions: ItemVersions) => T | undefined,
-): AsyncGenerator<Page<T>> {
+): AsyncGenerator<Page<ItemVersions>> {
   if (from < point.base.validFrom) throw new RangeError(`the base is not valid at second ${from}`);
-  const pageOf = async (items: T[], cursor: string): Promise<Page<T>> => {
+  const pageOf = async (items: ItemVersions[], cursor: string): Promise<Page<ItemVersions>> => {
     await new Promise<void>((resolve) => clock.atTurnEnd(resolve));
-    signal.throwIfAborted();
+    throwIfStopped(signal);
     return { items, cursor, fraction: cursor === END_CURSOR ? 1 : tokenAt(cursor) / TOKEN_COUNT };
   };
   const sorter = new ChangeSorter(scratch, signal, limits);
@@ -91,27 +82,20 @@ async function* read<T>(
 
     let history: ItemHistory | undefined;
     let cursor = after;
-    const finish = (items: T[]): void => {
-      if (history === undefined) return;
-      const selected = select(history);
-      if (selected !== undefined) items.push(selected);
-      cursor = history.position;
-    };
     const sources = [baseLines(store, point, after, signal), ...sorter.sources()];
     for await (const lines of mergeLines(sources, limits?.blockBytes ?? PAGE_BYTES)) {
-      const items: T[] = [];
+      const items: ItemVersions[] = [];
       for (const line of lines) {
-        if (line.position !== history?.position) {
-          finish(items);
+        if (line.position !== history?.cursor) {
+          if (history !== undefined) items.push(history);
           history = new ItemHistory(line.position, from, point.second);
         }
         history.add(line);
       }
+      cursor = items.at(-1)?.cursor ?? cursor;
       yield await pageOf(items, cursor);
     }
-    const items: T[] = [];
-    finish(items);
-    yield await pageOf(items, END_CURSOR);
+    yield await pageOf(history === undefined ? [] : [history], END_CURSOR);
   } finally {
     await sorter.close();
   }
@@ -142,7 +126,7 @@ async function* baseLines(
  * it; else the old item of the first change after it, which the scan may have seen (B10); else the base's.
  */
 class ItemHistory implements ItemVersions {
-  readonly position: string;
+  readonly cursor: string;
   readonly #from: number;
   readonly #to: number;
   #hasChange = false;
@@ -150,8 +134,8 @@ class ItemHistory implements ItemVersions {
   after: Uint8Array | undefined;
   changedIn: number | undefined;
 
-  constructor(position: string, from: number, to: number) {
-    this.position = position;
+  constructor(cursor: string, from: number, to: number) {
+    this.cursor = cursor;
     this.#from = from;
     this.#to = to;
   }

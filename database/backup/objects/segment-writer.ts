@@ -7,7 +7,7 @@ import {
   type ItemChange,
   type ObjectReference,
 } from "./lines.js";
-import { partName, segmentName } from "./names.js";
+import { LIST_SUFFIX, partName, segmentName } from "./names.js";
 
 /**
  * Writes the changes of one archive in one round. What does not fit in one object goes to parts with random names. The
@@ -65,7 +65,8 @@ export class SegmentWriter {
   async finish(to: number, signal: AbortSignal): Promise<{ bytes: number }> {
     if (this.#bufferedBytes > OBJECT_BYTES) await this.spill(signal);
     const content = Buffer.concat([encodeReferences(this.#parts), ...this.#lines]);
-    await this.#store.put(segmentName(this.#archiveId, this.#from, to), content, signal);
+    const name = segmentName(this.#archiveId, this.#from, to) + (this.#parts.length > 0 ? LIST_SUFFIX : "");
+    await this.#store.put(name, content, signal);
     return { bytes: this.#bytes };
   }
 }
