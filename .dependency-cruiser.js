@@ -54,7 +54,8 @@ const packageHomes = {
   pino: ["node"],
   commander: ["cli"],
   "@aws-sdk/client-dynamodb": ["cli/data", "client/dynamodb"],
-  aws4fetch: ["console/api", "sinks"],
+  aws4fetch: ["console/api", "storage/objects"],
+  "@aws-sdk/credential-provider-node": ["storage/objects"],
 };
 
 /** Code that must also load in a browser, and the packages that it may load. */

@@ -4,24 +4,13 @@ import { CommandError } from "./command-context.js";
 import type { Clock } from "../core/clock.js";
 import { StartError } from "../core/start-error.js";
 import { SystemClock } from "../core/system.js";
-import {
-  Bucket,
-  Folder,
-  runSink,
-  type ObjectStore,
-  type RunningSink,
-  type Sink,
-  type SinkStats,
-  type SinkSource,
-} from "../sinks/index.js";
+import { runSink, type RunningSink, type Sink, type SinkStats, type SinkSource } from "../sinks/index.js";
 import { createLogger } from "../node/logging.js";
 import { EXIT_CANNOT_START, EXIT_STOPPED } from "../node/node-process.js";
 import { serveSinkMetrics, SinkReport } from "./sink-report.js";
-import { makeDirectories } from "../storage/directory/make-directories.js";
 
 export { JsonLines, SearchIndex, Webhook } from "../sinks/index.js";
-
-const BUCKET_SCHEME = "s3://";
+export { storeOf } from "./sink-store.js";
 
 export interface SinkOptions extends ConnectionOptions {
   readonly table: string;
@@ -91,29 +80,4 @@ export async function run(kind: string, options: SinkOptions, createSink: Create
     "the stream was disabled or deleted, and has nothing left to deliver: stopping",
   );
   await end(EXIT_CANNOT_START);
-}
-
-export async function storeOf(
-  folder: string,
-  endpoint: string | undefined,
-  environment: NodeJS.ProcessEnv,
-): Promise<ObjectStore> {
-  if (!folder.startsWith(BUCKET_SCHEME)) return await Folder.open(folder, makeDirectories);
-  const [bucket = "", ...prefix] = folder.slice(BUCKET_SCHEME.length).split("/");
-  const { AWS_ACCESS_KEY_ID: accessKeyId, AWS_SECRET_ACCESS_KEY: secretAccessKey } = environment;
-  if (bucket === "" || accessKeyId === undefined || secretAccessKey === undefined) {
-    throw new StartError(
-      "configuration",
-      "a bucket needs a name, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY",
-    );
-  }
-  return new Bucket({
-    bucket,
-    prefix: prefix.join("/"),
-    region: environment["AWS_REGION"] ?? "us-east-1",
-    endpoint,
-    accessKeyId,
-    secretAccessKey,
-    sessionToken: environment["AWS_SESSION_TOKEN"],
-  });
 }

@@ -51,10 +51,14 @@ export class ObjectStoreError extends CoveyError {
 /** S3's limit. */
 const NAME_BYTES_MAX = 1024;
 
-/** Throws ValidationException unless the name is safe both as a folder's name and in a URL. */
+/** Whether the name is safe both as a folder's name and in a URL. */
+export function isBucketName(name: string): boolean {
+  return /^[A-Za-z0-9][\w.-]{0,254}$/.test(name) && !name.includes("..");
+}
+
+/** Throws ValidationException. */
 export function checkBucketName(name: string): void {
-  if (!/^[A-Za-z0-9][\w.-]{0,254}$/.test(name) || name.includes(".."))
-    throw validationError(`${quoted(name)} is not a valid bucket name`);
+  if (!isBucketName(name)) throw validationError(`${quoted(name)} is not a valid bucket name`);
 }
 
 /** Throws ValidationException unless the name is a relative path that stays inside its bucket. */
@@ -71,11 +75,6 @@ export function checkPrefix(prefix: string): void {
     throw validationError(
       `${quoted(prefix)} is not a valid prefix: it must be a relative path without "." or ".." as a part`,
     );
-}
-
-/** Compares names as S3 sorts them, by their UTF-8 bytes. */
-export function compareNames(a: string, b: string): number {
-  return Buffer.compare(Buffer.from(a), Buffer.from(b));
 }
 
 function isPath(name: string): boolean {

@@ -441,6 +441,7 @@ class CoveyNode implements RunningNode {
       distrusted: () => this.#nodeStore.distrusted,
       meter: this.#metrics.tables,
       endpoint: this.#status.status().node.httpAddress,
+      membersWithoutStore: (storeId) => this.#monitor!.membersWithoutStore(storeId),
       onTopology: (newer, before) => this.#onTopology(newer, before),
       fail: (error) => this.#crash(error),
     });

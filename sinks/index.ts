@@ -1,7 +1,6 @@
 /** The exports used by `covey sink`. */
-export { Bucket } from "./bucket.js";
-export { Folder } from "./folder.js";
-export { JsonLines, type ObjectStore } from "./json-lines.js";
+export { JsonLines } from "./json-lines.js";
+export { checkedUrl } from "./post.js";
 export { runSink, type RunningSink } from "./run-sink.js";
 export { SearchIndex } from "./search-index.js";
 export type { Sink, SinkSource } from "./sink.js";

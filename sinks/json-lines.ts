@@ -6,21 +6,14 @@ import { createHash } from "node:crypto";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
 import type { StreamRecord } from "../client/index.js";
+import type { Bucket } from "../core/object-store.js";
 import { changeEvent } from "./change-event.js";
 import type { Refusal, Sink, SinkSource } from "./sink.js";
 
 const compress = promisify(gzip);
 
-/** A folder or a bucket. */
-export interface ObjectStore {
-  /**
-   * Writes an object, replacing any with the same name, and resolves once it is durable. `signal` may abort the write.
-   */
-  put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void>;
-}
-
 export interface JsonLinesOptions extends SinkSource {
-  readonly store: ObjectStore;
+  readonly store: Pick<Bucket, "put">;
   /** How long to collect changes before writing them. Default 60,000. */
   readonly waitMs?: number | undefined;
 }

@@ -7,7 +7,8 @@
  */
 import { createHash } from "node:crypto";
 import { DecimalNumber, type NativeItem, type NativeValue, type StreamRecord } from "../client/index.js";
-import { checkedUrl, isUnavailable, originOf, post } from "./post.js";
+import { originOf } from "../core/connections/http-request.js";
+import { checkedUrl, isUnavailable, post } from "./post.js";
 import { groupsOf, type Refusal, type Sink, type SinkSource } from "./sink.js";
 
 const REQUEST_BYTES_MAX = 5 * 1024 * 1024;
@@ -74,14 +75,18 @@ export class SearchIndex implements Sink {
   }
 
   async #send(actions: readonly Action[], signal: AbortSignal): Promise<readonly Refusal[]> {
-    const { status, text, excerpt } = await post(this.#url, {
+    const {
+      status,
+      body: response,
+      excerpt,
+    } = await post(this.#url, {
       body: actions.map(({ lines }) => lines).join(""),
       authorization: this.#options.authorization,
       signal,
       headers: { "content-type": "application/x-ndjson" },
     });
     if (status >= 300) throw new Error(`${originOf(this.#url)} returned status ${status}: ${excerpt}`);
-    const outcomes = outcomesOf(text);
+    const outcomes = outcomesOf(response.toString());
     if (outcomes?.length !== actions.length)
       throw new Error(`${originOf(this.#url)} did not respond like a search index: ${excerpt}`);
     return outcomes.flatMap(({ status: outcome, error }, i) => {

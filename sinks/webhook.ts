@@ -17,7 +17,8 @@ import type { Clock } from "../core/clock.js";
 import { pause } from "../core/pause.js";
 import type { StreamRecord } from "../client/index.js";
 import { changeEvent } from "./change-event.js";
-import { checkedUrl, post, type Reply } from "./post.js";
+import type { Reply } from "../core/connections/http-request.js";
+import { checkedUrl, post } from "./post.js";
 import { groupsOf, type Refusal, type Sink, type SinkSource } from "./sink.js";
 import { StuckRecords } from "./stuck-records.js";
 

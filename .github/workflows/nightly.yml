@@ -44,8 +44,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with: { node-version: 22, cache: npm }
-      - if: ${{ matrix.name == 'package' || matrix.name == 'terraform' }}
-        uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v2
         with: { init-shell: none }
       - run: sudo env "PATH=$PATH" .ci/install
       - if: ${{ matrix.name == 'terraform' }}

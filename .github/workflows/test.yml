@@ -17,6 +17,8 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with: { node-version: 22, cache: npm }
+      - uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
       - run: sudo env "PATH=$PATH" .ci/run
 
   # Catches a test that needs root or a system program and does not say so.

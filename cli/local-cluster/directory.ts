@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import { parseDocument } from "../../core/json-document.js";
 import { StartError } from "../../core/start-error.js";
+import { BUCKETS_FOLDER } from "../../node/config/backup-settings.js";
 import { DEFAULT_NODES } from "./options.js";
 
 const MARKER = "local-cluster.json";
@@ -64,6 +65,17 @@ export function claimDirectory(path: string, { nodes, initialMembers }: ClusterS
   } catch (error) {
     throw unusable(path, error);
   }
+}
+
+/** Creates the object store that the nodes share, and returns its path. Throws StartError. */
+export function createBucketsFolder(path: string): string {
+  const folder = join(path, BUCKETS_FOLDER);
+  try {
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+  } catch (error) {
+    throw unusable(folder, error);
+  }
+  return folder;
 }
 
 function list(path: string): string[] {

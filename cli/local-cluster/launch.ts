@@ -2,10 +2,11 @@
  * Implements `npm start`: checks the flags, directory and ports, starts the nodes, prints their addresses, and stops
  * them on a signal.
  */
+import { variableOf } from "../../node/config/names.js";
 import { EXIT_CANNOT_START, EXIT_FORCED, EXIT_STOPPED } from "../../node/node-process.js";
 import { VERSION } from "../../node/version.js";
 import type { NodeCommand } from "./child.js";
-import { claimDirectory, sizeOfDirectory } from "./directory.js";
+import { claimDirectory, createBucketsFolder, sizeOfDirectory } from "./directory.js";
 import { requireFreePorts } from "./free-ports.js";
 import { untilGrown } from "./growth.js";
 import { LocalCluster, type LauncherOutput } from "./local-cluster.js";
@@ -36,7 +37,8 @@ export async function launch(
   await requireFreePorts(placed);
   claimDirectory(options.data, size);
   const { secretFile, lines } = await prepareSecurity(options);
-  const plans = placed.map((plan) => ({ ...plan, secretFile, isSecure: options.secure }));
+  const objectStore = process.env[variableOf("objectStore")] ? undefined : createBucketsFolder(options.data);
+  const plans = placed.map((plan) => ({ ...plan, secretFile, objectStore, isSecure: options.secure }));
   const origin = `${options.secure === true ? "https" : "http"}://${LOCAL_HOST}`;
   const isNew = (_plan: NodePlan, i: number): boolean => size.nodesBefore > 0 && i >= size.nodesBefore;
   const newcomers = plans.filter(isNew).map(({ name }) => name);

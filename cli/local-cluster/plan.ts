@@ -22,6 +22,8 @@ export interface NodePlan {
    * non-loopback address (D2).
    */
   readonly isSecure?: boolean | undefined;
+  /** The folder that all nodes share for backups, exports and imports. */
+  readonly objectStore?: string | undefined;
   /** Additional flags, which override the others. */
   readonly flags?: readonly string[];
 }
@@ -70,6 +72,7 @@ export function startArguments(plan: NodePlan, plans: readonly NodePlan[]): stri
     ...PORTS.flatMap(({ key, flag }) => [flag, String(plan[key])]),
     ...(plan.secretFile === undefined ? [] : ["--cluster-secret-file", plan.secretFile]),
     ...(plan.isSecure === true ? ["--tls", "true", "--auth", "verify"] : []),
+    ...(plan.objectStore === undefined ? [] : ["--object-store", plan.objectStore]),
     ...(plan.flags ?? []),
   ];
 }

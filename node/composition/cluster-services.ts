@@ -5,6 +5,7 @@
 import { randomUUID } from "node:crypto";
 import { randomTableKey } from "../../access/sealing/table-keyring.js";
 import { ANY_REGION, type NodeId, type PartitionId } from "../../core/ids.js";
+import type { BackupDependencies, BackupServices } from "../../database/backup/backup-services.js";
 import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
 import type { Database } from "../../database/database.js";
 import type { Jobs } from "../../database/jobs/jobs.js";
@@ -56,6 +57,7 @@ export interface ClusterServicesOptions extends ProcessContext {
   readonly meter: TableMeter;
   /** This node's advertised DynamoDB endpoint. */
   readonly endpoint: string;
+  readonly membersWithoutStore: BackupDependencies["membersWithout"];
   /** Called when a newer topology takes effect on this node. */
   readonly onTopology: (topology: Topology, before: Topology) => void;
   readonly fail: (error: unknown) => void;
@@ -184,6 +186,10 @@ export class ClusterServices {
     return this.#database!.jobs;
   }
 
+  get backup(): BackupServices {
+    return this.#database!.backup;
+  }
+
   get inspector(): DatabaseWithJobs["inspector"] {
     return this.#database!.inspector;
   }
@@ -271,6 +277,7 @@ export class ClusterServices {
         clusterId: topology.clusterId,
         changeRows: this.#changeRows,
         store,
+        membersWithout: this.#options.membersWithoutStore,
       }),
       indexes: config.indexes,
       logger,

@@ -5,6 +5,7 @@ import { gunzip, gzip } from "node:zlib";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import { ScratchFolder } from "../../storage/directory/scratch-folder.js";
 import type { Store } from "../../storage/store.js";
+import { objectStoreOf } from "./object-store.js";
 import type { ProcessContext } from "./process-context.js";
 
 export function backupDependenciesOf(
@@ -12,12 +13,14 @@ export function backupDependenciesOf(
   {
     store,
     ...cluster
-  }: Pick<BackupDependencies, "group" | "clusterId" | "changeRows"> & { readonly store: Store },
+  }: Pick<BackupDependencies, "group" | "clusterId" | "changeRows" | "membersWithout"> & {
+    readonly store: Store;
+  },
 ): BackupDependencies {
   return {
     ...cluster,
-    objects: undefined,
-    backupBucket: "covey-backups",
+    objects: objectStoreOf(config),
+    backupBucket: config.backupBucket,
     compression: { gzip: promisify(gzip), gunzip: promisify(gunzip) },
     scratch: new ScratchFolder(directory.path),
     disk: {
@@ -28,6 +31,5 @@ export function backupDependenciesOf(
       },
     },
     secrets: secretLoader?.secrets,
-    membersWithout: () => Promise.resolve([]),
   };
 }

@@ -5,7 +5,7 @@ import { keptHints } from "../../replication/kept-hints.js";
 import type { Transport } from "../../replication/transport.js";
 import { exposedHost } from "../config/exposure.js";
 import type { Metrics } from "../metrics/metrics.js";
-import { ClusterMonitor, type ClusterMonitorOptions } from "../monitor/cluster-monitor.js";
+import { ClusterMonitor, STORE_CHECK_MS, type ClusterMonitorOptions } from "../monitor/cluster-monitor.js";
 import { VERSION } from "../version.js";
 import type { ClusterServices } from "./cluster-services.js";
 import type { Drain } from "./drain.js";
@@ -129,6 +129,10 @@ class OwnReport implements Own {
       );
       return { partition: replica.partition, round: replica.consensus.promised.round, hints };
     });
+  }
+
+  storeProblem(storeId: string | undefined): Promise<string> {
+    return this.#options.services.backup.stores.problemWith(storeId, AbortSignal.timeout(STORE_CHECK_MS));
   }
 
   setDraining(draining: boolean): boolean {

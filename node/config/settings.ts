@@ -7,6 +7,7 @@ import { ACCOUNT_ID_PATTERN, DEFAULT_ARN_SCOPE, REGION_PATTERN, type ArnScope } 
 import { INDEX_MODES } from "../../database/tables/indexes-tag.js";
 import { HOST_PATTERN } from "../known-hosts.js";
 import { isOrigin } from "../page-guard.js";
+import { backupSettings } from "./backup-settings.js";
 import { DEFAULT_LISTENERS, exposedHost, type ListenerHost } from "./exposure.js";
 import { securitySettings } from "./security-settings.js";
 import {
@@ -16,7 +17,6 @@ import {
   host,
   optionalCount,
   optionalHost,
-  percent,
   port,
   setting,
   size,
@@ -207,10 +207,6 @@ const storage = {
     summary: "Rate limit for reading this node's disk to compare replicas",
     cost: "A higher value takes more disk and CPU time from clients; with a lower value a comparison may not finish before the next is due.",
   }),
-  backupBacklogPercent: percent(10, 50, {
-    summary: "Share of the disk that changes may take while they cannot be written to the object store",
-    cost: "Beyond it, they are deleted, and point-in-time recovery has a gap. A higher value outlasts a longer outage but needs more free space.",
-  }),
 };
 
 const replication = {
@@ -331,6 +327,7 @@ export const settings = z.strictObject({
   ...network,
   ...securitySettings,
   ...storage,
+  ...backupSettings,
   ...replication,
   ...requests,
   ...connections,
@@ -359,6 +356,7 @@ export const settingGroups: Readonly<Record<string, readonly SettingName[]>> = {
   Network: othersOf(network),
   Security: othersOf(securitySettings),
   Storage: othersOf(storage),
+  Backups: othersOf(backupSettings),
   Replication: othersOf(replication),
   "Requests and memory": othersOf(requests),
   Connections: othersOf(connections),

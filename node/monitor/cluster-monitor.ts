@@ -30,6 +30,8 @@ const PAST_TIMEOUT_MS = 10_000;
 /** For how long a node keeps trying to get a history. */
 const PAST_ATTEMPTS_MS = 60_000;
 const DRAIN_TIMEOUT_MS = 8_000;
+/** A node gives the object store this long to respond to a check. */
+export const STORE_CHECK_MS = 5_000;
 
 export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "answers"> {
   readonly inspector: Inspector;
@@ -44,6 +46,8 @@ export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "answers"> 
     reading(): Omit<Reading, "accesses" | "historyMs">;
     usage(): Answer<"usage">;
     leading(): Answer<"leading">;
+    /** Resolves within `STORE_CHECK_MS`. */
+    storeProblem(storeId: string | undefined): Promise<string>;
     /** Does not wait for the handover. */
     setDraining(draining: boolean): boolean;
   };
@@ -84,6 +88,7 @@ export class ClusterMonitor {
         reading: () => ({ ...own.reading(), accesses: this.#ownAccesses(), historyMs: this.#historyMs }),
         usage: () => own.usage(),
         leading: () => own.leading(),
+        storeProblem: (storeId) => own.storeProblem(storeId),
         drain: () => own.setDraining(true),
         undrain: () => own.setDraining(false),
         hot: () => hotAnswerOf(inspector.traffic.report()),
@@ -281,6 +286,16 @@ export class ClusterMonitor {
     throw new CoveyError(
       "InternalServerError",
       `${member.name} did not answer, but may have got the request`,
+    );
+  }
+
+  /** Resolves to the members that do not see the object store with this id (B18). Leaves out those that are down. */
+  async membersWithoutStore(storeId: string): Promise<{ name: string; problem: string }[]> {
+    const timeoutMs = STORE_CHECK_MS + ANSWER_TIMEOUT_MS;
+    const problems = await this.#poll.ask("storeProblem", this.#memberIds(), timeoutMs, storeId);
+    const { members } = this.#options.topology();
+    return members.flatMap(({ nodeId, name }) =>
+      problems.get(nodeId) ? { name, problem: problems.get(nodeId)! } : [],
     );
   }
 

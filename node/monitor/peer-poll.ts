@@ -13,7 +13,12 @@ export const MONITOR_TOPIC = "monitor";
 export const ANSWER_TIMEOUT_MS = 1_000;
 
 const messageSchema = z.discriminatedUnion("kind", [
-  z.object({ kind: z.literal("ask"), id: z.number(), question: z.enum(Object.keys(ANSWERS) as Question[]) }),
+  z.object({
+    kind: z.literal("ask"),
+    id: z.number(),
+    question: z.enum(Object.keys(ANSWERS) as Question[]),
+    about: z.string().optional(),
+  }),
   z.object({ kind: z.literal("answer"), id: z.number(), answer: z.unknown() }),
 ]);
 
@@ -21,8 +26,11 @@ export interface PeerPollOptions {
   readonly self: NodeId;
   readonly clock: Clock;
   readonly transport: Pick<Transport, "send" | "isLinked">;
-  /** This node's own answers. They must not wait, so that a node with a stalled disk can still say so. */
-  readonly answers: { readonly [Name in Question]: () => Answer<Name> };
+  /**
+   * This node's own answers. They never reject. Only those about the object store may wait, so that a node with a stalled
+   * disk can still say so.
+   */
+  readonly answers: { readonly [Name in Question]: (about?: string) => Answer<Name> | Promise<Answer<Name>> };
 }
 
 export class PeerPoll {
@@ -37,14 +45,28 @@ export class PeerPoll {
   }
 
   /** Resolves to the answers that arrive in time, by node. `nodes` may include this node. Never rejects. */
-  ask<Name extends Question>(
+  async ask<Name extends Question>(
     question: Name,
     nodes: readonly NodeId[],
     timeoutMs = ANSWER_TIMEOUT_MS,
+    about?: string,
+  ): Promise<ReadonlyMap<NodeId, Answer<Name>>> {
+    const { self, answers } = this.#options;
+    const [own, others] = await Promise.all([
+      nodes.includes(self) ? answers[question](about) : undefined,
+      this.#askOthers(question, nodes, timeoutMs, about),
+    ]);
+    return own === undefined ? others : new Map([[self, own as Answer<Name>], ...others]);
+  }
+
+  #askOthers<Name extends Question>(
+    question: Name,
+    nodes: readonly NodeId[],
+    timeoutMs: number,
+    about: string | undefined,
   ): Promise<ReadonlyMap<NodeId, Answer<Name>>> {
     const { self, clock, transport } = this.#options;
     const answers = new Map<NodeId, Answer<Name>>();
-    if (nodes.includes(self)) answers.set(self, this.#options.answers[question]());
     const awaited = new Set(nodes.filter((nodeId) => nodeId !== self && transport.isLinked(nodeId)));
     if (awaited.size === 0) return Promise.resolve(answers);
     const id = ++this.#lastId;
@@ -65,7 +87,7 @@ export class PeerPoll {
           throw new FormatError(error.issues[0]!.path.join("."), `invalid ${question}`);
       };
       this.#open.set(id, { onAnswer, end });
-      for (const nodeId of awaited) this.#send(nodeId, { kind: "ask", id, question });
+      for (const nodeId of awaited) this.#send(nodeId, { kind: "ask", id, question, about });
     });
   }
 
@@ -73,8 +95,11 @@ export class PeerPoll {
   receive(from: NodeId, bytes: Uint8Array): void {
     const message = parseDocument(messageSchema, bytes, PAYLOAD_BYTES_MAX);
     const { id } = message;
-    if (message.kind === "answer") this.#open.get(id)?.onAnswer(from, message.answer);
-    else this.#send(from, { kind: "answer", id, answer: this.#options.answers[message.question]() });
+    if (message.kind === "answer") return this.#open.get(id)?.onAnswer(from, message.answer);
+    const respond = (answer: unknown): void => this.#send(from, { kind: "answer", id, answer });
+    const answer = this.#options.answers[message.question](message.about);
+    if (answer instanceof Promise) void answer.then(respond);
+    else respond(answer);
   }
 
   /** Ends the open questions with the answers that they have. */

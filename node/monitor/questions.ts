@@ -46,6 +46,8 @@ export const ANSWERS = {
       traffic.extend({ tableId: count, indexId: count, partition: count, values: z.array(z.string()) }),
     ),
   }),
+  /** Why the node does not see the object store whose id the question names, or "" if it does (B18). */
+  storeProblem: z.string(),
   /** These two change the node. They answer whether it is draining now. */
   drain: z.boolean(),
   undrain: z.boolean(),

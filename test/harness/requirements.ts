@@ -45,6 +45,7 @@ const CHECKS = {
   prometheus: () => programs("prometheus", "promtool"),
   ps: () => programs("ps"),
   script: () => linux() ?? programs("script"),
+  seaweedfs: () => (programs("weed") === undefined ? undefined : "seaweedfs from conda-forge"),
   strace: () => linux() ?? programs("strace"),
   "systemd machines": () =>
     root() ??

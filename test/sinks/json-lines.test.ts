@@ -3,14 +3,12 @@ import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { Bucket } from "../../sinks/bucket.js";
-import { Folder } from "../../sinks/folder.js";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { storeOf } from "../../cli/sink-store.js";
 import { JsonLines } from "../../sinks/json-lines.js";
 import { needs } from "../harness/requirements.js";
 import { Receiver, type Received } from "../support/receiver.js";
 import { NEVER, recordOf, STREAM_ARN } from "./records.js";
-import { makeDirectories } from "../../storage/directory/make-directories.js";
 
 const source = { streamArn: STREAM_ARN, keyNames: ["pk"] };
 const RECORDS = [recordOf("a", 1), recordOf("b", 2)];
@@ -29,7 +27,7 @@ describe("JSON lines in a folder", () => {
   afterEach(() => rm(path, { recursive: true, force: true }));
 
   it("are one file for a delivery, however often it comes", async () => {
-    const sink = new JsonLines({ ...source, store: await Folder.open(path, makeDirectories) });
+    const sink = new JsonLines({ ...source, store: await storeOf(path, undefined, {}) });
     for (let times = 0; times < 2; times++) expect(await sink.deliver(RECORDS, NEVER)).toEqual([]);
     await sink.deliver([recordOf("c", 3)], NEVER);
     const folder = join(path, "2026", "11", "22", "17");
@@ -41,7 +39,7 @@ describe("JSON lines in a folder", () => {
 });
 
 it("a folder that cannot be created is reported immediately", needs("linux"), async () => {
-  await expect(Folder.open("/proc/x/y", makeDirectories)).rejects.toThrow(
+  await expect(storeOf("/proc/x/y", undefined, {})).rejects.toThrow(
     "cannot create the folder /proc/x/y (ENOENT)",
   );
 });
@@ -52,20 +50,17 @@ describe("JSON lines in a bucket", () => {
     receiver = await new Receiver().start();
   });
   afterEach(() => receiver.stop());
-  const sink = () => {
-    const store = new Bucket({
-      bucket: "changes",
-      prefix: "my things/",
-      region: "eu-west-1",
-      endpoint: receiver.url,
-      accessKeyId: "key",
-      secretAccessKey: "secret",
-    });
+  afterEach(() => vi.unstubAllEnvs());
+  const sink = async () => {
+    vi.stubEnv("AWS_PROFILE", undefined);
+    vi.stubEnv("AWS_ACCESS_KEY_ID", "key");
+    vi.stubEnv("AWS_SECRET_ACCESS_KEY", "secret");
+    const store = await storeOf("s3://changes/my things/", receiver.url, { AWS_REGION: "eu-west-1" });
     return new JsonLines({ ...source, store });
   };
 
   it("are put there with a signature that the store accepts", async () => {
-    await sink().deliver(RECORDS, NEVER);
+    await (await sink()).deliver(RECORDS, NEVER);
     const [request] = receiver.requests as [Received];
     expect(request.method).toBe("PUT");
     expect(request.path).toMatch(/^\/changes\/my%20things\/2026\/11\/22\/17\/.*\.jsonl\.gz$/);
@@ -75,7 +70,7 @@ describe("JSON lines in a bucket", () => {
 
   it("are tried again when the store refuses them", async () => {
     receiver.respond = () => ({ status: 403, body: "AccessDenied" });
-    await expect(sink().deliver(RECORDS, NEVER)).rejects.toThrow("returned status 403: AccessDenied");
+    await expect((await sink()).deliver(RECORDS, NEVER)).rejects.toThrow("returned status 403: AccessDenied");
   });
 });
 

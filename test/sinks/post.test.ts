@@ -7,8 +7,8 @@ import { expect, it, onTestFinished } from "vitest";
 import { ClusterSecret } from "../../access/secret/cluster-secret.js";
 import { authorityOf } from "../../access/tls/authority.js";
 import { leafCertificate } from "../../access/tls/certificate.js";
-import { Bucket } from "../../sinks/bucket.js";
 import { checkedUrl, post } from "../../sinks/post.js";
+import { S3Store } from "../../storage/objects/s3-store.js";
 import { NEVER } from "./records.js";
 
 it("keeps the secrets in a URL or header out of errors", async () => {
@@ -33,7 +33,9 @@ it("keeps the secrets in a URL or header out of errors", async () => {
 
 function senders(origin: string, token: string): (() => Promise<unknown>)[] {
   const credentials = { accessKeyId: "id", secretAccessKey: "key", sessionToken: token };
-  const bucket = new Bucket({ ...credentials, bucket: "b", prefix: "", region: "r", endpoint: origin });
+  const bucket = new S3Store({ endpoint: origin, region: "r", credentials: async () => credentials }).bucket(
+    "b",
+  );
   const url = `${origin}/hooks/secret1?key=a%2Fsecret2`;
   return [
     () => post(url, { body: "", headers: {}, authorization: `Bearer ${token}`, signal: NEVER }),

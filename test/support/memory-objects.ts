@@ -4,7 +4,6 @@ import {
   checkBucketName,
   checkObjectName,
   checkPrefix,
-  compareNames,
   ObjectStoreError,
   type Bucket,
   type ObjectStore,
@@ -72,4 +71,9 @@ export class MemoryObjectStore implements ObjectStore {
       },
     };
   }
+}
+
+/** Compares names as S3 sorts them, by their UTF-8 bytes. */
+function compareNames(a: string, b: string): number {
+  return Buffer.compare(Buffer.from(a), Buffer.from(b));
 }

@@ -76,10 +76,14 @@ export class BackupStores implements WrappedKeys {
     }
   }
 
-  /** Resolves to the reason why this node does not see the store with this id, or to "" if it does. */
-  async problemWith(storeId: string, signal: AbortSignal): Promise<string> {
+  /**
+   * Resolves to the reason why this node does not see the store with this id, or to "" if it does. The id defaults to the
+   * recorded one. Before the first use there is none, and so no problem.
+   */
+  async problemWith(storeId: string | undefined, signal: AbortSignal): Promise<string> {
+    const id = storeId ?? this.#record()?.id;
     try {
-      await this.#confirm(storeId, signal);
+      if (id !== undefined) await this.#confirm(id, signal);
       return "";
     } catch (error) {
       if (error instanceof CoveyError) return error.message;
@@ -91,8 +95,13 @@ export class BackupStores implements WrappedKeys {
   async others(signal: AbortSignal): Promise<string[]> {
     const bucket = this.#bucket();
     const ids: string[] = [];
+    let name = await firstAfter(bucket, "", signal).catch((error: unknown) => {
+      // A folder store has no backup bucket until the first backup.
+      const isUnused = error instanceof ObjectStoreError && error.reason === "no-bucket" && !this.#record();
+      if (!isUnused) throw error;
+    });
     // Reads one name of each folder, and skips the rest of it.
-    for (let name = await firstAfter(bucket, "", signal); name !== undefined;) {
+    while (name !== undefined) {
       const [id, inside] = name.split("/") as [string, string?];
       const isOther = inside !== undefined && id !== this.#options.clusterId && /^[\w-]+$/.test(id);
       if (isOther && (await this.#keyNames(id, signal)).length > 0) ids.push(id);

@@ -59,6 +59,7 @@ async function start() {
       isStarting: () => false,
       clockOffsets: () => new Map(),
       own: {
+        storeProblem: async () => "",
         setDraining: (draining) => draining,
         reading: () => ({
           ...{ run, uptimeMs: uptimeMs(), cpuMs: uptimeMs() / 2, mainThreadMs: 0 },

@@ -1,0 +1,81 @@
+/** Sends requests to other systems, and keeps their secrets out of errors. */
+import { once } from "node:events";
+import { request as httpRequest, type IncomingHttpHeaders, type IncomingMessage } from "node:http";
+import { request as httpsRequest } from "node:https";
+import { unescape } from "node:querystring";
+import { buffer } from "node:stream/consumers";
+import { TLS_SETTINGS } from "./tls-settings.js";
+
+const REASON_LENGTH_MAX = 500;
+const CHARACTER_BYTES_MAX = 4;
+/**
+ * Splits secrets into words, which are redacted individually. A receiver that echoes a secret may escape the characters
+ * between words in many different ways.
+ */
+const WORDS = /[\w-]{4,}/g;
+
+export interface Reply {
+  readonly status: number;
+  readonly headers: IncomingHttpHeaders;
+  /** The full body. It may contain the request's secrets, so use `excerpt` in messages. */
+  readonly body: Buffer;
+  /** The start of the body, with the request's secrets redacted. */
+  readonly excerpt: string;
+}
+
+/**
+ * Returns the URL's origin, for use in messages and logs. The path and query are omitted because they may contain a
+ * token.
+ */
+export function originOf(url: string, base?: string): string {
+  return URL.canParse(url, base) ? new URL(url, base).origin : "an invalid URL";
+}
+
+/**
+ * Sends a request and resolves to the full response, without following redirects. Rejects with a one-line reason if
+ * there is no response. Avoids `fetch`, which has no cipher suite option and includes headers in its errors.
+ */
+export async function send(
+  url: string,
+  request: {
+    readonly method: string;
+    readonly body: string | Uint8Array;
+    readonly headers: Readonly<Record<string, string>>;
+    /** Strings to redact from the response excerpt. */
+    readonly secrets: readonly (string | undefined)[];
+    readonly signal: AbortSignal;
+    readonly timeoutMs: number;
+  },
+): Promise<Reply> {
+  const { method, body, secrets, timeoutMs } = request;
+  const timeout = AbortSignal.timeout(timeoutMs);
+  const signal = AbortSignal.any([request.signal, timeout]);
+  const headers = { "user-agent": "covey", ...request.headers };
+  try {
+    const open = new URL(url).protocol === "https:" ? httpsRequest : httpRequest;
+    const outgoing = open(url, { ...TLS_SETTINGS, method, headers, signal });
+    // Ignore error events here. Errors before the headers reject `once`, and later ones fail the body read.
+    outgoing.on("error", () => undefined);
+    const [response] = (await once(outgoing.end(body), "response", { signal })) as [IncomingMessage];
+    const received = await buffer(response);
+    const excerpt = excerptOf(received, secrets);
+    return { status: response.statusCode!, headers: response.headers, body: received, excerpt };
+  } catch (error) {
+    const { message, code } = error as NodeJS.ErrnoException;
+    // Fall back to the error code, because the message is empty if several addresses were tried.
+    const reason = timeout.aborted ? `timed out after ${timeoutMs / 1_000} s` : message.trim() || code;
+    throw new Error(`${originOf(url)} did not respond: ${reason}`, { cause: error });
+  }
+}
+
+function excerptOf(body: Buffer, secrets: readonly (string | undefined)[]): string {
+  const all = secrets.join(" ");
+  const words: string[] = `${all} ${unescape(all)}`.match(WORDS) ?? [];
+  // Truncate only after redacting, so that a secret that straddles the length limit is still redacted.
+  const length = REASON_LENGTH_MAX + all.length;
+  let excerpt = body.toString("utf8", 0, length * CHARACTER_BYTES_MAX).slice(0, length);
+  const isCut = excerpt.length > REASON_LENGTH_MAX;
+  for (const word of words.sort((a, b) => b.length - a.length))
+    excerpt = excerpt.replaceAll(word, "*".repeat(word.length));
+  return isCut ? `${excerpt.slice(0, REASON_LENGTH_MAX)}…` : excerpt;
+}

@@ -1,0 +1,253 @@
+/** An object store in a folder, whose subfolders are the buckets. Each object is a file. */
+import { randomBytes } from "node:crypto";
+import { mkdir, open, opendir, readFile, rename, rm, rmdir, stat, unlink } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import {
+  checkBucketName,
+  checkObjectName,
+  checkPrefix,
+  ObjectStoreError,
+  type Bucket,
+  type ListedObject,
+  type ObjectStore,
+} from "../../core/object-store.js";
+import { syncDirectory, systemFileSync, type FileSync } from "../directory/file-sync.js";
+import { FileQueue } from "./file-queue.js";
+
+const CHUNK_BYTES = 256 * 1024;
+/** A file that is still being written, or that a crash left behind. It is not an object. */
+const PARTIAL = /^\.[0-9a-f]{16}\.part$/;
+/** A delete removes folders that become empty, which can make a put on another node start again. */
+const PUT_ATTEMPTS_MAX = 5;
+const ABSENT: ReadonlySet<unknown> = new Set(["ENOENT", "ENOTDIR", "EISDIR"]);
+/** Errors that a retry will not cure. */
+const DENIED: ReadonlySet<unknown> = new Set([
+  "EACCES",
+  "EPERM",
+  "EROFS",
+  "ENOTDIR",
+  "EISDIR",
+  "ENAMETOOLONG",
+]);
+
+export interface FolderOptions {
+  readonly sync?: Pick<FileSync, "fsync">;
+  /** A list reads a large folder once for each this many entries, which bounds its memory. Default 20,000. */
+  readonly pageLength?: number;
+}
+
+export class FolderStore implements ObjectStore {
+  readonly #path: string;
+  readonly #options: FolderOptions;
+  readonly #queue = new FileQueue();
+
+  /** Never creates the folder itself, because it may be on a volume that is not mounted (B18). */
+  constructor(path: string, options: FolderOptions = {}) {
+    this.#path = resolve(path);
+    this.#options = options;
+  }
+
+  bucket(name: string): Bucket {
+    checkBucketName(name);
+    return new FolderBucket(join(this.#path, name), this.#options, this.#queue);
+  }
+}
+
+export class FolderBucket implements Bucket {
+  readonly #path: string;
+  readonly #sync: Pick<FileSync, "fsync">;
+  readonly #pageLength: number;
+  readonly #queue: FileQueue;
+
+  constructor(path: string, options: FolderOptions = {}, queue = new FileQueue()) {
+    this.#path = resolve(path);
+    this.#sync = options.sync ?? systemFileSync;
+    this.#pageLength = options.pageLength ?? 20_000;
+    this.#queue = queue;
+  }
+
+  async prepare(signal: AbortSignal): Promise<void> {
+    await this.#run(signal, async () => {
+      if ((await orAbsent(stat(dirname(this.#path)))) === undefined)
+        throw new ObjectStoreError("no-bucket", `the folder ${dirname(this.#path)} does not exist`);
+      await this.#makeFolder(this.#path);
+    });
+  }
+
+  async put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
+    checkObjectName(name);
+    await this.#run(signal, async () => {
+      for (let attempt = 1; ; attempt++) {
+        try {
+          return await this.#write(name, bytes);
+        } catch (error) {
+          if (codeOf(error) !== "ENOENT" || attempt === PUT_ATTEMPTS_MAX) throw error;
+          await this.#requireBucket();
+        }
+      }
+    });
+  }
+
+  async get(name: string, signal: AbortSignal): Promise<Uint8Array | undefined> {
+    checkObjectName(name);
+    return await this.#find(signal, () => readFile(join(this.#path, name)));
+  }
+
+  async *stream(name: string, signal: AbortSignal): AsyncIterable<Uint8Array> {
+    checkObjectName(name);
+    const path = join(this.#path, name);
+    const file = await this.#find(signal, async () => ((await stat(path)).isFile() ? open(path) : undefined));
+    if (file === undefined) throw new ObjectStoreError("no-object", `the file ${path} does not exist`);
+    try {
+      for (;;) {
+        const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
+        const { bytesRead } = await this.#run(signal, () => file.read(chunk, 0, CHUNK_BYTES, null));
+        if (bytesRead === 0) return;
+        yield chunk.subarray(0, bytesRead);
+      }
+    } finally {
+      // Nothing was written, so a failure to close loses nothing.
+      this.#queue.later(() => file.close().catch(() => undefined));
+    }
+  }
+
+  async *list(
+    prefix: string,
+    { after = "" }: { readonly after?: string | undefined },
+    signal: AbortSignal,
+  ): AsyncIterable<ListedObject> {
+    checkPrefix(prefix);
+    yield* this.#walk(prefix.slice(0, prefix.lastIndexOf("/") + 1), sortKey(prefix), sortKey(after), signal);
+  }
+
+  async delete(name: string, signal: AbortSignal): Promise<void> {
+    checkObjectName(name);
+    const path = join(this.#path, name);
+    await this.#find(signal, async () => {
+      await unlink(path);
+      await syncDirectory(dirname(path), this.#sync);
+      try {
+        for (let folder = dirname(path); folder !== this.#path; folder = dirname(folder)) await rmdir(folder);
+      } catch {
+        // The first folder that is not empty stays, and so do its parents.
+      }
+      return true;
+    });
+  }
+
+  /** Each writer has its own temporary file, so two writers of one name leave one of their objects whole. */
+  async #write(name: string, bytes: Uint8Array): Promise<void> {
+    let folder = this.#path;
+    for (const part of name.split("/").slice(0, -1)) await this.#makeFolder((folder = join(folder, part)));
+    const partial = join(folder, `.${randomBytes(8).toString("hex")}.part`);
+    const file = await open(partial, "wx", 0o600);
+    try {
+      try {
+        await file.writeFile(bytes);
+        await this.#sync.fsync(file.fd);
+      } finally {
+        await file.close();
+      }
+      await rename(partial, join(this.#path, name));
+    } catch (error) {
+      await rm(partial, { force: true });
+      throw error;
+    }
+    await syncDirectory(folder, this.#sync);
+  }
+
+  /** Syncs the parent even if the folder exists, because the writer that created it may not have got that far. */
+  async #makeFolder(path: string): Promise<void> {
+    await mkdir(path, { mode: 0o700 }).catch((error: unknown) => {
+      if (codeOf(error) !== "EEXIST") throw error;
+    });
+    await syncDirectory(dirname(path), this.#sync);
+  }
+
+  /** `folder` is "" or ends with a slash. `prefix` and `after` are sort keys. */
+  async *#walk(
+    folder: string,
+    prefix: string,
+    after: string,
+    signal: AbortSignal,
+  ): AsyncIterable<ListedObject> {
+    for (let last = ""; ;) {
+      const isWanted = (key: string): boolean =>
+        key > last && key.startsWith(prefix) && (key > after || (key.endsWith("/") && after.startsWith(key)));
+      const page = (await this.#find(signal, () => this.#readPage(folder, isWanted))) ?? [];
+      for (const key of page) {
+        const name = Buffer.from(key, "latin1").toString();
+        if (name.endsWith("/")) {
+          yield* this.#walk(name, prefix, after, signal);
+        } else {
+          const found = await this.#find(signal, () => stat(join(this.#path, name)));
+          if (found?.isFile() === true) yield { name, bytes: found.size };
+        }
+      }
+      if (page.length < this.#pageLength) return;
+      last = page.at(-1)!;
+    }
+  }
+
+  /** Returns the lowest wanted sort keys of a folder's entries. The key of a subfolder ends with a slash. */
+  async #readPage(folder: string, isWanted: (key: string) => boolean): Promise<string[]> {
+    let keys: string[] = [];
+    let limit: string | undefined;
+    for await (const entry of await opendir(join(this.#path, folder), { bufferSize: 1024 })) {
+      const key = sortKey(folder + entry.name + (entry.isDirectory() ? "/" : ""));
+      if (!isWanted(key) || (limit !== undefined && key > limit) || PARTIAL.test(entry.name)) continue;
+      if (keys.push(key) === 2 * this.#pageLength) {
+        keys = keys.sort().slice(0, this.#pageLength);
+        limit = keys.at(-1);
+      }
+    }
+    return keys.sort().slice(0, this.#pageLength);
+  }
+
+  /** Like `#run`, but resolves to undefined if the file is missing from a bucket that exists. */
+  #find<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T | undefined> {
+    return this.#run(signal, async () => {
+      const found = await orAbsent(work());
+      if (found === undefined) await this.#requireBucket();
+      return found;
+    });
+  }
+
+  async #requireBucket(): Promise<void> {
+    if ((await orAbsent(stat(this.#path)))?.isDirectory() !== true)
+      throw new ObjectStoreError(
+        "no-bucket",
+        `the bucket does not exist: create the folder ${this.#path}, or mount its volume`,
+      );
+  }
+
+  async #run<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T> {
+    try {
+      return await this.#queue.run(`the folder ${this.#path}`, signal, work);
+    } catch (cause) {
+      if (cause instanceof ObjectStoreError || codeOf(cause) === undefined) throw cause;
+      const reason = DENIED.has(codeOf(cause)) ? "denied" : "unreachable";
+      throw new ObjectStoreError(reason, `cannot use the folder ${this.#path}: ${(cause as Error).message}`, {
+        cause,
+      });
+    }
+  }
+}
+
+/** Has one character for each UTF-8 byte of the name, so that keys compare as S3 sorts names. */
+function sortKey(name: string): string {
+  return Buffer.from(name).toString("latin1");
+}
+
+async function orAbsent<T>(access: Promise<T>): Promise<T | undefined> {
+  try {
+    return await access;
+  } catch (error) {
+    if (ABSENT.has(codeOf(error))) return undefined;
+    throw error;
+  }
+}
+
+function codeOf(error: unknown): string | undefined {
+  return (error as NodeJS.ErrnoException).code;
+}

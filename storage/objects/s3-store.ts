@@ -1,0 +1,218 @@
+/** An object store in any S3-compatible service. Buckets are addressed by path, which all of them support. */
+import { createHash } from "node:crypto";
+import { setImmediate, setTimeout } from "node:timers/promises";
+import { AwsV4Signer } from "aws4fetch";
+import { originOf, send, type Reply } from "../../core/connections/http-request.js";
+import {
+  checkBucketName,
+  checkObjectName,
+  checkPrefix,
+  ObjectStoreError,
+  type Bucket,
+  type ListedObject,
+  type ObjectStore,
+} from "../../core/object-store.js";
+import { TIMEOUT_MS, withTimeLimit } from "./time-limit.js";
+
+/** The waits before each repeat of a request that failed quickly. S3 expects its clients to retry. */
+const RETRY_DELAYS_MS = [50, 400];
+/** A stream reads one range at a time, so a slow reader keeps no connection waiting. */
+const RANGE_BYTES = 4 * 1024 * 1024;
+const CHUNK_BYTES = 256 * 1024;
+const ENTITIES: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
+
+export interface S3Credentials {
+  readonly accessKeyId: string;
+  readonly secretAccessKey: string;
+  readonly sessionToken?: string | undefined;
+}
+
+export interface S3Options {
+  /** Such as https://s3.eu-west-1.amazonaws.com or http://localhost:9000. */
+  readonly endpoint: string;
+  readonly region: string;
+  /** Called for every request. Defaults to the AWS SDK's chain, which caches credentials and renews them. */
+  readonly credentials?: () => Promise<S3Credentials>;
+  /** Names per request of a list. Default 1,000. */
+  readonly pageLength?: number;
+}
+
+interface S3Request {
+  readonly method: "GET" | "PUT" | "DELETE";
+  readonly name?: string;
+  readonly query?: Readonly<Record<string, string>>;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: Uint8Array;
+}
+
+export class S3Store implements ObjectStore {
+  readonly #options: S3Options;
+  readonly #origin: string;
+  #chain: Promise<() => Promise<S3Credentials>> | undefined;
+
+  constructor(options: S3Options) {
+    this.#options = options;
+    this.#origin = originOf(options.endpoint);
+  }
+
+  bucket(bucket: string): Bucket {
+    checkBucketName(bucket);
+    return {
+      prepare: () => Promise.resolve(),
+      put: async (name, body, signal) => {
+        const type = name.endsWith(".gz") ? "application/gzip" : "application/octet-stream";
+        const headers = { "content-type": type, "content-md5": await md5Of(body) };
+        this.#check(bucket, await this.#request(bucket, { method: "PUT", name, headers, body }, signal));
+      },
+      get: async (name, signal) => {
+        const reply = await this.#request(bucket, { method: "GET", name }, signal);
+        return isMissing(reply) ? undefined : this.#check(bucket, reply).body;
+      },
+      delete: async (name, signal) => {
+        const reply = await this.#request(bucket, { method: "DELETE", name }, signal);
+        if (!isMissing(reply)) this.#check(bucket, reply);
+      },
+      stream: (name, signal) => this.#stream(bucket, name, signal),
+      list: (prefix, { after = "" }, signal) => this.#list(bucket, prefix, after, signal),
+    };
+  }
+
+  /** Rejects with ObjectStoreError if there are none. */
+  async credentials(signal: AbortSignal): Promise<S3Credentials> {
+    const find = async (): Promise<S3Credentials> => {
+      const provider = this.#options.credentials ?? (await (this.#chain ??= this.#loadChain()));
+      const credentials = await provider();
+      // Refuse these here, because the signer's own error message would quote them.
+      if (/[^ -~]/.test(credentials.accessKeyId + (credentials.sessionToken?.trim() ?? "")))
+        throw new Error("the access key id or the session token contains an invalid character");
+      return credentials;
+    };
+    const found = find().catch((cause: Error) => {
+      throw new ObjectStoreError("denied", `no AWS credentials for ${this.#origin}: ${cause.message}`, {
+        cause,
+      });
+    });
+    return await withTimeLimit(found, "the source of AWS credentials", signal);
+  }
+
+  async #loadChain(): Promise<() => Promise<S3Credentials>> {
+    const { defaultProvider } = await import("@aws-sdk/credential-provider-node");
+    // All requests wait for one call to STS, so that call must not hang.
+    const requestHandler = { requestTimeout: TIMEOUT_MS, throwOnRequestTimeout: true };
+    return defaultProvider({ clientConfig: { requestHandler } });
+  }
+
+  async *#stream(bucket: string, name: string, signal: AbortSignal): AsyncIterable<Uint8Array> {
+    let version: string | undefined;
+    for (let at = 0; ;) {
+      const headers = { range: `bytes=${at}-${at + RANGE_BYTES - 1}` };
+      const reply = await this.#request(bucket, { method: "GET", name, headers }, signal);
+      if (isMissing(reply))
+        throw new ObjectStoreError("no-object", `the bucket ${bucket} has no object ${name}`);
+      // An empty object has no range at all.
+      if (reply.status === 416 && at === 0) return;
+      const { body, headers: received } = this.#check(bucket, reply);
+      if (at > 0 && received.etag !== version)
+        throw new ObjectStoreError("unreachable", `the object ${name} was replaced while it was being read`);
+      version = received.etag;
+      for (let i = 0; i < body.length; i += CHUNK_BYTES) yield body.subarray(i, i + CHUNK_BYTES);
+      at += body.length;
+      if (at >= Number(received["content-range"]?.split("/")[1] ?? 0)) return;
+    }
+  }
+
+  async *#list(
+    bucket: string,
+    prefix: string,
+    after: string,
+    signal: AbortSignal,
+  ): AsyncIterable<ListedObject> {
+    checkPrefix(prefix);
+    const pageLength = String(this.#options.pageLength ?? 1_000);
+    let position: Record<string, string> = after === "" ? {} : { "start-after": after };
+    for (;;) {
+      const query = { "list-type": "2", "max-keys": pageLength, prefix, ...position };
+      const xml = this.#check(
+        bucket,
+        await this.#request(bucket, { method: "GET", query }, signal),
+      ).body.toString();
+      const token = textOf(xml, "NextContinuationToken");
+      const isLast = textOf(xml, "IsTruncated") === "false";
+      if (!isLast && !token)
+        throw new ObjectStoreError("unreachable", `${this.#origin} did not respond with an S3 object list`);
+      for (const [entry] of xml.matchAll(/<Contents>.*?<\/Contents>/gs)) {
+        const name = textOf(entry, "Key")!;
+        // Web consoles create such objects to stand for folders.
+        if (!name.endsWith("/")) yield { name, bytes: Number(textOf(entry, "Size")) };
+      }
+      if (isLast) return;
+      position = { "continuation-token": token! };
+    }
+  }
+
+  /** Resolves to the last response, whatever its status. Every request that this class sends is safe to repeat. */
+  async #request(bucket: string, request: S3Request, signal: AbortSignal): Promise<Reply> {
+    const { method, name, query = {}, headers = {}, body = "" } = request;
+    if (name !== undefined) checkObjectName(name);
+    const path = name === undefined ? "" : `/${name.split("/").map(encodeURIComponent).join("/")}`;
+    const search = Object.entries(query).map(([key, value]) => `${key}=${encodeURIComponent(value)}`);
+    const url = `${this.#options.endpoint.replace(/\/$/, "")}/${bucket}${path}${search.length > 0 ? "?" : ""}${search.join("&")}`;
+    const deadlineMs = performance.now() + TIMEOUT_MS;
+    for (let attempt = 0; ; attempt++) {
+      const { accessKeyId, secretAccessKey, sessionToken = "" } = await this.credentials(signal);
+      const keys = { accessKeyId, secretAccessKey, sessionToken, region: this.#options.region };
+      const signed = await new AwsV4Signer({ ...keys, service: "s3", method, url, headers }).sign();
+      const mayRetry = (): boolean =>
+        attempt < RETRY_DELAYS_MS.length && !signal.aborted && performance.now() < deadlineMs;
+      try {
+        const sent = { method, body, headers: Object.fromEntries(signed.headers), secrets: [sessionToken] };
+        const reply = await send(url, { ...sent, signal, timeoutMs: TIMEOUT_MS });
+        if ((reply.status < 500 && reply.status !== 429) || !mayRetry()) return reply;
+      } catch (cause) {
+        if (!mayRetry()) throw new ObjectStoreError("unreachable", (cause as Error).message, { cause });
+      }
+      await setTimeout(RETRY_DELAYS_MS[attempt]);
+    }
+  }
+
+  /** Returns a successful response. Throws ObjectStoreError for any other. */
+  #check(bucket: string, reply: Reply): Reply {
+    const { status, excerpt } = reply;
+    if (status < 300) return reply;
+    const code = textOf(excerpt, "Code");
+    if (code === "NoSuchBucket")
+      throw new ObjectStoreError("no-bucket", `the bucket ${bucket} does not exist at ${this.#origin}`);
+    const detail = code === undefined ? excerpt : `${code}: ${textOf(excerpt, "Message") ?? ""}`;
+    // A redirect means that the bucket is in another region.
+    const isDenied =
+      status < 400 || status === 401 || status === 403 || code === "AuthorizationHeaderMalformed";
+    throw new ObjectStoreError(
+      isDenied ? "denied" : "unreachable",
+      `${this.#origin} returned status ${status}: ${detail}`,
+    );
+  }
+}
+
+/** A 404 from a proxy or a wrong URL must not pass for a missing object. */
+function isMissing({ status, body }: Reply): boolean {
+  return status === 404 && textOf(body.toString(), "Code") === "NoSuchKey";
+}
+
+/** Returns the text of the first element with this name. S3's responses are flat enough to need no XML parser. */
+function textOf(xml: string, element: string): string | undefined {
+  return new RegExp(`<${element}>([^<]*)</${element}>`)
+    .exec(xml)?.[1]!
+    .replace(/&(?:#(x[0-9a-f]{1,5}|\d{1,6})|(\w+));/gi, (whole, number?: string, name?: string) =>
+      number === undefined ? (ENTITIES[name!] ?? whole) : String.fromCodePoint(Number(`0${number}`)),
+    );
+}
+
+/** Lets other work run between megabytes. */
+async function md5Of(bytes: Uint8Array): Promise<string> {
+  const hash = createHash("md5");
+  for (let at = 0; at < bytes.length; at += 2 ** 20) {
+    if (at > 0) await setImmediate();
+    hash.update(bytes.subarray(at, at + 2 ** 20));
+  }
+  return hash.digest("base64");
+}

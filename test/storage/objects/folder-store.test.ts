@@ -1,0 +1,85 @@
+import { existsSync, fstatSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, describe, expect, it, vi } from "vitest";
+import { FolderStore } from "../../../storage/objects/folder-store.js";
+import { TemporaryDirectory } from "../../support/guard.js";
+import { MemoryObjectStore } from "../../support/memory-objects.js";
+import { behavesLikeAnObjectStore, BUCKET, namesIn, NEVER } from "./contract.js";
+
+const directory = new TemporaryDirectory("covey-objects-");
+afterAll(() => directory.remove());
+const NO_SYNC = { fsync: () => Promise.resolve() };
+
+function bucketWith(name: string, fsync: (descriptor: number) => Promise<void> = NO_SYNC.fsync) {
+  const path = join(directory.path, name);
+  mkdirSync(path);
+  return { path, bucket: new FolderStore(directory.path, { sync: { fsync } }).bucket(name) };
+}
+
+describe("the store in memory that other tests use", () => {
+  const store = new MemoryObjectStore();
+  store.missingBuckets.add("absent");
+  behavesLikeAnObjectStore(() => store);
+});
+
+describe("a folder", () => {
+  mkdirSync(join(directory.path, BUCKET));
+  // Each call gets a store of its own, as each node has.
+  behavesLikeAnObjectStore(() => new FolderStore(directory.path, { pageLength: 2, sync: NO_SYNC }));
+
+  it("sorts a subfolder's objects by their whole names, as UTF-8", async () => {
+    const { bucket } = bucketWith("sorted");
+    const names = ["a-b", "a.b", "a/b", "a0", "\uFFFD", "😀"];
+    for (const name of names) await bucket.put(name, Buffer.of(), NEVER);
+    expect(await namesIn(bucket, "")).toEqual(names);
+  });
+
+  it("syncs a file before it gets its name, and every folder on its path", async () => {
+    const synced: string[] = [];
+    const { bucket, path } = bucketWith("synced", async (descriptor) => {
+      synced.push(`${fstatSync(descriptor).isFile() ? "file" : "folder"} ${existsSync(join(path, "a/b/c"))}`);
+    });
+    await bucket.put("a/b/c", Buffer.of(1), NEVER);
+    expect(synced).toEqual(["folder false", "folder false", "file false", "folder true"]);
+  });
+
+  it("leaves nothing behind after a failed put or the last delete", async () => {
+    const fsync = vi.fn(NO_SYNC.fsync);
+    const { bucket, path } = bucketWith("tidy", fsync);
+    fsync.mockRejectedValueOnce(Object.assign(new Error("no space left"), { code: "ENOSPC" }));
+    await expect(bucket.put("a", Buffer.of(1), NEVER)).rejects.toThrow("no space left");
+    await bucket.put("b/c/d", Buffer.of(1), NEVER);
+    await bucket.delete("b/c/d", NEVER);
+    expect(readdirSync(path)).toEqual([]);
+    writeFileSync(join(path, ".0123456789abcdef.part"), "left by a crash");
+    expect(await namesIn(bucket, "")).toEqual([]);
+  });
+
+  it("creates a bucket only on request, and never the store's own folder (B18)", async () => {
+    const bucket = new FolderStore(directory.path).bucket("later");
+    await expect(bucket.put("a/b", Buffer.of(1), NEVER)).rejects.toThrow(
+      `create the folder ${join(directory.path, "later")}`,
+    );
+    await bucket.prepare(NEVER);
+    await bucket.put("a/b", Buffer.of(1), NEVER);
+    const unmounted = join(directory.path, "unmounted");
+    await expect(new FolderStore(unmounted).bucket("b").prepare(NEVER)).rejects.toThrow("does not exist");
+    expect(existsSync(unmounted)).toBe(false);
+  });
+
+  it("sends nothing more to a mount that hangs, and drops the calls that gave up", async () => {
+    let release!: () => void;
+    const hang = new Promise<void>((resolve) => (release = resolve));
+    const fsync = vi.fn(() => hang);
+    const { bucket } = bucketWith("hanging", fsync);
+    const caller = new AbortController();
+    const puts = ["a", "b", "c"].map((name) => bucket.put(name, Buffer.of(1), caller.signal).catch(String));
+    await expect.poll(() => fsync.mock.calls.length).toBe(1);
+    caller.abort();
+    expect(await Promise.all(puts)).toEqual(
+      Array(3).fill(expect.stringContaining("did not respond in time")),
+    );
+    release();
+    expect(await namesIn(bucket, "")).toEqual(["a"]);
+  });
+});

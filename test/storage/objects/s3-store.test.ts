@@ -1,0 +1,70 @@
+import { createHash } from "node:crypto";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { S3Store } from "../../../storage/objects/s3-store.js";
+import { needs } from "../../harness/requirements.js";
+import { Receiver } from "../../support/receiver.js";
+import { S3_CREDENTIALS, startS3Server, type S3Server } from "../../support/s3-server.js";
+import { behavesLikeAnObjectStore, BUCKET, namesIn, NEVER } from "./contract.js";
+
+function storeAt(endpoint: string, credentials = S3_CREDENTIALS): S3Store {
+  return new S3Store({ endpoint, region: "us-east-1", credentials: async () => credentials, pageLength: 2 });
+}
+
+describe("a real S3 server", needs("seaweedfs"), () => {
+  let server: S3Server;
+  beforeAll(async () => void (server = await startS3Server([BUCKET])), 180_000);
+  afterAll(() => server.stop());
+
+  behavesLikeAnObjectStore(() => storeAt(server.endpoint));
+
+  it("denies a wrong key", async () => {
+    const bucket = storeAt(server.endpoint, { ...S3_CREDENTIALS, secretAccessKey: "wrong" }).bucket(BUCKET);
+    await expect(bucket.get("a", NEVER)).rejects.toMatchObject({
+      reason: "denied",
+      message: expect.stringContaining("SignatureDoesNotMatch"),
+    });
+  });
+});
+
+describe("requests to S3", () => {
+  let receiver: Receiver;
+  beforeEach(async () => void (receiver = await new Receiver().start()));
+  afterEach(() => (vi.unstubAllEnvs(), receiver.stop()));
+  const bucket = () => storeAt(receiver.url).bucket(BUCKET);
+
+  it("carry a signed Content-MD5, and are repeated after a server error", async () => {
+    receiver.respond = () => ({ status: receiver.requests.length === 1 ? 503 : 200 });
+    await bucket().put("a", Buffer.from("text"), NEVER);
+    const { headers } = receiver.requests[1]!;
+    expect(headers["content-md5"]).toBe(createHash("md5").update("text").digest("base64"));
+    expect(headers.authorization).toContain("content-md5");
+  });
+
+  it("do not take another server's pages for a missing object or an empty list", async () => {
+    receiver.respond = () => ({ status: 404, body: "<h1>Not Found</h1>" });
+    await expect(bucket().get("a", NEVER)).rejects.toMatchObject({ reason: "unreachable" });
+    receiver.respond = () => ({ status: 200, body: "<h1>Welcome</h1>" });
+    await expect(namesIn(bucket(), "")).rejects.toThrow("did not respond with an S3 object list");
+  });
+
+  it("use the credentials of a container's role, and renew them before they expire", async () => {
+    for (const name of Object.keys(process.env)) if (name.startsWith("AWS_")) vi.stubEnv(name, undefined);
+    vi.stubEnv("AWS_CONFIG_FILE", "/dev/null");
+    vi.stubEnv("AWS_SHARED_CREDENTIALS_FILE", "/dev/null");
+    vi.stubEnv("AWS_CONTAINER_CREDENTIALS_FULL_URI", `${receiver.url}/role`);
+    let issued = 0;
+    receiver.respond = ({ path }) => {
+      if (path !== "/role") return { status: 200 };
+      const Expiration = new Date(Date.now() + 240_000).toISOString();
+      const role = { AccessKeyId: "id", SecretAccessKey: "key", Token: `token-${++issued}`, Expiration };
+      return { status: 200, body: JSON.stringify(role) };
+    };
+    const withRole = new S3Store({ endpoint: receiver.url, region: "us-east-1" }).bucket(BUCKET);
+    const tokenOfNextPut = async () => {
+      await withRole.put("a", Buffer.of(1), NEVER);
+      return receiver.requests.findLast(({ method }) => method === "PUT")!.headers["x-amz-security-token"];
+    };
+    expect(await tokenOfNextPut()).toBe("token-1");
+    await expect.poll(tokenOfNextPut).not.toBe("token-1");
+  });
+});
