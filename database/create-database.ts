@@ -106,7 +106,8 @@ class Coordinator implements DatabaseWithJobs {
       indexes = "asynchronous",
     } = dependencies;
     const isReachable = (nodeId: NodeId): boolean => nodeId === coordinator.nodeId || isLinked(nodeId);
-    const backup = createBackupServices(dependencies.backup, dependencies);
+    const account = dependencies.account ?? ((): Account => new Account([], this.#services.config));
+    const backup = createBackupServices(dependencies.backup, { ...dependencies, lastRecovery, account });
     this.backup = backup;
     this.jobs = new Jobs({ ...dependencies, ...keys, backup, lastRecovery, isFirstReplica, isReachable });
     const sweeps = this.jobs.runnerOf(this.jobs.tableSweeper);
@@ -129,7 +130,7 @@ class Coordinator implements DatabaseWithJobs {
       meter,
       // The sampler has its own generator, so that sampling changes no other random choice of a simulation.
       traffic: new TrafficSampler(partitions.partitionCount, clock, new SeededRandom(clock.wallMs())),
-      account: dependencies.account ?? (() => new Account([], this.#services.config)),
+      account,
       config: { ...DEFAULT_CONFIG, ...config },
     };
     this.inspector = new Inspector(this.#services, tables);

@@ -1,13 +1,18 @@
 /** What the operations and jobs of backups share: `services.backup` in operations, and `options.backup` in jobs. */
+import type { Account } from "../../access/identities/account.js";
 import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
-import type { PartitionId } from "../../core/ids.js";
+import type { Epoch, PartitionId } from "../../core/ids.js";
 import type { ObjectStore } from "../../core/object-store.js";
-import type { Partitions } from "../../replication/partitions.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
 import type { KeyRange } from "../records/record-key.js";
 import type { ChangeRows } from "../replica/change-rows.js";
+import { DEFAULT_TUNING, type ArchiveContext, type ArchiveTuning } from "./archive/archive-context.js";
+import { Archiver } from "./archive/archiver.js";
+import { Garbage } from "./archive/garbage.js";
+import { CatalogWriter } from "./objects/catalog.js";
 import type { Scratch } from "./objects/scratch.js";
 import { PartitionChanges } from "./partition-changes.js";
+import { Archives } from "./records/archives.js";
 import { Backups } from "./records/backups.js";
 import type { Compression } from "./store/backup-store.js";
 import { BackupStores, type BackupStoresOptions } from "./store/backup-stores.js";
@@ -27,6 +32,7 @@ export interface BackupDependencies {
   readonly changeRows: ChangeRows;
   /** Size of a page of changes or items; see `PartitionChanges`. */
   readonly pageBytes?: number;
+  readonly tuning?: Partial<ArchiveTuning>;
   /** This node's disk. */
   readonly disk: {
     readonly approximateBytes: (partition: PartitionId, range: KeyRange) => Promise<number>;
@@ -38,21 +44,41 @@ export interface BackupDependencies {
 export interface BackupServices extends BackupDependencies {
   readonly stores: BackupStores;
   readonly changes: PartitionChanges;
+  readonly tuning: ArchiveTuning;
+  readonly catalog: CatalogWriter;
+  readonly archives: Archives;
+  readonly archiver: Archiver;
+  readonly garbage: Garbage;
   readonly backups: Backups;
 }
 
 /** The parts of the database that the backup services use. */
-interface DatabaseParts {
-  readonly partitions: Partitions;
-  readonly newUuid: () => string;
+interface DatabaseParts extends Pick<
+  ArchiveContext,
+  "partitions" | "tables" | "clock" | "newUuid" | "logger"
+> {
+  readonly lastRecovery: () => Epoch;
+  readonly account: () => Account;
 }
 
 export function createBackupServices(dependencies: BackupDependencies, parts: DatabaseParts): BackupServices {
+  const { group, secrets } = dependencies;
+  const { tables, account, lastRecovery } = parts;
   const stores = new BackupStores({ ...dependencies, newUuid: parts.newUuid });
+  const shared = {
+    stores,
+    tuning: { ...DEFAULT_TUNING, ...dependencies.tuning },
+    changes: new PartitionChanges(parts.partitions, dependencies.changeRows, dependencies.pageBytes),
+    catalog: new CatalogWriter({ group, tables, account, secrets }),
+    archives: new Archives(group, tables, lastRecovery),
+  };
+  const context = { ...parts, ...shared, group };
+  const archiver = new Archiver(context);
   return {
     ...dependencies,
-    stores,
-    changes: new PartitionChanges(parts.partitions, dependencies.changeRows, dependencies.pageBytes),
-    backups: new Backups(dependencies.group, stores),
+    ...shared,
+    archiver,
+    garbage: new Garbage(context, archiver.rounds),
+    backups: new Backups(group, stores),
   };
 }

@@ -3,6 +3,9 @@ import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
 import type { BackupServices } from "../backup/backup-services.js";
 import type { TableDefinition } from "../tables/table-definition.js";
+import { ArchiveGarbage } from "./archive/archive-garbage.js";
+import { ArchiveKeeper } from "./archive/archive-keeper.js";
+import { ArchiveRounds } from "./archive/archive-rounds.js";
 import { BacklogBound, type BacklogBoundOptions } from "./archive/backlog-bound.js";
 import { Expirer, type ExpirerOptions } from "./expirer.js";
 import { FeedDriver, type FeedDriverOptions } from "./feed/feed-driver.js";
@@ -54,6 +57,9 @@ export class Jobs {
     this.#add(new StreamRemover(options));
     this.#add(new TransactionRecovery(options));
     this.#add(new TransactionSweeper(options));
+    this.#add(new ArchiveKeeper(options));
+    this.#add(new ArchiveRounds(options));
+    this.#add(new ArchiveGarbage(options));
     this.backlog = this.#add(new BacklogBound(options));
     this.keyRotation = new KeyRotation(options, this.#addOnDemand("key-rotation"));
   }

@@ -78,6 +78,8 @@ export interface TableDefinition {
    * enabled here. The KMS key is only recorded.
    */
   readonly describedEncryption?: { readonly isEnabled: boolean; readonly kmsKeyId?: string };
+  /** Present while point-in-time recovery is on. Its window is `days` long, and starts no earlier than second `since`. */
+  readonly recovery?: { readonly days: number; readonly since: number };
   readonly tags: readonly Tag[];
   /** The table's policy is keyed by TABLE_POLICY, and each stream's policy by its label. */
   readonly policies?: Readonly<Record<string, ResourcePolicy>>;

@@ -85,6 +85,7 @@ const propertiesSchema = z.looseObject({
   describedEncryption: z
     .looseObject({ isEnabled: z.boolean(), kmsKeyId: z.string().exactOptional() })
     .exactOptional(),
+  recovery: z.looseObject({ days: z.number(), since: z.number() }).exactOptional(),
   tags: z.array(z.looseObject({ Key: z.string(), Value: z.string() })),
   policies: z.record(z.string(), z.looseObject({ json: z.string(), revisionId: z.string() })).exactOptional(),
 });

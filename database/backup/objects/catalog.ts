@@ -57,6 +57,12 @@ export class CatalogWriter {
     this.#sources = sources;
   }
 
+  /** Changes whenever a table or an identity does. */
+  get state(): string {
+    const { group, tables } = this.#sources;
+    return [tables.generation, tables.lastId, identitiesVersion(group)].join();
+  }
+
   /**
    * Resolves to the name of a stored object with this node's current catalog. It does no work if nothing has changed
    * since the last call. A name never comes back once the catalog has changed, so an older object can be deleted while
@@ -66,7 +72,7 @@ export class CatalogWriter {
     const { group, tables, account, secrets } = this.#sources;
     // With the tables' revisions, these counters make the content differ even after a change is undone.
     const counters = [tables.lastId, identitiesVersion(group)];
-    const state = [tables.generation, ...counters].join();
+    const { state } = this;
     if (state === this.#stored?.state) return this.#stored.name;
 
     const current = account();

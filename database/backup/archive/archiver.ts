@@ -1,0 +1,333 @@
+/**
+ * Opens and ends archives, and pins them for backups (B9, B11, B12). A table needs an archive while it has point-in-time
+ * recovery, or while a backup of it is being made. Every step can be repeated on any node. Methods reject with CoveyError.
+ *
+ *     1. The archive's record is created.
+ *     2. Every partition adopts it, and from then on writes change rows.
+ *     3. It gets its start, and then its first base (`base-scan.ts`).
+ *     4. It ends in the record. Only then do the partitions stop writing change rows.
+ */
+import { setMaxListeners } from "node:events";
+import { CoveyError } from "../../../core/errors.js";
+import type { WriteOptions } from "../../../replication/partitions.js";
+import type { SystemChange } from "../../../replication/system-group/system-group.js";
+import { adoptEverywhere } from "../../tables/adopt-everywhere.js";
+import { derivedDataOf, withDerivedData } from "../../tables/derived-data.js";
+import type { TableDefinition } from "../../tables/table-definition.js";
+import { baseFor, type Archive, type EndReason } from "../records/archive-record.js";
+import { commitPlan } from "../records/record-map.js";
+import type { ArchiveContext } from "./archive-context.js";
+import { BaseScan } from "./base-scan.js";
+import { Rounds } from "./rounds.js";
+
+/** One step that a table's archives need. It resolves to false if another node is doing the same work. */
+type Step = () => Promise<boolean | void>;
+
+export class Archiver {
+  readonly rounds: Rounds;
+  readonly #context: ArchiveContext;
+  readonly #bases: BaseScan;
+  #controller = newController();
+  #onWork: ((tableId: number) => void) | undefined;
+
+  constructor(context: ArchiveContext) {
+    this.#context = context;
+    const signal = (): AbortSignal => this.#controller.signal;
+    this.rounds = new Rounds(context, signal);
+    this.#bases = new BaseScan(context, this.rounds, signal);
+  }
+
+  /** Undoes `stop`. `onWork` is called whenever a request leaves something for `work` to do. */
+  resume(onWork: (tableId: number) => void): void {
+    if (this.#controller.signal.aborted) this.#controller = newController();
+    this.#onWork = onWork;
+  }
+
+  /** Cancels the work in progress, because the node is stopping. */
+  stop(): void {
+    this.#controller.abort();
+    this.#onWork = undefined;
+  }
+
+  /**
+   * Turns point-in-time recovery on for a period of `days`, or off. Turning it off ends the window for good, and a shorter
+   * period takes effect at once. Resolves to the changed table. Throws like `TableCatalog.change`.
+   */
+  async setRecovery(
+    name: string,
+    days: number | undefined,
+    operation: WriteOptions,
+  ): Promise<TableDefinition> {
+    const { tables, archives, tuning } = this.#context;
+    const change = ({ table }: { table: TableDefinition }): TableDefinition => {
+      const { recovery, ...without } = table;
+      if (days === recovery?.days) return table;
+      if (days === undefined) return without;
+      if (recovery === undefined) return { ...table, recovery: { days, since: archives.end + 1 } };
+      const earliest = days < recovery.days ? archives.end - days * tuning.secondsPerDay : 0;
+      return { ...table, recovery: { days, since: Math.max(recovery.since, earliest) } };
+    };
+    const { table } = await tables.change(name, change, operation);
+    this.#onWork?.(table.id);
+    return table;
+  }
+
+  /** Resolves when a table with point-in-time recovery has an archive that has started. It does not use the store. */
+  async start(table: TableDefinition): Promise<void> {
+    const { group, archives } = this.#context;
+    await this.#endIfOutdated(table.id);
+    await commitPlan(group, () =>
+      archives.openFor(table.id) === undefined ? [archives.change(this.#newArchive(table))] : [],
+    );
+    try {
+      await this.#start(table.id);
+    } finally {
+      this.#onWork?.(table.id);
+    }
+  }
+
+  /**
+   * Pins a second after every write that was acknowledged before the call, and before every write that begins after it
+   * resolves (B12). Resolves to that second, or to undefined if `alongWith` conflicts. If the pin exists, `alongWith` is
+   * ignored. Once the pin exists, an error has the outcome `unknown`, because `work` will complete the pin.
+   */
+  async pinNow(
+    name: string,
+    table: TableDefinition,
+    alongWith: readonly SystemChange[] = [],
+  ): Promise<number | undefined> {
+    const { group, archives } = this.#context;
+    await this.#endIfOutdated(table.id);
+    const reserve = (): SystemChange[] | undefined =>
+      archives.pinNamed(name) === undefined
+        ? archives.pinChanges(name, archives.openFor(table.id) ?? this.#newArchive(table), undefined)
+        : undefined;
+    await commitPlan(group, reserve, alongWith);
+    if (archives.pinNamed(name) === undefined) return undefined;
+    try {
+      const second = await this.#settle(name);
+      await this.rounds.mark(second);
+      return second;
+    } catch (error) {
+      if (!(error instanceof CoveyError)) throw error;
+      const message = `the backup was requested, but its outcome is unknown: ${error.message}`;
+      throw new CoveyError("InternalServerError", message, { outcome: "unknown", cause: error });
+    } finally {
+      this.#onWork?.(table.id);
+    }
+  }
+
+  /** Runs a round now, if some table has an archive. */
+  async advance(): Promise<void> {
+    if (this.#context.archives.hasOpen) await this.rounds.run();
+  }
+
+  /**
+   * Completes the backups of a table that is being deleted, and ends its archive. Partitions may close the table once this
+   * has resolved (B11).
+   */
+  async finish({ id }: Pick<TableDefinition, "id">): Promise<void> {
+    const { group, archives } = this.#context;
+    await group.refresh();
+    for (let archive; (archive = archives.openFor(id)) !== undefined;) {
+      const step = archives.pendingPinsOf(archive).length > 0 ? this.#nextStep(id) : undefined;
+      if (step === undefined) await this.#end(archive, "unneeded", (now) => !this.#hasPendingPins(now));
+      else if ((await step()) === false)
+        throw new CoveyError("ServiceUnavailable", "another node is making the table's last backup");
+    }
+    this.#onWork?.(id);
+  }
+
+  /** Returns the ids of the tables for which `work` has something to do. */
+  tablesWithWork(): number[] {
+    const { tables, archives } = this.#context;
+    const ids = new Set([...archives.open(), ...archives.ended()].map(({ tableId }) => tableId));
+    for (const { id, recovery, derived } of tables.all()) if (recovery ?? derived?.archive) ids.add(id);
+    return [...ids].filter((id) => this.#nextStep(id) !== undefined);
+  }
+
+  /** Returns a value that changes whenever some node makes progress with `work`. */
+  progressOf(tableId: number): string {
+    const archive = this.#context.archives.openFor(tableId);
+    return JSON.stringify([archive?.id, archive?.start, archive && this.#bases.progressOf(archive)]);
+  }
+
+  /** Does what a table's archives need, until nothing is left or another node has taken over. */
+  async work(tableId: number, signal: AbortSignal): Promise<void> {
+    await this.#context.group.refresh();
+    for (let step; !signal.aborted && (step = this.#nextStep(tableId)) !== undefined;)
+      if ((await step()) === false) return;
+  }
+
+  #nextStep(tableId: number): Step | undefined {
+    const { tables, archives } = this.#context;
+    const table = tables.byId(tableId);
+    const archive = archives.openFor(tableId);
+    if (archive === undefined) return this.#stepWithoutArchive(tableId, table);
+    if (this.#isOutdated(archive)) return () => this.#endIfOutdated(tableId);
+    if (!this.#isNeeded(archive)) return () => this.#end(archive, "unneeded", (now) => !this.#isNeeded(now));
+    if (archive.start === undefined) return () => this.#start(tableId);
+    const pins = archives.pendingPinsOf(archive);
+    const unsettled = pins.find(([, { at }]) => at === undefined);
+    if (unsettled !== undefined) return async () => void (await this.#settle(unsettled[0]));
+    const second = Math.max(
+      archive.bases.length === 0 ? archive.start : 0,
+      ...pins.map(([, { at }]) => at!.second),
+    );
+    // The first scan must not begin while a transaction from before its start can still finish (B9).
+    if (archives.end < second) return () => this.rounds.untilPassed(second);
+    if (this.#needsAttaching(table!)) return () => this.#attach(table!);
+    if (this.#bases.isDue(archive)) return () => this.#bases.continue(archive, () => this.#isNeeded(archive));
+    return this.#clearStep(tableId);
+  }
+
+  #stepWithoutArchive(tableId: number, table: TableDefinition | undefined): Step | undefined {
+    if (table !== undefined && this.#needsAttaching(table)) return () => this.#attach(table);
+    const clear = this.#clearStep(tableId);
+    if (clear !== undefined || table?.recovery === undefined || table.deletedAtMs !== undefined) return clear;
+    // Clearing the last archive has shown that the store works again.
+    return () => this.start(table);
+  }
+
+  /** Returns the step that deletes the change rows of a table's ended archives, if there are any. */
+  #clearStep(tableId: number): Step | undefined {
+    const { group, tables, archives, partitions } = this.#context;
+    const archive = archives.ended().find((one) => one.tableId === tableId && !one.ended!.isCleared);
+    if (archive === undefined) return undefined;
+    return async () => {
+      const table = tables.byId(tableId);
+      if (table !== undefined) await adoptEverywhere(partitions, table);
+      const second = await this.rounds.nextSecond();
+      await this.rounds.untilPassed(second);
+      await this.rounds.storeHead();
+      await this.rounds.mark(second);
+      await commitPlan(group, () => {
+        const now = archives.byId(archive.id);
+        return now?.ended && [archives.change({ ...now, ended: { ...now.ended, isCleared: true } })];
+      });
+    };
+  }
+
+  #newArchive({ id: tableId, uuid: tableUuid, name }: TableDefinition): Archive {
+    const { tables, newUuid, lastRecovery } = this.#context;
+    const table = tables.byId(tableId);
+    if (table?.uuid !== tableUuid || table.deletedAtMs !== undefined)
+      throw new CoveyError("TableNotFoundException", `Table not found: ${name}`);
+    const recoveryEpoch = lastRecovery();
+    return { id: newUuid(), tableId, tableUuid, recoveryEpoch, floor: 0, bases: [], logBytesAtBase: 0 };
+  }
+
+  /** Gives the table's open archive its start: a second above the clocks of partitions that all write change rows (B9). */
+  async #start(tableId: number): Promise<void> {
+    const { group, tables, archives, partitions } = this.#context;
+    const archive = archives.openFor(tableId);
+    if (archive === undefined || archive.start !== undefined) return;
+    const before = archives.tableOf(archive);
+    if (before !== undefined && this.#needsAttaching(before)) await this.#attach(before);
+    const table = tables.byId(tableId);
+    // The table was deleted before the archive could be attached.
+    if (table?.derived?.archive?.id !== archive.id) return await this.#end(archive, "unneeded", () => true);
+    await adoptEverywhere(partitions, table);
+    const start = await this.rounds.nextSecond();
+    await commitPlan(group, () => {
+      const now = archives.openFor(tableId);
+      if (now?.id !== archive.id || now.start !== undefined) return undefined;
+      return [archives.change({ ...now, start, floor: start })];
+    });
+  }
+
+  /** Chooses a pin's second, unless it has one, and resolves to it. */
+  async #settle(name: string): Promise<number> {
+    const { group, archives } = this.#context;
+    for (;;) {
+      const pin = archives.pinNamed(name);
+      const settled = pin?.at?.second ?? pin?.recovered?.second;
+      if (settled !== undefined) return settled;
+      const archive = pin && archives.byId(pin.archiveId);
+      if (archive === undefined || archive.ended !== undefined)
+        throw new CoveyError("ServiceUnavailable", "the table's archive ended before the backup could begin");
+      await this.#start(archive.tableId);
+      const second = Math.max(await this.rounds.nextSecond(), archives.byId(archive.id)?.start ?? 0);
+      await commitPlan(group, () => {
+        const now = archives.openFor(archive.tableId);
+        if (now?.id !== archive.id || now.start === undefined || archives.pinNamed(name) === undefined)
+          return undefined;
+        // The floor may have risen while this node was choosing the second (B13).
+        if (archives.pinNamed(name)!.at !== undefined || second < now.floor) return undefined;
+        return archives.pinChanges(name, now, {
+          baseStart: baseFor(now.bases, second)?.start ?? now.start,
+          second,
+        });
+      });
+    }
+  }
+
+  /** Returns what the table's partitions should write. Old items are needed until the first base is complete (B10). */
+  #attachmentFor(tableId: number): { id: string; hasOldItems: boolean } | undefined {
+    const archive = this.#context.archives.openFor(tableId);
+    return archive && { id: archive.id, hasOldItems: archive.bases.length === 0 };
+  }
+
+  #needsAttaching({ id, derived, deletedAtMs }: TableDefinition): boolean {
+    const wanted = this.#attachmentFor(id);
+    const isSame =
+      wanted?.id === derived?.archive?.id && wanted?.hasOldItems === derived?.archive?.hasOldItems;
+    return !isSame && deletedAtMs === undefined;
+  }
+
+  /** Makes the table's definition match the record. The schema-change job then makes the partitions adopt it. */
+  async #attach({ id, name }: TableDefinition): Promise<void> {
+    const { tables } = this.#context;
+    try {
+      await tables.change(name, ({ table }) => {
+        if (table.id !== id || !this.#needsAttaching(table)) return table;
+        const { archive: _archive, ...derived } = derivedDataOf(table);
+        const archive = this.#attachmentFor(id);
+        return withDerivedData(table, { ...derived, ...(archive && { archive }) });
+      });
+    } catch (error) {
+      const table = tables.byId(id);
+      // A deleted table cannot be changed, and does not need to be.
+      if (!(error instanceof CoveyError) || (table !== undefined && table.deletedAtMs === undefined))
+        throw error;
+    }
+  }
+
+  #isNeeded(archive: Archive): boolean {
+    const table = this.#context.archives.tableOf(archive);
+    return table !== undefined && (table.recovery !== undefined || this.#hasPendingPins(archive));
+  }
+
+  #hasPendingPins(archive: Archive): boolean {
+    return this.#context.archives.pendingPinsOf(archive).length > 0;
+  }
+
+  #isOutdated({ recoveryEpoch }: Archive): boolean {
+    return recoveryEpoch < this.#context.lastRecovery();
+  }
+
+  /** Ends the table's archive if an unsafe recovery may have lost writes that it has (B16). */
+  async #endIfOutdated(tableId: number): Promise<void> {
+    const archive = this.#context.archives.openFor(tableId);
+    if (archive !== undefined && this.#isOutdated(archive)) await this.#end(archive, "recovery", () => true);
+  }
+
+  /** Ends an archive, if it is still open and `isDue` holds for its latest record. */
+  async #end({ id, tableId }: Archive, reason: EndReason, isDue: (now: Archive) => boolean): Promise<void> {
+    const { group, archives } = this.#context;
+    let ended: Archive | undefined;
+    const isEnded = await commitPlan(group, () => {
+      ended = archives.openFor(tableId);
+      if (ended?.id !== id || !isDue(ended)) return undefined;
+      return archives.roundChanges(archives.round, new Map([[ended, reason]]));
+    });
+    if (isEnded && reason !== "unneeded") this.rounds.reportGap(ended!, reason);
+  }
+}
+
+function newController(): AbortController {
+  const controller = new AbortController();
+  // Every partition that a round waits for adds a listener.
+  setMaxListeners(0, controller.signal);
+  return controller;
+}

@@ -1,0 +1,111 @@
+/**
+ * Makes a base: a scan of a live table, which the log later corrects (B9, B10). The cursor is saved in the system group
+ * after each object, so any node can continue. Of two nodes that scan at once, the one that fails to save stops.
+ */
+import { CoveyError } from "../../../core/errors.js";
+import type { SystemChange } from "../../../replication/system-group/system-group.js";
+import { BaseWriter } from "../objects/base-writer.js";
+import type { Base } from "../objects/point.js";
+import type { Archive, Scan } from "../records/archive-record.js";
+import { commitPlan } from "../records/record-map.js";
+import type { ArchiveContext } from "./archive-context.js";
+import type { Rounds } from "./rounds.js";
+
+export class BaseScan {
+  readonly #context: ArchiveContext;
+  readonly #rounds: Rounds;
+  readonly #signal: () => AbortSignal;
+
+  constructor(context: ArchiveContext, rounds: Rounds, signal: () => AbortSignal) {
+    this.#context = context;
+    this.#rounds = rounds;
+    this.#signal = signal;
+  }
+
+  /**
+   * Whether an open archive needs a base. A new base lets old objects be deleted once per recovery period, and keeps a
+   * restore from reading more of the log than of the table.
+   */
+  isDue(archive: Archive): boolean {
+    const { archives, tuning } = this.#context;
+    const newest = archive.bases.at(-1);
+    if (newest === undefined) return true;
+    const table = archives.tableOf(archive);
+    if (table?.recovery === undefined || table.deletedAtMs !== undefined) return false;
+    if (archives.scanOf(archive) !== undefined) return true;
+    if (archives.end <= newest.end) return false;
+    const logBytes = archives.logOf(archive).bytes - archive.logBytesAtBase;
+    const isOld = archives.end - newest.start >= table.recovery.days * tuning.secondsPerDay;
+    return isOld || logBytes >= Math.max(newest.bytes, tuning.baseLogBytes);
+  }
+
+  /** Returns a value that changes whenever a node saves the scan's cursor. */
+  progressOf(archive: Archive): unknown {
+    return [archive.bases.at(-1)?.start, this.#context.archives.scanOf(archive)?.written?.itemCount];
+  }
+
+  /**
+   * Scans until one object is stored, or until the base is complete. A round must have passed the archive's start.
+   * Resolves to false if another node got there first. Stops early if `isWanted` returns false. Rejects with CoveyError.
+   */
+  async continue(archive: Archive, isWanted: () => boolean): Promise<boolean> {
+    const { group, archives, changes, partitions, stores, newUuid } = this.#context;
+    const signal = this.#signal();
+    const scan = archives.scanOf(archive) ?? this.#newScan(archive);
+    const { key, expectedVersion } = archives.scanChange(archive, undefined);
+    const writer = new BaseWriter(await stores.own(signal), archive.id, scan.start, newUuid, scan.written);
+    let { partition } = scan;
+    let after: Uint8Array | undefined =
+      scan.after === undefined ? undefined : Buffer.from(scan.after, "base64");
+    while (partition < partitions.partitionCount && !writer.isFull) {
+      if (signal.aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
+      if (archives.openFor(archive.tableId)?.id !== archive.id || !isWanted()) return true;
+      const page = await changes.scanItems(partition, archive.tableId, after);
+      for (const item of page.items) writer.add(item);
+      after = page.next;
+      if (after === undefined) partition++;
+    }
+    if (partition === partitions.partitionCount)
+      return await this.#complete(archive, scan, await writer.finish(signal), { key, expectedVersion });
+    const { after: _after, ...rest } = scan;
+    const cursor = { partition, ...(after && { after: Buffer.from(after).toString("base64") }) };
+    const next = archives.scanChange(archive, { ...rest, ...cursor, written: await writer.flush(signal) });
+    return await commitPlan(group, () => (this.#isCurrent(archive) ? [] : undefined), [
+      { ...next, expectedVersion },
+    ]);
+  }
+
+  /** Records the base once the log reaches past everything that the scan can have seen (B10). */
+  async #complete(
+    archive: Archive,
+    { start, logFrom }: Scan,
+    stored: Pick<Base, "list" | "itemCount" | "bytes">,
+    removal: SystemChange,
+  ): Promise<boolean> {
+    const { group, archives } = this.#context;
+    const end = await this.#rounds.nextSecond();
+    await this.#rounds.untilPassed(end);
+    const base = { ...stored, start, end, logFrom, validFrom: archive.bases.length === 0 ? start : end };
+    const plan = (): SystemChange[] | undefined => {
+      if (!this.#isCurrent(archive)) return undefined;
+      const now = archives.openFor(archive.tableId)!;
+      return [
+        archives.change({ ...now, bases: [...now.bases, base], logBytesAtBase: archives.logOf(now).bytes }),
+      ];
+    };
+    return await commitPlan(group, plan, [removal]);
+  }
+
+  /** A later base starts at the end of the last round, so no transaction from before its start is unfinished (B9). */
+  #newScan(archive: Archive): Scan {
+    const { archives } = this.#context;
+    if (archive.bases.length === 0) return { partition: 0, start: archive.start!, logFrom: 0 };
+    return { partition: 0, start: archives.end, logFrom: archives.logOf(archive).end };
+  }
+
+  /** Whether the archive is still open, and no other node has completed a base since `archive` was read. */
+  #isCurrent(archive: Archive): boolean {
+    const now = this.#context.archives.openFor(archive.tableId);
+    return now?.id === archive.id && now.bases.at(-1)?.start === archive.bases.at(-1)?.start;
+  }
+}

@@ -1,0 +1,264 @@
+/**
+ * A round moves the change rows of all partitions, from the end of the last round to a new second, into the object store
+ * (B5 to B8). Any node may run one at any time: of two that overlap, only one is recorded, and what the other has stored
+ * is still correct. Methods reject with CoveyError.
+ */
+import { CoveyError } from "../../../core/errors.js";
+import { forEachBounded } from "../../../core/for-each-bounded.js";
+import type { Epoch, PartitionId } from "../../../core/ids.js";
+import { pause } from "../../../core/pause.js";
+import { SegmentWriter } from "../objects/segment-writer.js";
+import type { ClockState } from "../partition-changes.js";
+import type { Archive, EndReason, Log, Round } from "../records/archive-record.js";
+import { headName, type Head } from "../records/head.js";
+import { commitPlan } from "../records/record-map.js";
+import type { ArchiveContext } from "./archive-context.js";
+
+const MARK_CONCURRENCY = 64;
+const READ_CONCURRENCY = 8;
+const PUT_CONCURRENCY = 8;
+const LOCK_POLL_MS = 50;
+const LOCK_WAIT_MS = 10_000;
+/** How long a mark waits for cluster time to reach its second (B4). */
+const TIME_WAIT_MS = 1_000;
+/** The changes that a round keeps in memory, for all archives together. */
+const BUFFER_BYTES = 16 * 2 ** 20;
+const SEGMENT_BYTES_MIN = 256 * 2 ** 10;
+
+/** What a round has learned from the partitions. */
+interface Collected {
+  /** The round's end. It is lower than the marked second if there were too many changes. */
+  to: number;
+  /** The highest second below which some partition has deleted change rows. */
+  trimmed: number;
+  /** The segments with changes, by archive id. */
+  readonly segments: Map<string, SegmentWriter>;
+}
+
+export class Rounds {
+  readonly #context: ArchiveContext;
+  readonly #signal: () => AbortSignal;
+  #running: Promise<void> | undefined;
+  /** The last head that this node has stored. */
+  #head = { name: "", end: 0 };
+  #isHeadMissing = false;
+
+  /** `signal` returns the signal that is aborted when the node stops. */
+  constructor(context: ArchiveContext, signal: () => AbortSignal) {
+    this.#context = context;
+    this.#signal = signal;
+  }
+
+  /** Whether this node recorded a round and then failed to store its head. */
+  get isHeadMissing(): boolean {
+    return this.#isHeadMissing;
+  }
+
+  /** Runs a round, or joins the one that this node is running. */
+  run(): Promise<void> {
+    return (this.#running ??= this.#run().finally(() => (this.#running = undefined)));
+  }
+
+  /** Runs rounds until one has reached `second`. */
+  async untilPassed(second: number): Promise<void> {
+    while (this.#context.archives.end < second) await this.run();
+  }
+
+  /** Returns a second that is above the clock of every partition, and so after every write acknowledged before the call. */
+  async nextSecond(): Promise<number> {
+    const { changes, archives } = this.#context;
+    const states = await this.#everywhere(MARK_CONCURRENCY, (partition) => changes.readClock(partition));
+    const above = Math.max(archives.end, ...states.map(({ clock }) => clock)) + 1;
+    const second = Math.max(above, Math.floor(changes.clusterMs() / 1000));
+    // A mark that is ahead of cluster time would give a write a later second than one that follows it elsewhere (B4).
+    const waitMs = Math.min(Math.ceil(second * 1000 - changes.clusterMs()), TIME_WAIT_MS);
+    if (waitMs > 0) await this.#pause(waitMs);
+    return second;
+  }
+
+  /**
+   * Raises every partition's clock to `second` (B5), and deletes the change rows that this node's last head covers (B7).
+   */
+  mark(second: number): Promise<(ClockState & { readonly recoveryEpoch: Epoch })[]> {
+    const mark = { second, trimBelow: this.#head.end };
+    return this.#everywhere(MARK_CONCURRENCY, (partition) => this.#context.changes.mark(partition, mark));
+  }
+
+  /** Stores a copy of this node's view of the record (B7), and resolves to the name of its catalog object. */
+  async storeHead(): Promise<string> {
+    const { group, archives, stores, catalog, lastRecovery } = this.#context;
+    const signal = this.#signal();
+    this.#isHeadMissing = true;
+    const store = await stores.own(signal);
+    const name = headName(lastRecovery(), group.version);
+    const { end } = archives;
+    const spans = [...archives.ended(), ...archives.open()].flatMap((one) => archives.spanOf(one) ?? []);
+    const head: Head = { end, spans, catalog: await catalog.store(store, signal) };
+    if (name !== this.#head.name) await store.put(name, Buffer.from(JSON.stringify(head)), signal);
+    this.#head = { name, end };
+    this.#isHeadMissing = false;
+    return head.catalog;
+  }
+
+  /** Logs that an archive has ended although its table still needed it. */
+  reportGap(archive: Archive, reason: EndReason): void {
+    const { archives, logger } = this.#context;
+    const cause = reason === "backlog" ? "changes were dropped before they were stored" : "unsafe recovery";
+    const table = archives.tableOf(archive)?.name;
+    logger.error({ table, cause }, "the table cannot be restored to this time until it has a new base");
+  }
+
+  async #run(): Promise<void> {
+    const { group, archives } = this.#context;
+    const second = await this.nextSecond();
+    const marked = await this.mark(second);
+    await this.#untilUnlocked(marked, second);
+    // An archive that is still open now had change rows for all writes before `second` (B11).
+    await group.refresh();
+    const from = archives.end;
+    if (second <= from) return;
+    const open = archives.open();
+    const trimmed = Math.max(...marked.map((state) => state.trimmed));
+    const collected: Collected = { to: second, trimmed, segments: new Map() };
+    if (open.length > 0 && trimmed <= from) await this.#collect(open, from, collected);
+    // This node may not have heard of an unsafe recovery yet, but the partitions that it has read know of it (B16).
+    const epoch = Math.max(...(await this.mark(second)).map(({ recoveryEpoch }) => recoveryEpoch));
+    await group.refresh();
+    if (archives.end !== from) return;
+    const recovery = (archive: Archive): EndReason | undefined =>
+      this.#predates(archive, epoch) ? "recovery" : undefined;
+    if (collected.trimmed > from) {
+      // Change rows were deleted before any round had read them. Only archives that start later can continue (B8).
+      const end = collected.trimmed;
+      const backlog = ({ start = 0 }: Archive): EndReason | undefined =>
+        start <= end ? "backlog" : undefined;
+      const next = (): Round => ({ ...archives.round, end, isBusy: true });
+      await this.#record(from, next, (archive) => recovery(archive) ?? backlog(archive));
+    } else {
+      const logs = await this.#storeSegments(collected, epoch);
+      const next = (): Round => {
+        const written = archives
+          .open()
+          .flatMap(({ id }) => (logs.has(id) ? [[id, logs.get(id)!] as const] : []));
+        const all = { ...archives.round.logs, ...Object.fromEntries(written) };
+        return { end: collected.to, isBusy: logs.size > 0, logs: all };
+      };
+      await this.#record(from, next, recovery);
+    }
+    await this.storeHead();
+  }
+
+  /** Waits until every transaction that can still get a second below `second` has finished (B6). */
+  async #untilUnlocked(states: readonly ClockState[], second: number): Promise<void> {
+    const { changes, clock } = this.#context;
+    const deadlineMs = clock.monotonicMs() + LOCK_WAIT_MS;
+    await this.#everywhere(MARK_CONCURRENCY, async (partition) => {
+      let state = states[partition]!;
+      while (state.lowestLock !== undefined && state.lowestLock < second) {
+        if (clock.monotonicMs() > deadlineMs)
+          throw new CoveyError(
+            "ServiceUnavailable",
+            `a transaction in partition ${partition} has not finished`,
+          );
+        await this.#pause(LOCK_POLL_MS);
+        state = await changes.readClock(partition);
+      }
+    });
+  }
+
+  /** Reads the change rows of the open archives into segments. */
+  async #collect(open: readonly Archive[], from: number, collected: Collected): Promise<void> {
+    const { changes, archives, stores, newUuid, tuning } = this.#context;
+    const signal = this.#signal();
+    const byTable = new Map(open.map((one) => [one.tableId, { id: one.id, log: archives.logOf(one) }]));
+    const { segments } = collected;
+    const store = await stores.own(signal);
+    let spilled = Promise.resolve();
+    await this.#everywhere(READ_CONCURRENCY, async (partition) => {
+      let after: Uint8Array | undefined;
+      let bytes = 0;
+      do {
+        const page = await changes.readChanges(partition, { from, to: collected.to, after });
+        collected.trimmed = Math.max(collected.trimmed, page.trimmed);
+        if (collected.trimmed > from) return;
+        for (const change of page.changes) {
+          const archive = byTable.get(change.tableId);
+          if (archive === undefined) continue;
+          // A segment starts where the last one ended, so that idle time leaves no hole (B14).
+          if (!segments.has(archive.id))
+            segments.set(archive.id, new SegmentWriter(store, archive.id, archive.log.end, newUuid));
+          segments.get(archive.id)!.add(change);
+          bytes += change.key.length + (change.item?.length ?? 0) + (change.old?.item?.length ?? 0);
+          if (bytes > tuning.roundBytesMax) collected.to = Math.min(collected.to, change.second + 1);
+        }
+        // One spill at a time, so that the parts of a segment keep the order of an item's changes.
+        await (spilled = spilled.then(() => spillIfFull([...segments.values()], signal)));
+        after = page.next;
+      } while (after !== undefined);
+    });
+  }
+
+  /**
+   * Completes the segments, and resolves to their archives' new logs. An archive that has ended since the round began
+   * gets no segment, because its table may have been closed while the round was reading.
+   */
+  async #storeSegments({ to, segments }: Collected, epoch: number): Promise<Map<string, Log>> {
+    const { archives } = this.#context;
+    const intact = archives.open().filter((one) => segments.has(one.id) && !this.#predates(one, epoch));
+    const logs = await forEachBounded(intact, PUT_CONCURRENCY, async (archive): Promise<[string, Log]> => {
+      const before = archives.logOf(archive).bytes;
+      const { bytes } = await segments.get(archive.id)!.finish(to, this.#signal());
+      return [archive.id, { end: to, bytes: before + Math.max(bytes, SEGMENT_BYTES_MIN) }];
+    });
+    return new Map(logs);
+  }
+
+  /**
+   * Records the round that `next` returns, unless another one has been recorded since this one began (B7). Archives for
+   * which `reasonToEnd` returns a reason end at the previous round.
+   */
+  async #record(
+    from: number,
+    next: () => Round,
+    reasonToEnd: (archive: Archive) => EndReason | undefined,
+  ): Promise<void> {
+    const { group, archives } = this.#context;
+    const endings = new Map<Archive, EndReason>();
+    const isRecorded = await commitPlan(group, () => {
+      if (archives.end !== from) return undefined;
+      endings.clear();
+      for (const archive of archives.open()) {
+        const reason = reasonToEnd(archive);
+        if (reason !== undefined) endings.set(archive, reason);
+      }
+      return archives.roundChanges(next(), endings);
+    });
+    if (isRecorded) for (const [archive, reason] of endings) this.reportGap(archive, reason);
+  }
+
+  /** Whether an unsafe recovery has happened since the archive was opened (B16). */
+  #predates({ recoveryEpoch }: Archive, partitionsEpoch: number): boolean {
+    return recoveryEpoch < Math.max(partitionsEpoch, this.#context.lastRecovery());
+  }
+
+  #everywhere<R>(concurrency: number, work: (partition: PartitionId) => Promise<R>): Promise<R[]> {
+    this.#checkRunning();
+    const all = Array.from({ length: this.#context.partitions.partitionCount }, (_, partition) => partition);
+    return forEachBounded(all, concurrency, work);
+  }
+
+  async #pause(delayMs: number): Promise<void> {
+    await pause(this.#context.clock, delayMs, this.#signal());
+    this.#checkRunning();
+  }
+
+  #checkRunning(): void {
+    if (this.#signal().aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
+  }
+}
+
+/** Moves the largest buffer to the store if the segments together hold too much. */
+async function spillIfFull(segments: readonly SegmentWriter[], signal: AbortSignal): Promise<void> {
+  if (segments.reduce((sum, { bufferedBytes }) => sum + bufferedBytes, 0) < BUFFER_BYTES) return;
+  await segments.reduce((a, b) => (b.bufferedBytes > a.bufferedBytes ? b : a)).spill(signal);
+}

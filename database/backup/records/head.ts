@@ -1,0 +1,62 @@
+/**
+ * The object `head/<version>`: a copy of what the system group knows about restorable windows. With it, a new cluster can
+ * restore tables from the store alone (B7). Heads are never changed, and the one with the highest version counts.
+ */
+import { z } from "zod";
+import { parseDocument } from "../../../core/json-document.js";
+import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
+import { archiveSpanSchema } from "./archive-record.js";
+
+const PREFIX = "head/";
+
+const headSchema = z.object({
+  /** The end of the last round. */
+  end: z.number(),
+  /** The name of the object with the tables and identities. */
+  catalog: z.string(),
+  /** The windows of all tables with point-in-time recovery. */
+  spans: z.array(archiveSpanSchema),
+});
+export type Head = z.infer<typeof headSchema>;
+
+/** An unsafe recovery can lower the system group's version, so its epoch comes first. Names sort like versions. */
+export function headName(recoveryEpoch: number, version: number): string {
+  return `${PREFIX}${String(recoveryEpoch).padStart(10, "0")}-${String(version).padStart(16, "0")}`;
+}
+
+/** Lists the heads, newest first. Rejects with the store's errors. */
+export async function listHeads(store: BackupStore, signal: AbortSignal): Promise<string[]> {
+  const names: string[] = [];
+  for await (const { name } of store.list(PREFIX, {}, signal)) names.push(name);
+  return names.reverse();
+}
+
+/** Reads heads in the given order, and skips those that are damaged or gone. Rejects with the store's other errors. */
+export async function* intactHeads(
+  store: BackupStore,
+  names: readonly string[],
+  signal: AbortSignal,
+): AsyncGenerator<Head & { readonly name: string }> {
+  for (const name of names) {
+    try {
+      yield { ...parseDocument(headSchema, await store.get(name, signal), Infinity), name };
+    } catch (error) {
+      if (!(error instanceof DamagedObjectError)) throw error;
+    }
+  }
+}
+
+/**
+ * Reads the newest intact head, and names the newer ones that are damaged. Resolves to undefined if there is no head.
+ * Rejects with DamagedObjectError if all are damaged, or with the store's errors.
+ */
+export async function readHead(
+  store: BackupStore,
+  signal: AbortSignal,
+): Promise<(Head & { readonly damaged: readonly string[] }) | undefined> {
+  const names = await listHeads(store, signal);
+  for await (const { name, ...head } of intactHeads(store, names, signal))
+    return { ...head, damaged: names.slice(0, names.indexOf(name)) };
+  if (names[0] === undefined) return undefined;
+  throw new DamagedObjectError(names[0], "is damaged, and so is every older head");
+}

@@ -1,0 +1,72 @@
+/** Typed access to the JSON records of the system group. */
+import type { z } from "zod";
+import { CoveyError } from "../../../core/errors.js";
+import {
+  parseRecord,
+  type SystemChange,
+  type SystemGroup,
+} from "../../../replication/system-group/system-group.js";
+
+const ATTEMPTS_MAX = 32;
+
+/** The records under one prefix, decoded when they change. Each is known by the rest of its key. */
+export class RecordMap<T> {
+  readonly #group: SystemGroup;
+  readonly #prefix: string;
+  readonly #schema: z.ZodType<T>;
+  readonly #values = new Map<string, T>();
+
+  /** Tracks changes to `group` for the group's lifetime. */
+  constructor(group: SystemGroup, prefix: string, schema: z.ZodType<T>) {
+    this.#group = group;
+    this.#prefix = prefix;
+    this.#schema = schema;
+    for (const { key } of group.list(prefix)) this.#load(key);
+    group.onChange((keys) => {
+      for (const key of keys) if (key.startsWith(prefix)) this.#load(key);
+    });
+  }
+
+  get values(): ReadonlyMap<string, T> {
+    return this.#values;
+  }
+
+  /** Returns a change that conflicts if the record differs from what this node sees now. Without a value, it deletes. */
+  change(name: string, value: T | undefined): SystemChange {
+    const key = this.#prefix + name;
+    const expectedVersion = this.#group.get(key)?.version ?? 0;
+    if (value === undefined) return { key, expectedVersion };
+    const encoded = Buffer.from(JSON.stringify(value), "utf8");
+    // A record that cannot be decoded would stop every node, so check it before it is committed.
+    parseRecord(this.#schema, { key, value: encoded });
+    return { key, expectedVersion, value: encoded };
+  }
+
+  #load(key: string): void {
+    const name = key.slice(this.#prefix.length);
+    const record = this.#group.get(key);
+    if (record === undefined) this.#values.delete(name);
+    else this.#values.set(name, parseRecord(this.#schema, record));
+  }
+}
+
+/**
+ * Refreshes this node's copy, calls `plan`, and commits its changes together with `alongWith`. After a conflict, it
+ * plans again. Resolves to false if `plan` returns undefined or `alongWith` is out of date. Rejects with CoveyError.
+ */
+export async function commitPlan(
+  group: SystemGroup,
+  plan: () => readonly SystemChange[] | undefined,
+  alongWith: readonly SystemChange[] = [],
+): Promise<boolean> {
+  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+    await group.refresh();
+    if (alongWith.some(({ key, expectedVersion }) => (group.get(key)?.version ?? 0) !== expectedVersion))
+      return false;
+    const planned = plan();
+    if (planned === undefined) return false;
+    const changes = [...planned, ...alongWith];
+    if (changes.length === 0 || (await group.compareAndSet(changes)) !== undefined) return true;
+  }
+  throw new CoveyError("ThrottlingException", "too many concurrent changes to the backups of one table");
+}
