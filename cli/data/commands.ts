@@ -5,6 +5,7 @@ import type { DataContext, DataOptions } from "./context.js";
 import { add, collect, outputOption, wholeNumber, yesOption } from "./flags.js";
 import type * as handlers from "./handlers.js";
 import type { ReadOptions } from "./items.js";
+import { addMigrateCommand } from "./migrate/definition.js";
 import type { SampleOptions } from "./sample.js";
 import type { Session } from "./session.js";
 import type { SqlOptions } from "./sql/execute.js";
@@ -40,6 +41,7 @@ export function addDataCommands(
   addTableCommands(table, run);
   addItemCommands(program, run);
   addTransferCommands(program, run);
+  addMigrateCommand(program, context, report);
   addSqlCommand(program, run);
   addSampleCommand(program, run);
 }

@@ -19,9 +19,11 @@ export interface DataContext extends Pick<CommandContext, "clock" | "httpAddress
 
 export interface DataOptions extends ConnectionOptions {
   readonly endpoint?: string;
-  readonly profile?: string;
-  readonly region?: string;
+  readonly profile?: string | undefined;
+  readonly region?: string | undefined;
   readonly output?: Format;
   readonly dynamodbJson?: true;
   readonly yes?: true;
+  /** Set by a command with two endpoints, whose flags start with `--from` or `--to`. */
+  readonly side?: "from" | "to";
 }

@@ -14,10 +14,13 @@ import { HttpApi, NOT_CONNECTED, UncertainWrite, UNTRUSTED, type Patience } from
 import { escapeControls } from "../format.js";
 
 const PLACEHOLDER = { accessKeyId: "covey", secretAccessKey: "covey" };
+/** Captures the region. */
+const AWS_HOST = /(?:^|\.)dynamodb(?:-fips)?\.([\w-]+)\.(?:(?:vpce\.)?amazonaws\.com(?:\.cn)?|api\.aws)$/;
 
 export interface Session extends DataContext {
   /** The URL that requests go to. */
   readonly endpoint: string;
+  readonly side?: DataOptions["side"];
   /** Makes three attempts at each call. */
   readonly api: DynamoApi;
   /** Returns an API for long work, whose calls outlast the restart of a node. */
@@ -32,24 +35,29 @@ export async function withSession(
 ): Promise<void> {
   // The SDK is bundled, so its notice about the Node.js versions that later releases need does not concern the user.
   process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
-  // Some parts of the SDK take the profile only from the environment.
-  if (options.profile !== undefined) process.env["AWS_PROFILE"] = options.profile;
+  const { side, profile = process.env["AWS_PROFILE"] } = options;
   // This client sends nothing. It only reads the AWS environment variables and configuration files. Its logger drops the
   // warning that a profile overrides AWS_ACCESS_KEY_ID.
   const drop = (): void => undefined;
-  const { config } = new DynamoDBClient({ logger: { debug: drop, info: drop, warn: drop, error: drop } });
+  const { config } = new DynamoDBClient({
+    logger: { debug: drop, info: drop, warn: drop, error: drop },
+    ...(profile && { profile }),
+  });
   const configured = async (): Promise<string | undefined> =>
     await config.serviceConfiguredEndpoint?.().catch((error: Error) => {
       throw new CommandError(error.message);
     });
-  const address = options.endpoint ?? (await configured()) ?? context.httpAddress;
+  const address =
+    options.endpoint ?? (await withVariable("AWS_PROFILE", profile, configured)) ?? context.httpAddress;
   const given = address.includes("://") ? address : `http://${address}`;
   if (!/^https?:/.test(given) || !URL.canParse(given))
     throw new CommandError(`the endpoint "${address}" is not a URL such as http://127.0.0.1:8000`);
-  // Asking for an EC2 instance's credentials takes seconds on any other machine.
-  if (LOOPBACK.test(new URL(given).host)) process.env["AWS_EC2_METADATA_DISABLED"] ??= "true";
+  const { host } = new URL(given);
+  const awsRegion = AWS_HOST.exec(host)?.[1];
 
-  const connection = Connection.of(options);
+  // A cluster's secret, keys and certificate authority do not apply to DynamoDB itself.
+  const variables = Object.entries(process.env).filter(([name]) => !(awsRegion && name.startsWith("COVEY_")));
+  const connection = Connection.of(options, Object.fromEntries(variables));
   const { ca, serverName, credentials } = await connection.settings();
   const endpoint = await connection.originOf(address).catch((error: Error) => {
     throw new CommandError(`cannot reach ${address}: ${error.message}`);
@@ -61,10 +69,10 @@ export async function withSession(
   const target = {
     url,
     clock: context.clock,
-    region: options.region ?? (await config.region().catch(() => "us-east-1")),
+    region: options.region ?? awsRegion ?? (await config.region().catch(() => "us-east-1")),
     credentials:
       credentials === undefined || prefersProfile
-        ? await awsCredentials(() => config.credentials())
+        ? await awsCredentials(() => config.credentials(), profile, LOOPBACK.test(host))
         : async () => (await connection.settings()).credentials!,
     agent:
       url.protocol === "https:"
@@ -73,9 +81,9 @@ export async function withSession(
   };
   const patientApi = (patience: Patience): DynamoApi => new HttpApi(target, patience);
   try {
-    await work({ ...context, endpoint, api: new HttpApi(target), patientApi });
+    await work({ ...context, endpoint, side, api: new HttpApi(target), patientApi });
   } catch (error) {
-    throw explain(error, endpoint);
+    throw explain(error, endpoint, side);
   } finally {
     target.agent.destroy();
   }
@@ -99,31 +107,37 @@ export async function confirmOrStop(session: Session, { yes }: DataOptions, ques
 }
 
 /** Returns a CommandError for bad input or a failed request, and any other error unchanged. */
-export function explain(error: unknown, endpoint: string): unknown {
+export function explain(error: unknown, endpoint: string, side?: Session["side"]): unknown {
   if (error instanceof InputError) return new CommandError(escapeControls(error.message));
   if (error instanceof WaitTimeout)
     return new CommandError(`${error.message}; check with "covey table describe"`, EXIT_TIMEOUT);
   if (!(error instanceof ApiError)) return error;
   const doubt = error instanceof UncertainWrite ? "; a write may or may not have been applied" : "";
   const exitCode = error.code === "Timeout" ? EXIT_TIMEOUT : EXIT_FAILED;
-  return new CommandError(escapeControls(describe(error, endpoint)) + doubt, exitCode);
+  const where = side === undefined ? "" : `the ${side === "from" ? "source" : "target"}: `;
+  return new CommandError(where + escapeControls(describe(error, endpoint, side)) + doubt, exitCode);
 }
 
-function describe({ code, status, message: full }: ApiError, endpoint: string): string {
+function describe(
+  { code, status, message: full }: ApiError,
+  endpoint: string,
+  side: Session["side"],
+): string {
+  const flag = side === undefined ? "--" : `--${side}-`;
   const message = full.split("\n")[0]!.replace(/\.$/, "") || code;
   if (code === "Unknown")
     return status >= 500
       ? `${endpoint} responded with HTTP ${status}`
       : `${endpoint} is not a DynamoDB endpoint (HTTP ${status}); check the port`;
   if (/^(UnrecognizedClient|InvalidSignature)/.test(code))
-    return `${code}: ${message}; check --profile or AWS_ACCESS_KEY_ID, or pass --cluster-secret-file`;
+    return `${code}: ${message}; check ${flag}profile or AWS_ACCESS_KEY_ID, or pass ${flag}cluster-secret-file`;
   if (status === 200) return message;
   if (status !== 0) return `${code}: ${message}`;
   if (NOT_CONNECTED.test(code))
-    return `cannot reach ${endpoint} (${code}); start "covey dev", or pass --endpoint`;
+    return `cannot reach ${endpoint} (${code}); ${side ? `check --${side}` : 'start "covey dev", or pass --endpoint'}`;
   if (code === "EPROTO") return `cannot start TLS with ${endpoint}; if the port has none, use http://`;
   if (UNTRUSTED.test(code))
-    return `cannot trust ${endpoint} (${message}); pass the output of "covey ca" as --ca-file`;
+    return `cannot trust ${endpoint} (${message}); pass the output of "covey ca" as ${flag}ca-file`;
   return `no valid response from ${endpoint} (${message})`;
 }
 
@@ -131,18 +145,35 @@ function describe({ code, status, message: full }: ApiError, endpoint: string): 
  * Returns the AWS credential chain, which renews credentials before they expire, or placeholders if it has none.
  * Credentials that are broken stay an error.
  */
-async function awsCredentials(chain: () => Promise<Credentials>): Promise<() => Promise<Credentials>> {
-  const profile = process.env["AWS_PROFILE"];
+async function awsCredentials(
+  chain: () => Promise<Credentials>,
+  profile: string | undefined,
+  isLocal: boolean,
+): Promise<() => Promise<Credentials>> {
   const refuse = ({ message }: Error): never => {
     throw new CommandError(
       `cannot load AWS credentials${profile ? ` of profile "${profile}"` : ""}: ${message}`,
     );
   };
   try {
-    await chain();
+    // Asking for an EC2 instance's credentials takes seconds on any other machine.
+    const name = "AWS_EC2_METADATA_DISABLED";
+    await withVariable(name, process.env[name] ?? (isLocal ? "true" : undefined), chain);
     return () => chain().catch(refuse);
   } catch (error) {
     if (profile || !(error as Error).message.includes("from any providers")) refuse(error as Error);
     return () => Promise.resolve(PLACEHOLDER);
+  }
+}
+
+/** Runs a part of the SDK that takes a setting only from the environment. Other sessions do not see the value. */
+async function withVariable<T>(name: string, value: string | undefined, work: () => Promise<T>): Promise<T> {
+  const before = process.env[name];
+  if (value !== undefined) process.env[name] = value;
+  try {
+    return await work();
+  } finally {
+    if (before === undefined) Reflect.deleteProperty(process.env, name);
+    else process.env[name] = before;
   }
 }

@@ -1,6 +1,6 @@
 /** Writes any number of items with BatchWriteItem, in parallel, with the same result as writing them one by one. */
 import { ApiError, type DynamoApi, type Item, type TableDescription } from "./api.js";
-import { keySchemaOf, type KeySchema } from "./keys.js";
+import { keyIdentity, keySchemaOf, type KeySchema } from "./keys.js";
 import { sleep } from "./sleep.js";
 
 /** The most writes that BatchWriteItem takes. */
@@ -12,6 +12,11 @@ const BATCH_ENTRIES = 1_000;
 const REFUSALS = /^(Validation|Serialization|ItemCollectionSizeLimitExceeded)Exception$/;
 
 export type Write = { PutRequest: { Item: Item } } | { DeleteRequest: { Key: Item } };
+
+/** Returns the item or the key. */
+export function keyedPart(write: Write): Item {
+  return "PutRequest" in write ? write.PutRequest.Item : write.DeleteRequest.Key;
+}
 
 export interface BatchOptions {
   /** How long to resend unprocessed writes while the table accepts none of them. Default: 60,000. */
@@ -79,6 +84,8 @@ export interface WriterOptions<E> extends BatchOptions {
    * throws, the writer fails.
    */
   readonly onDone: (entry: E, refusal: string | undefined) => void;
+  /** Applies a batch in place of `writeBatch`, with the same result. */
+  readonly send?: (writes: readonly Write[]) => Promise<Map<Write, string>>;
 }
 
 /** Writes with the same key are applied in the order in which they were added. Await each call before the next. */
@@ -103,7 +110,7 @@ export class BatchWriter<E extends Entry> {
   async add(entries: Iterable<E>): Promise<void> {
     let [batch, writes, bytes] = [[] as E[], new Map<string, Write>(), 0];
     for (const entry of entries) {
-      const key = entry.write && this.#identityOf(entry.write);
+      const key = entry.write && keyIdentity(this.#schema, keyedPart(entry.write));
       const isFull = writes.size === BATCH_WRITES || bytes >= BATCH_BYTES || batch.length === BATCH_ENTRIES;
       // An earlier write of the same key is not dropped, because the server may refuse the later one.
       if (isFull || (key !== undefined && writes.has(key))) {
@@ -129,9 +136,9 @@ export class BatchWriter<E extends Entry> {
       void this.#window.shift();
     }
     const keys = [...writes.keys()];
-    const sent = Promise.all(keys.flatMap((key) => this.#latest.get(key) ?? [])).then(() =>
-      writeBatch(this.#api, this.#tableName, [...writes.values()], this.#options),
-    );
+    const send = this.#options.send ?? ((all) => writeBatch(this.#api, this.#tableName, all, this.#options));
+    const earlier = keys.flatMap((key) => this.#latest.get(key) ?? []);
+    const sent = Promise.all(earlier).then(() => send([...writes.values()]));
     for (const key of keys) this.#latest.set(key, sent);
     const done = (async () => {
       await previous;
@@ -142,20 +149,5 @@ export class BatchWriter<E extends Entry> {
     // A failure fails every later batch too, and so reaches the caller through `add` or `finish`.
     for (const promise of [sent, done]) promise.catch(() => undefined);
     this.#window.push(done);
-  }
-
-  /** Returns the same text for keys that are equal, even if they are written differently, such as 10 and 1.0e1. */
-  #identityOf(write: Write): string {
-    const item = "PutRequest" in write ? write.PutRequest.Item : write.DeleteRequest.Key;
-    const parts = this.#schema.attributes.map(({ name }) => {
-      const { S, N, B } = item[name]!;
-      // Keys are stored as UTF-8, in which every lone surrogate becomes U+FFFD.
-      if (N === undefined) return S?.replace(/\p{Surrogate}/gu, "\ufffd") ?? atob(B!);
-      const digits = N.replace(/e.*|\D/gi, "");
-      let end = digits.length;
-      while (digits[end - 1] === "0") end--;
-      return `${Number(N)} ${digits.slice(0, end).replace(/^0+/, "")}`;
-    });
-    return parts.join("\n");
   }
 }

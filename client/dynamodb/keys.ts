@@ -1,6 +1,6 @@
 /** Builds keys and key conditions from what a user types. Their types come from the table. */
 import type { AttributeValue, Input, Item, TableDescription } from "./api.js";
-import { InputError, isBase64, isNumber } from "./values.js";
+import { InputError, isBase64, isNumber, numberIdentity } from "./values.js";
 
 const TYPE_NAMES = { S: "a string", N: "a number", B: "binary (base64)" };
 
@@ -77,6 +77,16 @@ export function checkKey(schema: KeySchema, item: Item): void {
 /** Returns the key attributes of an item that has them all. */
 export function keyOf({ attributes }: KeySchema, item: Item): Item {
   return Object.fromEntries(attributes.map(({ name }) => [name, item[name]!]));
+}
+
+/** Returns the same text for items whose keys are equal, even if they are written differently, such as 10 and 1.0e1. */
+export function keyIdentity({ attributes }: KeySchema, item: Item): string {
+  const parts = attributes.map(({ name }) => {
+    const { S, N, B } = item[name]!;
+    // Keys are stored as UTF-8, in which every lone surrogate becomes U+FFFD.
+    return N === undefined ? (S?.replace(/\p{Surrogate}/gu, "\ufffd") ?? atob(B!)) : numberIdentity(N);
+  });
+  return JSON.stringify(parts);
 }
 
 /** Builds a query's condition, with the placeholders #p, #s, :p, :s0 and :s1. Throws InputError. */

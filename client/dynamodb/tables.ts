@@ -200,8 +200,8 @@ export function isSettled({ TableStatus, GlobalSecondaryIndexes = [] }: TableDes
   );
 }
 
-/** Repeats `isDone` with growing pauses until it returns true. */
-async function until(
+/** Repeats `isDone` with growing pauses until it returns true. Rejects with WaitTimeout. */
+export async function until(
   { timeoutMs, signal, onSlow }: Waiting,
   what: string,
   isDone: () => Promise<boolean>,

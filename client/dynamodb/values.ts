@@ -59,6 +59,14 @@ export function isNumber(text: string): boolean {
   return NUMBER.test(text);
 }
 
+/** Returns the same text for two numbers if, and only if, they are equal. */
+export function numberIdentity(text: string): string {
+  const digits = text.replace(/e.*|\D/gi, "");
+  let end = digits.length;
+  while (digits[end - 1] === "0") end--;
+  return `${Number(text)} ${digits.slice(0, end).replace(/^0+/, "")}`;
+}
+
 /** Converts one result of `parseJson`. */
 export function fromPlain(json: unknown): AttributeValue {
   if (typeof json === "string") return { S: json };

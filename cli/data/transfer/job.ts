@@ -1,4 +1,4 @@
-/** What import, export and tail share: they stop on Ctrl-C, outlast the restart of a node, and show their progress. */
+/** What import, export, tail and migrate share: they stop on Ctrl-C, outlast the restart of a node, and show their progress. */
 import { SingleBar } from "cli-progress";
 import { ApiError, type DynamoApi } from "../../../client/dynamodb/api.js";
 import { CommandError, EXIT_TIMEOUT } from "../../command-context.js";
@@ -10,7 +10,8 @@ import { explain, type Session } from "../session.js";
 const EXIT_INTERRUPTED = 130;
 const SIGNALS = ["SIGINT", "SIGTERM"] as const;
 const REDRAW_MS = 250;
-const RETRY_NOTE_MS = 15_000;
+/** How often a note about something that lasts is repeated. */
+const NOTE_MS = 15_000;
 
 export interface JobOptions extends DataOptions {
   /** How long a request keeps trying, in milliseconds. */
@@ -22,20 +23,39 @@ export class Job {
   readonly api: DynamoApi;
   readonly #session: Session;
   readonly #stopper = new AbortController();
-  readonly #startedAtMs: number;
+  readonly #timeoutMs: number;
+  /** The session whose call has failed with an error. */
+  readonly #origins = new WeakMap<object, Session>();
+  #startedAtMs: number;
+  #statusNotedAtMs = -Infinity;
   #bar: SingleBar | undefined;
   #drawnAtMs = -Infinity;
   #retryNotedAtMs = -Infinity;
 
   constructor(session: Session, { timeout }: JobOptions) {
     this.#session = session;
+    this.#timeoutMs = timeout;
     this.#startedAtMs = session.clock.monotonicMs();
+    this.api = this.apiOf(session);
+  }
+
+  /** Returns an API like `api` for another endpoint. */
+  apiOf(session: Session): DynamoApi {
     const onRetry = ({ code }: ApiError): void => {
-      if (this.#elapsedMs - this.#retryNotedAtMs < RETRY_NOTE_MS) return;
-      this.#retryNotedAtMs = this.#elapsedMs;
-      this.note(`${session.endpoint} fails with ${code}; retrying for up to ${formatDuration(timeout)}`);
+      if (session.clock.monotonicMs() - this.#retryNotedAtMs < NOTE_MS) return;
+      this.#retryNotedAtMs = session.clock.monotonicMs();
+      this.note(
+        `${session.endpoint} fails with ${code}; retrying for up to ${formatDuration(this.#timeoutMs)}`,
+      );
     };
-    this.api = session.patientApi({ forMs: timeout, onRetry });
+    const api = session.patientApi({ forMs: this.#timeoutMs, onRetry });
+    return {
+      call: (name, input, signal) =>
+        api.call(name, input, signal).catch((error: Error) => {
+          this.#origins.set(error, session);
+          throw error;
+        }),
+    };
   }
 
   /** Aborts on Ctrl-C, and when `run` ends. */
@@ -68,9 +88,36 @@ export class Job {
 
   /** Shows how many items this run has moved, if standard error is a terminal. `share` is from 0 to 1, if known. */
   show(items: number, share: number | undefined): void {
-    if (!process.stderr.isTTY || this.signal.aborted || this.#elapsedMs - this.#drawnAtMs < REDRAW_MS) return;
+    if (this.#isDrawDue) this.#draw(`${counted(items, "item")}, ${this.#rate(items)}`, share);
+  }
+
+  /** Shows a line that keeps changing. If standard error is not a terminal, it is printed every 15 seconds. */
+  status(line: string): void {
+    if (this.#isDrawDue) this.#draw(line, undefined);
+    if (process.stderr.isTTY || this.#elapsedMs - this.#statusNotedAtMs < NOTE_MS) return;
+    this.#statusNotedAtMs = this.#elapsedMs;
+    this.note(line);
+  }
+
+  /** Announces the next step of the job. Rates and times count from here. */
+  begin(line: string): void {
+    this.note(line);
+    this.#startedAtMs = this.#session.clock.monotonicMs();
+    [this.#drawnAtMs, this.#statusNotedAtMs] = [-Infinity, 0];
+  }
+
+  /** Returns, for example, "in 3 s, 12,000 per second". */
+  timing(items: number): string {
+    return `in ${formatDuration(this.#elapsedMs)}, ${this.#rate(items)}`;
+  }
+
+  get #isDrawDue(): boolean {
+    return process.stderr.isTTY && !this.signal.aborted && this.#elapsedMs - this.#drawnAtMs >= REDRAW_MS;
+  }
+
+  #draw(items: string, share: number | undefined): void {
     this.#drawnAtMs = this.#elapsedMs;
-    const payload = { items: `${counted(items, "item")}, ${this.#rate(items)}` };
+    const payload = { items };
     if (this.#bar === undefined) {
       this.#bar = new SingleBar({
         format: share === undefined ? "{items}" : "{bar} {percentage}%  {items}, {eta_formatted} left",
@@ -89,11 +136,6 @@ export class Job {
     } else this.#bar.update(share ?? 0, payload);
   }
 
-  /** Returns, for example, "in 3 s, 12,000 per second". */
-  timing(items: number): string {
-    return `in ${formatDuration(this.#elapsedMs)}, ${this.#rate(items)}`;
-  }
-
   #removeBar(): void {
     this.#bar?.stop();
     this.#bar = undefined;
@@ -109,7 +151,8 @@ export class Job {
 
   #explain(error: unknown): unknown {
     if (isFileError(error)) return new CommandError(error.message);
-    const failure = explain(error, this.#session.endpoint);
+    const { endpoint, side } = this.#origins.get(error as object) ?? this.#session;
+    const failure = explain(error, endpoint, side);
     if (!(error instanceof ApiError && failure instanceof CommandError)) return failure;
     // A transient error gets here only after --timeout.
     return new CommandError(failure.message, error.isTransient ? EXIT_TIMEOUT : failure.exitCode);

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { ApiError } from "../../../client/dynamodb/api.js";
 import { followStream, type FollowOptions } from "../../../client/dynamodb/follow-stream.js";
+import { StreamReader } from "../../../client/dynamodb/stream-reader.js";
 import { apiOf } from "./stand-in.js";
 
 interface Shard {
@@ -92,4 +93,48 @@ it("outlasts an outage only if asked to, and returns when the signal aborts", as
     await follow(streamOf(shards, [reset]), { fromStart: true, signal: stopper.signal, onOutage }),
   ).toEqual(["1"]);
   expect(outages).toEqual([reset, undefined]);
+});
+
+async function readRound(reader: StreamReader): Promise<string[]> {
+  const seen: string[] = [];
+  for await (const pages of reader.round())
+    seen.push(...pages.flat().map(({ dynamodb }) => dynamodb!.SequenceNumber!));
+  return seen;
+}
+
+it("continues from saved progress, which does not pass a closed shard before its child is listed", async () => {
+  const shards: Shard[] = [
+    { id: "parent", records: ["old1", "old2"], isClosed: true },
+    { id: "other", records: [] },
+  ];
+  let reader = new StreamReader(streamOf(shards), "arn", undefined);
+  const resume = async (): Promise<string[]> => {
+    reader = new StreamReader(
+      streamOf(shards),
+      "arn",
+      undefined,
+      JSON.parse(JSON.stringify(reader.progress)),
+    );
+    return await readRound(reader);
+  };
+  expect([await resume(), await resume()]).toEqual([["old1"], ["old2"]]);
+  const { upToMs } = reader.progress;
+  expect([await resume(), await resume(), reader.progress.upToMs]).toEqual([[], [], upToMs]);
+  shards.push({ id: "child", parent: "parent", records: ["3"] });
+  const beforeMs = Date.now();
+  expect([await resume(), await resume()]).toEqual([["3"], []]);
+  expect(reader.progress.upToMs).toBeGreaterThanOrEqual(beforeMs);
+});
+
+it("passes over expired records only if it no longer needed them", async () => {
+  const trimmed = new ApiError("TrimmedDataAccessException", "trimmed", { status: 400 });
+  const readerAt = (upToMs: number, timeMs: number): StreamReader =>
+    new StreamReader(streamOf([{ id: "a", records: ["2"] }], [trimmed]), "arn", undefined, {
+      upToMs,
+      positions: { a: { sequenceNumber: "1", timeMs } },
+    });
+  const quiet = readerAt(Date.now(), 1);
+  expect([await readRound(quiet), await readRound(quiet)]).toEqual([[], ["2"]]);
+  await expect(readRound(readerAt(1, 1))).rejects.toBe(trimmed);
+  await expect(readRound(readerAt(Date.now(), Date.now()))).rejects.toBe(trimmed);
 });

@@ -72,8 +72,8 @@ it("runs every example in the help of table, put, get, query, scan, delete, sql 
   const { program, chunks } = createProgram({});
   const printed: Record<string, string> = {};
   for (const command of program.commands.flatMap((one) => (one.commands.length > 0 ? one.commands : [one]))) {
-    // Their examples need files and pipes, so transfer.test.ts runs them in a shell.
-    if (["export", "import", "tail"].includes(command.name())) continue;
+    // Their examples need files and pipes, so transfer.test.ts and migrate.test.ts run them in a shell.
+    if (["export", "import", "tail", "migrate"].includes(command.name())) continue;
     command.outputHelp();
     const examples =
       chunks

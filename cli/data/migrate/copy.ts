@@ -1,0 +1,219 @@
+/** Creates the target and gives it the source's items: by scan and put, or by export and import. Each step can resume. */
+import { posix } from "node:path";
+import type { Input, TableDescription } from "../../../client/dynamodb/api.js";
+import type { Entry } from "../../../client/dynamodb/batch-write.js";
+import { tagsOf, until, untilActive } from "../../../client/dynamodb/tables.js";
+import { counted } from "../../format.js";
+import { scanPages, type Position } from "../transfer/parallel-scan.js";
+import { entryOf, type ProgressTable, type State } from "./progress-table.js";
+import { FinalError, findTable, idOf, waiting, type Run } from "./run.js";
+
+const SEGMENTS = 8;
+/** Marks a new table as this migration's, until the table's id has been saved. */
+const OWNER_TAG = "covey-migration";
+
+type Index = Pick<
+  NonNullable<TableDescription["LocalSecondaryIndexes"]>[number],
+  "IndexName" | "KeySchema" | "Projection"
+>;
+
+export function unrelatedTable({ target }: Run): FinalError {
+  return new FinalError(`the target already has a table "${target.table}"; delete it, or pass --to-table`);
+}
+
+/** Throws FinalError if export and import cannot copy this table. */
+export async function checkExportable({ source, job }: Run, table: TableDescription): Promise<void> {
+  if (table.LocalSecondaryIndexes?.length)
+    throw new FinalError("an import cannot create local indexes; leave out --bucket");
+  if ((await recoveryOf(source, job.signal))?.PointInTimeRecoveryStatus !== "ENABLED")
+    throw new FinalError(
+      `an export needs point-in-time recovery; turn it on for table "${source.table}", or leave out --bucket`,
+    );
+}
+
+export async function copy(run: Run, progress: ProgressTable, source: TableDescription): Promise<void> {
+  const { target, job } = run;
+  const exported = progress.state.bucket === undefined ? undefined : await exportItems(run, progress, source);
+  if (exported !== undefined) await importItems(run, progress, source, exported);
+  else if (progress.state.targetId === undefined) await create(run, progress, source);
+  await untilActive(target.api, target.table, waiting(run));
+  const ResourceArn = (await findTable(target, job.signal))!.TableArn!;
+  await copyTags(run, source, ResourceArn);
+  if (progress.state.bucket === undefined) await scanItems(run, progress, source);
+  await progress.save({ isCopied: true });
+}
+
+/** The target is billed on demand, so that the source's provisioned capacity does not slow the copy. */
+function definitionOf(
+  { target }: Run,
+  source: TableDescription,
+): Input<"CreateTable"> & { TableName: string } {
+  const indexesOf = (indexes: readonly Index[] = []) =>
+    indexes.length === 0
+      ? undefined
+      : indexes.map(({ IndexName, KeySchema, Projection }) => ({ IndexName, KeySchema, Projection }));
+  return {
+    TableName: target.table,
+    BillingMode: "PAY_PER_REQUEST",
+    KeySchema: source.KeySchema,
+    AttributeDefinitions: source.AttributeDefinitions,
+    GlobalSecondaryIndexes: indexesOf(source.GlobalSecondaryIndexes),
+    LocalSecondaryIndexes: indexesOf(source.LocalSecondaryIndexes),
+  };
+}
+
+async function create(run: Run, progress: ProgressTable, source: TableDescription): Promise<void> {
+  const { target, job } = run;
+  const owner = { Key: OWNER_TAG, Value: progress.state.id };
+  let table = await findTable(target, job.signal);
+  if (table === undefined) {
+    const input = { ...definitionOf(run, source), Tags: [owner] };
+    table = (await target.api.call("CreateTable", input, job.signal)).TableDescription!;
+    job.note(`created table "${target.table}" in the target`);
+  } else {
+    await untilActive(target.api, target.table, waiting(run));
+    const tags = await tagsOf(target.api, table.TableArn!, job.signal);
+    if (!tags.some(({ Key, Value }) => Key === owner.Key && Value === owner.Value)) throw unrelatedTable(run);
+  }
+  await progress.save({ targetId: idOf(table) });
+}
+
+async function copyTags(
+  { source, target, job }: Run,
+  table: TableDescription,
+  ResourceArn: string,
+): Promise<void> {
+  await target.api.call("UntagResource", { ResourceArn, TagKeys: [OWNER_TAG] }, job.signal);
+  // Only AWS may set tags that start with "aws:".
+  const Tags = (await tagsOf(source.api, table.TableArn!, job.signal)).filter(
+    ({ Key }) => !/^aws:/i.test(Key!),
+  );
+  if (Tags.length > 0) await target.api.call("TagResource", { ResourceArn, Tags }, job.signal);
+}
+
+async function scanItems(run: Run, progress: ProgressTable, source: TableDescription): Promise<void> {
+  const { job } = run;
+  const before = progress.state.scan ?? { positions: new Array<Position>(SEGMENTS).fill("start"), items: 0 };
+  let [written, read] = [before, before.items];
+  job.begin(before.items === 0 ? "copying the items" : `resuming the copy after ${counted(read, "item")}`);
+  // An entry without a write follows each page, and is done when the page has been written.
+  const writer = progress.writer<Entry & Pick<State, "scan">>(
+    source,
+    ({ scan }) => (written = scan ?? written),
+  );
+  const input = { TableName: run.source.table, ConsistentRead: true };
+  for await (const { items, positions } of scanPages(run.source.api, input, before.positions, job.signal)) {
+    read += items.length;
+    await writer.add([
+      ...items.map((Item) => entryOf({ PutRequest: { Item } })),
+      { scan: { positions, items: read } },
+    ]);
+    job.show(
+      written.items - before.items,
+      source.ItemCount ? Math.min(written.items / source.ItemCount, 0.99) : undefined,
+    );
+    if (!progress.isSaveDue) continue;
+    progress.checkRetention();
+    await progress.save({ scan: written });
+  }
+  await writer.finish();
+  job.note(`copied ${counted(read, "item")} ${job.timing(read - before.items)}`);
+}
+
+/** Resolves to the prefix of the exported files, or to undefined if there are no items to import. */
+async function exportItems(
+  run: Run,
+  progress: ProgressTable,
+  table: TableDescription,
+): Promise<string | undefined> {
+  const { source, job } = run;
+  const { id, bucket, exportTime } = progress.state;
+  if (progress.state.exportArn === undefined) {
+    await until(waiting(run), "point-in-time recovery to reach the start of the migration", async () => {
+      await checkExportable(run, table);
+      return ((await recoveryOf(source, job.signal))?.LatestRestorableDateTime ?? 0) >= exportTime!;
+    });
+    // Recovery may have been turned on only a moment ago.
+    const earliest = (await recoveryOf(source, job.signal))!.EarliestRestorableDateTime!;
+    const { ExportDescription } = await source.api.call(
+      "ExportTableToPointInTime",
+      {
+        TableArn: table.TableArn,
+        ExportTime: Math.max(exportTime!, Math.ceil(earliest)),
+        ClientToken: id,
+        S3Bucket: bucket,
+        S3Prefix: `${OWNER_TAG}/${id}`,
+      },
+      job.signal,
+    );
+    await progress.save({ exportArn: ExportDescription!.ExportArn });
+  }
+  job.begin(`exporting to s3://${bucket}/${OWNER_TAG}/${id}/, which you can delete after the import`);
+  const done = await untilEnded(run, progress, "export", async () => {
+    const input = { ExportArn: progress.state.exportArn };
+    const description = (await source.api.call("DescribeExport", input, job.signal)).ExportDescription!;
+    return { ...description, status: description.ExportStatus };
+  });
+  job.note(`exported ${counted(done.ItemCount!, "item")}`);
+  return done.ItemCount === 0 ? undefined : `${posix.dirname(done.ExportManifest!)}/data/`;
+}
+
+async function importItems(
+  run: Run,
+  progress: ProgressTable,
+  source: TableDescription,
+  S3KeyPrefix: string,
+): Promise<void> {
+  const { target, job } = run;
+  if (progress.state.importArn === undefined) {
+    // An import always creates its table, so it cannot write into an unrelated one.
+    const { ImportTableDescription } = await target.api.call(
+      "ImportTable",
+      {
+        ClientToken: progress.state.id,
+        S3BucketSource: { S3Bucket: progress.state.bucket, S3KeyPrefix },
+        InputFormat: "DYNAMODB_JSON",
+        InputCompressionType: "GZIP",
+        TableCreationParameters: {
+          ...definitionOf(run, source),
+          KeySchema: source.KeySchema,
+          AttributeDefinitions: source.AttributeDefinitions,
+        },
+      },
+      job.signal,
+    );
+    await progress.save({ importArn: ImportTableDescription!.ImportArn });
+  }
+  job.begin(`importing into table "${target.table}"`);
+  const done = await untilEnded(run, progress, "import", async () => {
+    const input = { ImportArn: progress.state.importArn };
+    const description = (await target.api.call("DescribeImport", input, job.signal)).ImportTableDescription!;
+    return { ...description, status: description.ImportStatus };
+  });
+  await progress.save({ targetId: done.TableId! });
+  job.note(`imported ${counted(done.ImportedItemCount!, "item")}`);
+}
+
+/** Waits for an export or import. Rejects with FinalError unless it completes. */
+async function untilEnded<
+  Description extends { status: string | undefined; FailureMessage?: string | undefined },
+>(
+  run: Run,
+  progress: ProgressTable,
+  kind: string,
+  describe: () => Promise<Description>,
+): Promise<Description> {
+  let description!: Description;
+  await until(waiting(run), `the ${kind} to end`, async () => {
+    progress.checkRetention();
+    description = await describe();
+    return description.status !== "IN_PROGRESS";
+  });
+  if (description.status === "COMPLETED") return description;
+  throw progress.deadEnd(`the ${kind} has failed: ${description.FailureMessage ?? description.status}`);
+}
+
+async function recoveryOf({ api, table }: Run["source"], signal: AbortSignal) {
+  const output = await api.call("DescribeContinuousBackups", { TableName: table }, signal);
+  return output.ContinuousBackupsDescription?.PointInTimeRecoveryDescription;
+}

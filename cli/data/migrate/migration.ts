@@ -1,0 +1,169 @@
+/**
+ * The steps of `covey migrate`, which uses only the public APIs of both sides: turn on the source's stream, copy the
+ * table, apply the stream, and at the switch turn on TTL. The stream is on before the copy begins, so it has every change
+ * that the copy may lack.
+ */
+import { randomUUID } from "node:crypto";
+import type { TableDescription } from "../../../client/dynamodb/api.js";
+import { formatKeySchema, keySchemaOf } from "../../../client/dynamodb/keys.js";
+import { setTtl, streamChange, until } from "../../../client/dynamodb/tables.js";
+import { formatDuration } from "../../format.js";
+import { Changes } from "./changes.js";
+import { checkExportable, copy, unrelatedTable } from "./copy.js";
+import { ProgressTable, TakenOver } from "./progress-table.js";
+import { FinalError, findTable, idOf, waiting, type Run, type Side } from "./run.js";
+import { verify } from "./verify.js";
+
+export class Migration {
+  /** After a failure: whether the same command can continue the migration. */
+  canResume = false;
+  readonly #run: Run;
+  readonly #progress: ProgressTable;
+
+  constructor(run: Run) {
+    this.#run = run;
+    this.#progress = new ProgressTable(run);
+  }
+
+  /** Without `--verify` or `--finish`, it resolves only when another run takes over. */
+  async run(): Promise<void> {
+    try {
+      await this.#steps();
+    } catch (error) {
+      const { settings, job } = this.#run;
+      if (error instanceof FinalError) this.canResume = false;
+      if (!(error instanceof TakenOver) || settings.verify || settings.finish) throw error;
+      job.note(error.message);
+    }
+  }
+
+  async #steps(): Promise<void> {
+    const [run, progress] = [this.#run, this.#progress];
+    const { settings, job } = run;
+    const source = await this.#describeSource();
+    const saved = await progress.read();
+    if (saved === undefined) {
+      const target = await findTable(run.target, job.signal);
+      if (target !== undefined) return await this.#onlyCompare(source, target);
+      checkStream(source);
+      if (settings.bucket !== undefined) await checkExportable(run, source);
+    } else if (saved.sourceId !== idOf(source))
+      throw progress.deadEnd(
+        `table "${run.target.table}" in the target is being migrated from another table`,
+      );
+
+    const ownsStream = !source.StreamSpecification?.StreamEnabled;
+    await progress.takeOver({
+      id: randomUUID(),
+      sourceId: idOf(source),
+      bucket: settings.bucket,
+      ownsStream,
+    });
+    this.canResume = true;
+    if (progress.state.stream === undefined) await this.#startStream(source);
+    progress.checkRetention();
+    if (!progress.state.isCopied) await copy(run, progress, source);
+
+    const changes = new Changes(run, progress, source);
+    const isFinishing = settings.finish || progress.state.isFinishing;
+    job.begin("applying the source's changes");
+    await changes.catchUp();
+    await changes.save();
+    if (settings.verify) {
+      await verify(run, source, changes);
+      await changes.save();
+    }
+    if (isFinishing) return await this.#finish(changes);
+    const next = "to switch over, stop writing to the source, and run this command with --finish";
+    if (settings.verify)
+      return job.note(`the target is not kept up to date until you run this command again; ${next}`);
+    job.note(`the target has caught up; ${next}`);
+    await changes.follow();
+  }
+
+  async #describeSource(): Promise<TableDescription> {
+    const { source, job } = this.#run;
+    const table = await findTable(source, job.signal);
+    if (table === undefined) throw new FinalError(`the source has no table "${source.table}"`);
+    return table;
+  }
+
+  /** A table that this migration did not create is never written to. */
+  async #onlyCompare(source: TableDescription, target: TableDescription): Promise<void> {
+    const { settings, job } = this.#run;
+    const [key, otherKey] = [source, target].map((table) => formatKeySchema(keySchemaOf(table)));
+    if (!settings.verify || settings.finish || key !== otherKey || idOf(source) === idOf(target))
+      throw unrelatedTable(this.#run);
+    job.note("no migration to this table is under way, so nothing is copied");
+    await verify(this.#run, source, undefined);
+  }
+
+  async #startStream(before: TableDescription): Promise<void> {
+    const { source, job } = this.#run;
+    const startMs = Date.now();
+    if (!before.StreamSpecification?.StreamEnabled) {
+      await source.api.call(
+        "UpdateTable",
+        { TableName: source.table, ...streamChange("NEW_IMAGE") },
+        job.signal,
+      );
+      job.note(`turned on the stream of table "${source.table}" in the source`);
+    }
+    let [arn, createdAt] = ["", 0];
+    await until(waiting(this.#run), "the source's stream to start", async () => {
+      const table = await this.#describeSource();
+      if (!table.StreamSpecification?.StreamEnabled) return false;
+      checkStream(table);
+      arn = table.LatestStreamArn!;
+      const stream = (await source.api.call("DescribeStream", { StreamArn: arn }, job.signal))
+        .StreamDescription!;
+      createdAt = stream.CreationRequestDateTime!;
+      return stream.StreamStatus === "ENABLED";
+    });
+    // The second term does not depend on how this machine's clock differs from the source's.
+    const exportTime = Math.ceil(Math.max(Date.now(), 1_000 * createdAt + Date.now() - startMs) / 1_000) + 1;
+    await this.#progress.save({ stream: { arn, upToMs: startMs, positions: {} }, exportTime });
+  }
+
+  async #finish(changes: Changes): Promise<void> {
+    const { source, target, settings, job } = this.#run;
+    const progress = this.#progress;
+    job.begin(`waiting until the source has had no writes for ${formatDuration(settings.quietFor)}`);
+    await changes.untilQuiet();
+    await progress.save({ isFinishing: true });
+    if (progress.state.ownsStream) {
+      // Only a stream that is off has a definite end.
+      const table = await this.#describeSource();
+      if (table.StreamSpecification?.StreamEnabled && table.LatestStreamArn === progress.state.stream!.arn)
+        await source.api.call(
+          "UpdateTable",
+          { TableName: source.table, ...streamChange(undefined) },
+          job.signal,
+        );
+      if (await changes.drain())
+        job.note("warning: the source was written to during the switch; compare the tables with --verify");
+      job.note("turned off the source's stream");
+    }
+    const ttl = await this.#ttlOf(source);
+    if (ttl !== undefined && (await this.#ttlOf(target)) === undefined) {
+      await setTtl(target.api, target.table, ttl, job.signal);
+      job.note(`turned on TTL for the attribute ${ttl}`);
+    }
+    await progress.remove();
+    job.note(`finished; table "${target.table}" in the target is ready for writes`);
+  }
+
+  async #ttlOf({ api, table }: Side): Promise<string | undefined> {
+    const output = await api.call("DescribeTimeToLive", { TableName: table }, this.#run.job.signal);
+    const { TimeToLiveStatus = "", AttributeName } = output.TimeToLiveDescription ?? {};
+    return TimeToLiveStatus.startsWith("ENABL") ? AttributeName : undefined;
+  }
+}
+
+function checkStream({ TableName, StreamSpecification: stream }: TableDescription): void {
+  if (stream?.StreamEnabled && !stream.StreamViewType?.startsWith("NEW_"))
+    throw new FinalError(
+      `the stream of table "${TableName}" is of type ${stream.StreamViewType}, which lacks the new items; ` +
+        "turn it off, or replace it with one of type NEW_AND_OLD_IMAGES",
+    );
+}

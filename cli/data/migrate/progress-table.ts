@@ -1,0 +1,265 @@
+/**
+ * A small table beside the target, which records how far a migration has come and keeps its writes in order.
+ *
+ * A write that timed out, or whose process was killed, can still arrive later and undo a newer change. So each batch is
+ * a transaction that also advances one of several counters here, called lanes, and fails if its lane is already past
+ * it. A batch is retried on the same lane until it succeeds. A new run first takes over all lanes, and the last run
+ * deletes the table, so nothing that an earlier run has sent can be applied afterwards.
+ */
+import { randomUUID } from "node:crypto";
+import type { CancellationReason } from "@aws-sdk/client-dynamodb";
+import {
+  ApiError,
+  hasCode,
+  type Input,
+  type Item,
+  type TableDescription,
+  type Wire,
+} from "../../../client/dynamodb/api.js";
+import { BatchWriter, type Entry, type Write } from "../../../client/dynamodb/batch-write.js";
+import { sleep } from "../../../client/dynamodb/sleep.js";
+import { RETENTION_MS, type StreamProgress } from "../../../client/dynamodb/stream-reader.js";
+import { createTable, deleteTable, untilActive } from "../../../client/dynamodb/tables.js";
+import { scanPages, type Position } from "../transfer/parallel-scan.js";
+import { FinalError, findTable, idOf, waiting, type Run } from "./run.js";
+
+/** The name of the key also tells this table from a user's. */
+const KEY = "covey_migration_lane";
+/** The lane whose item also holds the state. The others carry items. */
+const STATE_LANE = 0;
+const SAVE_INTERVAL_MS = 2_000;
+const PASSING_REASONS = /^(TransactionConflict|ThrottlingError|ProvisionedThroughputExceeded)$/;
+
+type Action = NonNullable<Input<"TransactWriteItems">["TransactItems"]>[number];
+
+/** Each optional field is set once its step is done. */
+export interface State {
+  readonly id: string;
+  readonly sourceId: string;
+  readonly bucket?: string | undefined;
+  /** Whether the migration turns the stream on, and so also turns it off. */
+  readonly ownsStream: boolean;
+  readonly stream?: StreamProgress & { readonly arn: string };
+  /** In seconds since 1970: a time after the stream was on. */
+  readonly exportTime?: number;
+  readonly exportArn?: string | undefined;
+  readonly importArn?: string | undefined;
+  readonly targetId?: string;
+  readonly scan?: { readonly positions: readonly Position[]; readonly items: number };
+  readonly isCopied?: true;
+  readonly isFinishing?: true;
+}
+
+export class TakenOver extends FinalError {
+  constructor() {
+    super("another run of covey migrate has taken over");
+  }
+}
+
+export class ProgressTable {
+  readonly name: string;
+  readonly #run: Run;
+  readonly #runId = randomUUID();
+  readonly #freeLanes: number[];
+  #batches = 0;
+  #state: State | undefined;
+  #savedAtMs = -Infinity;
+
+  constructor(run: Run) {
+    this.#run = run;
+    this.name = `${run.target.table.slice(0, 239)}.covey-migration`;
+    this.#freeLanes = Array.from({ length: run.settings.parallel }, (_, i) => i + 1);
+  }
+
+  /** Valid after `takeOver`. */
+  get state(): State {
+    return this.#state!;
+  }
+
+  get isSaveDue(): boolean {
+    return performance.now() - this.#savedAtMs >= SAVE_INTERVAL_MS;
+  }
+
+  /** Returns the error for a migration that cannot continue. */
+  deadEnd(problem: string): FinalError {
+    const { table } = this.#run.target;
+    return new FinalError(
+      `${problem}; to start over, delete the tables "${table}" and "${this.name}" in the target`,
+    );
+  }
+
+  /** Throws FinalError if the stream may no longer have all changes since `upToMs`. */
+  checkRetention(upToMs = this.state.stream!.upToMs): void {
+    if (Date.now() - upToMs > RETENTION_MS)
+      throw this.deadEnd("the source's stream keeps changes for 24 hours, and the target is that far behind");
+  }
+
+  /** Returns the state of the migration that is under way, if there is one. Changes nothing. */
+  async read(): Promise<State | undefined> {
+    const table = await this.#find();
+    if (table === undefined) return undefined;
+    if (table.KeySchema?.[0]?.AttributeName !== KEY)
+      throw new FinalError(`the target has a table "${this.name}" that covey migrate did not create`);
+    await untilActive(this.#run.target.api, this.name, waiting(this.#run));
+    return stateOf(await this.#lanes());
+  }
+
+  /** Stops all other runs, and loads the state. If there is none, it stores `initial`. */
+  async takeOver(initial: State): Promise<void> {
+    const { target } = this.#run;
+    if ((await this.#find()) === undefined)
+      await createTable(target.api, { name: this.name, key: [{ name: KEY, type: "N" }] }, waiting(this.#run));
+    const lanes = await this.#lanes();
+    const numbers = new Set([STATE_LANE, ...this.#freeLanes, ...lanes.keys()]);
+    await Promise.all([...numbers].map((lane) => this.#claim(lane, lanes.get(lane)?.["run"]?.S)));
+    // The earlier run may have saved once more.
+    this.#state = stateOf(await this.#lanes()) ?? initial;
+    await this.save({});
+  }
+
+  /** Rejects with TakenOver, and with FinalError if the target is no longer the table that the migration created. */
+  async save(change: Partial<State>): Promise<void> {
+    const state = { ...this.state, ...change };
+    await this.#commit(STATE_LANE, [], { state: { S: JSON.stringify(state) } });
+    [this.#state, this.#savedAtMs] = [state, performance.now()];
+    if (state.targetId === undefined) return;
+    const target = await findTable(this.#run.target, this.#run.job.signal);
+    if (target === undefined || idOf(target) !== state.targetId)
+      throw this.deadEnd(
+        `table "${this.#run.target.table}" has been deleted from the target during the migration`,
+      );
+  }
+
+  /** Returns a writer to the target, whose key is that of `source`. Use one writer at a time. */
+  writer<E extends Entry>(
+    source: TableDescription,
+    onDone: (entry: E) => void = () => undefined,
+  ): BatchWriter<E> {
+    const send = async (writes: readonly Write[]): Promise<Map<Write, string>> => {
+      const lane = this.#freeLanes.pop()!;
+      try {
+        if (writes.length > 0) await this.#write(lane, writes);
+        return new Map();
+      } finally {
+        this.#freeLanes.push(lane);
+      }
+    };
+    return new BatchWriter(this.#run.target.api, source, {
+      parallel: this.#run.settings.parallel,
+      onDone,
+      send,
+    });
+  }
+
+  async remove(): Promise<void> {
+    await deleteTable(this.#run.target.api, (await this.#find())!, waiting(this.#run));
+  }
+
+  #find(): Promise<TableDescription | undefined> {
+    return findTable({ ...this.#run.target, table: this.name }, this.#run.job.signal);
+  }
+
+  async #lanes(): Promise<Map<number, Item>> {
+    const lanes = new Map<number, Item>();
+    const scan = { TableName: this.name, ConsistentRead: true };
+    for await (const { items } of scanPages(this.#run.target.api, scan, ["start"], this.#run.job.signal))
+      for (const item of items) lanes.set(Number(item[KEY]!.N), item);
+    return lanes;
+  }
+
+  #claim(lane: number, previousRun = ""): Promise<void> {
+    return this.#transact([
+      {
+        Update: {
+          ...this.#fence(),
+          Key: { [KEY]: { N: `${lane}` } },
+          UpdateExpression: "SET #run = :run, #batch = :batch",
+          ConditionExpression: "attribute_not_exists(#run) OR #run = :previous",
+          ExpressionAttributeValues: {
+            ":run": { S: this.#runId },
+            ":batch": { N: "0" },
+            ":previous": { S: previousRun },
+          },
+        },
+      },
+    ]);
+  }
+
+  async #write(lane: number, writes: readonly Write[]): Promise<void> {
+    const TableName = this.#run.target.table;
+    const actions = writes.map((write) =>
+      "PutRequest" in write
+        ? { Put: { TableName, ...write.PutRequest } }
+        : { Delete: { TableName, ...write.DeleteRequest } },
+    );
+    try {
+      await this.#commit(lane, actions);
+    } catch (error) {
+      const isInvalid =
+        hasCode(error, "ValidationException") ||
+        reasonsOf(error).some(({ Code }) => Code === "ValidationError");
+      if (!isInvalid || writes.length === 1) throw error;
+      // Together, the items may be more than a transaction can take.
+      await this.#write(lane, writes.slice(0, writes.length >> 1));
+      await this.#write(lane, writes.slice(writes.length >> 1));
+    }
+  }
+
+  #commit(lane: number, actions: readonly Action[], attributes: Item = {}): Promise<void> {
+    const [run, batch] = [{ S: this.#runId }, { N: `${++this.#batches}` }];
+    const Put = {
+      ...this.#fence(),
+      Item: { [KEY]: { N: `${lane}` }, run, batch, ...attributes },
+      ConditionExpression: "#run = :run AND #batch < :batch",
+      ExpressionAttributeValues: { ":run": run, ":batch": batch },
+    };
+    return this.#transact([{ Put }, ...actions]);
+  }
+
+  #fence() {
+    return {
+      TableName: this.name,
+      ExpressionAttributeNames: { "#run": "run", "#batch": "batch" },
+      ReturnValuesOnConditionCheckFailure: "ALL_OLD" as const,
+    };
+  }
+
+  /** The first action is on a lane. */
+  async #transact(TransactItems: Action[]): Promise<void> {
+    const { target, settings, job } = this.#run;
+    const deadlineMs = performance.now() + settings.timeout;
+    for (let pauseMs = 25; ; pauseMs = Math.min(2 * pauseMs, 2_000)) {
+      try {
+        return void (await target.api.call("TransactWriteItems", { TransactItems }, job.signal));
+      } catch (error) {
+        const reasons = reasonsOf(error);
+        if (reasons[0]?.Code === "ConditionalCheckFailed") {
+          // If the lane is still this run's, an earlier attempt has been applied.
+          if (reasons[0].Item?.["run"]?.S === this.#runId) return;
+          throw new TakenOver();
+        }
+        const mayPass =
+          hasCode(error, "TransactionInProgressException") ||
+          reasons.some(({ Code = "" }) => PASSING_REASONS.test(Code));
+        if (!mayPass || performance.now() >= deadlineMs) throw error;
+        await sleep(pauseMs * (0.5 + Math.random() / 2), job.signal);
+      }
+    }
+  }
+}
+
+/** The size keeps a batch within the 4 MB of a transaction. */
+export function entryOf(write: Write): Entry {
+  return { write, bytes: Buffer.byteLength(JSON.stringify(write)) };
+}
+
+function stateOf(lanes: ReadonlyMap<number, Item>): State | undefined {
+  const text = lanes.get(STATE_LANE)?.["state"]?.S;
+  return text === undefined ? undefined : (JSON.parse(text) as State);
+}
+
+function reasonsOf(error: unknown): readonly Wire<CancellationReason>[] {
+  return (
+    (error instanceof ApiError && (error.body["CancellationReasons"] as Wire<CancellationReason>[])) || []
+  );
+}

@@ -1,0 +1,53 @@
+/** What all steps of one run of `covey migrate` share. */
+import { hasCode, type DynamoApi, type TableDescription } from "../../../client/dynamodb/api.js";
+import type { Waiting } from "../../../client/dynamodb/tables.js";
+import { CommandError } from "../../command-context.js";
+import type { Job } from "../transfer/job.js";
+
+/** The options of the same names. Durations are in milliseconds. */
+export interface Settings {
+  readonly bucket?: string;
+  readonly verify?: true;
+  readonly finish?: true;
+  readonly quietFor: number;
+  readonly parallel: number;
+  readonly timeout: number;
+}
+
+export interface Side {
+  readonly api: DynamoApi;
+  /** The table's name. */
+  readonly table: string;
+}
+
+export interface Run {
+  readonly source: Side;
+  readonly target: Side;
+  readonly settings: Settings;
+  readonly job: Pick<Job, "signal" | "note" | "begin" | "show" | "status" | "timing">;
+}
+
+/** A failure that running the same command again does not mend. */
+export class FinalError extends CommandError {}
+
+export async function findTable(
+  { api, table }: Side,
+  signal: AbortSignal,
+): Promise<TableDescription | undefined> {
+  try {
+    return (await api.call("DescribeTable", { TableName: table }, signal)).Table;
+  } catch (error) {
+    if (hasCode(error, "ResourceNotFoundException")) return undefined;
+    throw error;
+  }
+}
+
+/** Distinguishes a table from an earlier one with the same name. */
+export function idOf({ TableId, CreationDateTime }: TableDescription): string {
+  return TableId ?? String(CreationDateTime);
+}
+
+/** For steps that the server completes by itself, however long they take. */
+export function waiting({ job }: Run): Waiting {
+  return { timeoutMs: Infinity, signal: job.signal, onSlow: (what) => job.note(`waiting for ${what}`) };
+}

@@ -1,0 +1,177 @@
+/**
+ * Compares both tables while the source is being written to. Scans of two systems have different orders, so each table
+ * is scanned, and its keys are looked up in the other. An item that differs may only be behind, and is checked again.
+ */
+import { createHash } from "node:crypto";
+import {
+  ApiError,
+  type AttributeValue,
+  type Item,
+  type TableDescription,
+} from "../../../client/dynamodb/api.js";
+import { keyIdentity, keyOf, keySchemaOf, type KeySchema } from "../../../client/dynamodb/keys.js";
+import { sleep } from "../../../client/dynamodb/sleep.js";
+import { numberIdentity, rowOf, toJson } from "../../../client/dynamodb/values.js";
+import { counted } from "../../format.js";
+import { scanPages, type Position } from "../transfer/parallel-scan.js";
+import type { Changes, Observer } from "./changes.js";
+import { FinalError, type Run, type Side } from "./run.js";
+
+const SEGMENTS = 4;
+const KEYS_PER_REQUEST = 100;
+/** The suspects are checked again, and the target catches up, at this many or after this long. */
+const SUSPECTS_MAX = 5_000;
+const RECHECK_INTERVAL_MS = 5_000;
+/** A change can take a moment to appear in the stream. These are the pauses before each recheck. */
+const RECHECK_PAUSES_MS = [0, 250, 1_000];
+const NAMED_DIFFERENCES_MAX = 100;
+
+/** Digests of items, by `keyIdentity`. An item that does not exist has none. */
+type Digests = Map<string, string | undefined>;
+
+/** Rejects with FinalError if the tables differ. Without `changes`, nothing updates the target meanwhile. */
+export async function verify(
+  run: Run,
+  source: TableDescription,
+  changes: Changes | undefined,
+): Promise<void> {
+  run.job.begin("comparing the tables");
+  const comparison = new Comparison(run, source, changes);
+  const items = await comparison.run();
+  const summary = `compared ${counted(items, "item")} ${run.job.timing(items)}`;
+  if (comparison.differences > 0)
+    throw new FinalError(`${summary}: ${counted(comparison.differences, "difference")}`);
+  run.job.note(`${summary}: no difference`);
+}
+
+class Comparison {
+  differences = 0;
+  readonly #run: Run;
+  readonly #schema: KeySchema;
+  readonly #estimate: number | undefined;
+  readonly #changes: Changes | undefined;
+  /** Keys, by `keyIdentity`. */
+  readonly #suspects = new Map<string, Item>();
+  #recheckedAtMs = performance.now();
+  #scanned = 0;
+
+  constructor(run: Run, source: TableDescription, changes: Changes | undefined) {
+    this.#run = run;
+    this.#schema = keySchemaOf(source);
+    this.#estimate = source.ItemCount;
+    this.#changes = changes;
+  }
+
+  /** Resolves to the number of items in the source. */
+  async run(): Promise<number> {
+    const { source, target } = this.#run;
+    await this.#pass(source, target, (item, other) => digestOf(item) !== other);
+    const items = this.#scanned;
+    // What is left to find are the items that only the target has.
+    await this.#pass(target, source, (_item, other) => other === undefined);
+    await this.#recheck();
+    return items;
+  }
+
+  async #pass(
+    side: Side,
+    other: Side,
+    isSuspect: (item: Item, other: string | undefined) => boolean,
+  ): Promise<void> {
+    const { job } = this.#run;
+    const input = { TableName: side.table, ConsistentRead: true };
+    const start = new Array<Position>(SEGMENTS).fill("start");
+    for await (const { items } of scanPages(side.api, input, start, job.signal)) {
+      const digests = await this.#read(other, items);
+      for (const item of items) {
+        const key = keyIdentity(this.#schema, item);
+        if (isSuspect(item, digests.get(key))) this.#suspects.set(key, keyOf(this.#schema, item));
+      }
+      this.#scanned += items.length;
+      job.show(
+        this.#scanned >> 1,
+        this.#estimate ? Math.min(this.#scanned / this.#estimate / 2, 0.99) : undefined,
+      );
+      if (
+        this.#suspects.size >= SUSPECTS_MAX ||
+        performance.now() - this.#recheckedAtMs >= RECHECK_INTERVAL_MS
+      )
+        await this.#recheck();
+    }
+  }
+
+  /**
+   * Reads the suspects in the source, lets the target catch up, and reads them there. The target must then have what the
+   * source had, or the last change that was applied meanwhile. So even an item that never stops changing gets a verdict.
+   */
+  async #recheck(): Promise<void> {
+    const { source, target, job } = this.#run;
+    let [expected, found]: Digests[] = [];
+    for (const pauseMs of RECHECK_PAUSES_MS) {
+      await sleep(pauseMs, job.signal);
+      const digests = (expected = await this.#read(source, [...this.#suspects.values()]));
+      const observer: Observer = (key, item) =>
+        this.#suspects.has(key) && digests.set(key, item && digestOf(item));
+      await this.#changes?.catchUp({ observer, isQuiet: true });
+      found = await this.#read(target, [...this.#suspects.values()]);
+      for (const key of this.#suspects.keys())
+        if (expected.get(key) === found.get(key)) this.#suspects.delete(key);
+      if (this.#suspects.size === 0) break;
+    }
+    for (const [key, item] of this.#suspects) {
+      const problem = !found!.get(key)
+        ? "missing in the target"
+        : expected!.get(key)
+          ? "different"
+          : "only in the target";
+      if (++this.differences <= NAMED_DIFFERENCES_MAX) job.note(`${problem}: ${toJson(rowOf(item, false))}`);
+    }
+    this.#suspects.clear();
+    this.#recheckedAtMs = performance.now();
+  }
+
+  /** Looks up the keys of `items`, with strongly consistent reads. */
+  async #read({ api, table }: Side, items: readonly Item[]): Promise<Digests> {
+    const { job, settings } = this.#run;
+    const digests: Digests = new Map();
+    const left = items.map((item) => keyOf(this.#schema, item));
+    const work = async (): Promise<void> => {
+      for (let progressAtMs = performance.now(); left.length > 0;) {
+        const Keys = left.splice(-KEYS_PER_REQUEST);
+        const input = { RequestItems: { [table]: { Keys, ConsistentRead: true } } };
+        const { Responses = {}, UnprocessedKeys = {} } = await api.call("BatchGetItem", input, job.signal);
+        for (const item of Object.values(Responses).flat())
+          digests.set(keyIdentity(this.#schema, item), digestOf(item));
+        const unprocessed = Object.values(UnprocessedKeys)[0]?.Keys ?? [];
+        left.push(...unprocessed);
+        if (unprocessed.length < Keys.length) progressAtMs = performance.now();
+        else if (performance.now() - progressAtMs < settings.timeout) await sleep(250, job.signal);
+        else throw new ApiError("Timeout", `timed out reading table "${table}"`, { status: 200 });
+      }
+    };
+    await Promise.all(Array.from({ length: SEGMENTS }, work));
+    return digests;
+  }
+}
+
+function digestOf(item: Item): string {
+  return createHash("sha256")
+    .update(JSON.stringify(canonical({ M: item })))
+    .digest("base64");
+}
+
+/** Equal values give the same JSON, whatever the order of their members and however their numbers are written. */
+function canonical(value: AttributeValue): unknown {
+  const { N, NS, SS, BS, L, M } = value;
+  if (N !== undefined) return { N: numberIdentity(N) };
+  if (L) return { L: L.map(canonical) };
+  if (M)
+    return {
+      M: Object.keys(M)
+        .sort()
+        .map((name) => [name, canonical(M[name]!)]),
+    };
+  return (NS ?? SS ?? BS)
+    ? { NS: NS?.map(numberIdentity).sort(), SS: SS?.toSorted(), BS: BS?.toSorted() }
+    : value;
+}

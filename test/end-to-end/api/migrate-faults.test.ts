@@ -1,0 +1,181 @@
+/** The steps of `covey migrate` in this process, between two tables of one node, with faults in their requests. */
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { Migration } from "../../../cli/data/migrate/migration.js";
+import type { State } from "../../../cli/data/migrate/progress-table.js";
+import type { Settings } from "../../../cli/data/migrate/run.js";
+import { ApiError, type DynamoApi, type Input, type Item } from "../../../client/dynamodb/api.js";
+import {
+  createTable,
+  deleteTable,
+  listTables,
+  streamChange,
+  type StreamView,
+} from "../../../client/dynamodb/tables.js";
+import { startDevNode, type DevNode } from "../support/dev-node.js";
+
+let node: DevNode;
+beforeAll(async () => {
+  node = await startDevNode();
+});
+afterAll(() => node.stop());
+
+type Transaction = Input<"TransactWriteItems">;
+/** Stands between the migration and the node. `send` passes the request on. */
+type Fault = (name: string, input: object, send: () => Promise<unknown>) => Promise<unknown>;
+
+const itemOf = (id: string, value: string): Item => ({ id: { S: id }, value: { S: value } });
+
+/** Creates the source `from-<name>` with the items a, b and c. Its target is `to-<name>`. */
+async function tablesFor(name: string, stream?: StreamView) {
+  const [from, to] = [`from-${name}`, `to-${name}`];
+  const create = (table: string) =>
+    createTable(node.api, { name: table, key: [{ name: "id", type: "S" }], stream }, { timeoutMs: Infinity });
+  const put = (TableName: string, id: string, value: string) =>
+    node.api.call("PutItem", { TableName, Item: itemOf(id, value) });
+  await create(from);
+  for (const id of "abc") await put(from, id, "old");
+  const notes: string[] = [];
+  const migrate = async (settings: Partial<Settings>, fault: Fault = (_name, _input, send) => send()) => {
+    const stopper = new AbortController();
+    const api = {
+      call: (operation, input) => fault(operation, input as object, () => node.api.call(operation, input)),
+    } as DynamoApi;
+    const [note, ignore] = [(line: string) => void notes.push(line), () => undefined];
+    const job = { signal: stopper.signal, note, begin: note, show: ignore, status: ignore, timing: () => "" };
+    await new Migration({
+      source: { api, table: from },
+      target: { api, table: to },
+      settings: { quietFor: 0, parallel: 2, timeout: 60_000, ...settings },
+      job,
+    })
+      .run()
+      .finally(() => stopper.abort());
+  };
+  const values = async (): Promise<string[]> => {
+    const { Items } = await node.api.call("Scan", { TableName: to, ConsistentRead: true });
+    return Items!.map(({ id, value }) => `${id!.S}=${value!.S}`).sort();
+  };
+  return { from, to, create, put, migrate, notes, values };
+}
+
+function writes(input: object, value: string): boolean {
+  return (input as Transaction).TransactItems?.some(({ Put }) => Put?.Item?.["value"]?.S === value) === true;
+}
+
+describe.concurrent("covey migrate", () => {
+  it("applies no write that arrives late, whether it was retried or its run has died", async () => {
+    const { from, put, migrate, values } = await tablesFor("late");
+    const late: (() => Promise<unknown>)[] = [];
+    const dies: Fault = (_name, input, send) =>
+      writes(input, "old") ? (late.push(send), Promise.reject(new Error("killed"))) : send();
+    await expect(migrate({ verify: true }, dies)).rejects.toThrow("killed");
+
+    // Each batch of the copy is held back once, and its second attempt is applied but seems to have failed.
+    const attempts = new Map<string, number>();
+    const inProgress = new ApiError("TransactionInProgressException", "", { status: 400 });
+    const outcomes: unknown[] = [];
+    const arrive = async (): Promise<void> => {
+      for (const send of late) outcomes.push(await send().catch((error: ApiError) => error.code));
+    };
+    await migrate({ finish: true }, async (_name, input, send) => {
+      if (writes(input, "new")) return await send().finally(arrive);
+      if (!writes(input, "old")) return await send();
+      const attempt = (attempts.get(JSON.stringify(input)) ?? 0) + 1;
+      attempts.set(JSON.stringify(input), attempt);
+      if (attempt === 1) late.push(send);
+      if (attempt === 2) await send();
+      if (attempt < 3) throw inProgress;
+      for (const { Put } of (input as Transaction).TransactItems!.slice(1))
+        await put(from, Put!.Item!["id"]!.S!, "new");
+      return await send();
+    });
+    await arrive();
+    expect(new Set(outcomes)).toEqual(new Set(["TransactionCanceledException", "ResourceNotFoundException"]));
+    expect(await values()).toEqual(["a=new", "b=new", "c=new"]);
+  });
+
+  it("names planted differences, but not an item that changes before every read", async () => {
+    const { from, to, put, migrate, notes } = await tablesFor("planted");
+    await migrate({ verify: true });
+    await put(to, "a", "other");
+    await node.api.call("DeleteItem", { TableName: to, Key: { id: { S: "b" } } });
+    await put(to, "d", "extra");
+    let version = 0;
+    const busy: Fault = async (name, _input, send) => {
+      if (name === "BatchGetItem") await put(from, "c", `${version++}`);
+      return await send();
+    };
+    await expect(migrate({ verify: true, finish: true }, busy)).rejects.toThrow(
+      /^compared 3 items.*: 3 differences$/,
+    );
+    expect(notes.slice(-3).sort()).toEqual([
+      'different: {"id":"a"}',
+      'missing in the target: {"id":"b"}',
+      'only in the target: {"id":"d"}',
+    ]);
+  });
+
+  it("uses an existing stream and leaves it on, and does not finish while the source is written to", async () => {
+    const { from, put, migrate, values } = await tablesFor("existing", "NEW_AND_OLD_IMAGES");
+    const busy: Fault = async (name, _input, send) => {
+      if (name === "GetRecords") await put(from, "a", `${Math.random()}`);
+      return await send();
+    };
+    await expect(migrate({ finish: true, quietFor: 60_000, timeout: 0 }, busy)).rejects.toThrow(
+      "still being written",
+    );
+    await put(from, "a", "last");
+    await migrate({ finish: true });
+    expect(await values()).toEqual(["a=last", "b=old", "c=old"]);
+    const { Table } = await node.api.call("DescribeTable", { TableName: from });
+    expect(Table!.StreamSpecification!.StreamEnabled).toBe(true);
+  });
+
+  it("changes nothing if the stream lacks new images, or if the target exists", async () => {
+    const { to, create, migrate, values } = await tablesFor("refused", "KEYS_ONLY");
+    await expect(migrate({})).rejects.toThrow("is of type KEYS_ONLY");
+    await create(to);
+    await expect(migrate({})).rejects.toThrow('the target already has a table "to-refused"');
+    await expect(migrate({ verify: true })).rejects.toThrow("3 differences");
+    expect(await values()).toEqual([]);
+    expect((await listTables(node.api)).filter((name) => name.startsWith(to))).toEqual([to]);
+  });
+
+  it.each([
+    ["own", true],
+    ["foreign", false],
+  ])("after dying in CreateTable, knows its %s table", async (name, isOwn) => {
+    const { to, create, migrate, values } = await tablesFor(name);
+    const dies: Fault = async (operation, input, send) => {
+      if (operation !== "CreateTable" || (input as Input<"CreateTable">).TableName !== to)
+        return await send();
+      await (isOwn ? send() : create(to));
+      throw new Error("killed");
+    };
+    await expect(migrate({}, dies)).rejects.toThrow("killed");
+    const outcome = await migrate({ verify: true }).catch((error: Error) => error.message);
+    expect(outcome).toEqual(isOwn ? undefined : expect.stringContaining("already has a table"));
+    expect(await values()).toHaveLength(isOwn ? 3 : 0);
+  });
+
+  it("stops for good if the stream was off, the target was replaced, or 24 hours have passed", async () => {
+    const { from, to, create, migrate, values } = await tablesFor("ends");
+    await migrate({ verify: true });
+    await node.api.call("UpdateTable", { TableName: from, ...streamChange(undefined) });
+    await expect(migrate({})).rejects.toThrow("the source's stream has been turned off");
+
+    const lane = { TableName: `${to}.covey-migration`, Key: { covey_migration_lane: { N: "0" } } };
+    const { Item } = await node.api.call("GetItem", { ...lane, ConsistentRead: true });
+    const { stream, ...rest } = JSON.parse(Item!["state"]!.S!) as State;
+    const state = { S: JSON.stringify({ ...rest, stream: { ...stream, upToMs: Date.now() - 86_400_000 } }) };
+    await node.api.call("PutItem", { TableName: lane.TableName, Item: { ...Item, state } });
+    await expect(migrate({})).rejects.toThrow(/24 hours.*to start over, delete/);
+
+    await deleteTable(node.api, (await node.api.call("DescribeTable", { TableName: to })).Table!, {
+      timeoutMs: Infinity,
+    });
+    await create(to);
+    await expect(migrate({})).rejects.toThrow("has been deleted from the target during the migration");
+    expect(await values()).toEqual([]);
+  });
+});

@@ -1,0 +1,140 @@
+/**
+ * Goal: `covey migrate` between two clusters ends with equal tables, although the source is written to and the command is
+ * killed. `npm run test:long backup` uses clusters of three nodes and a larger table, and kills a node of each.
+ */
+import { Agent } from "node:http";
+import { expect, it, onTestFinished } from "vitest";
+import { HttpApi } from "../../../cli/data/http-api.js";
+import { scanPages } from "../../../cli/data/transfer/parallel-scan.js";
+import type { DynamoApi, Item } from "../../../client/dynamodb/api.js";
+import { BatchWriter } from "../../../client/dynamodb/batch-write.js";
+import { sleep } from "../../../client/dynamodb/sleep.js";
+import { listTables, tagsOf } from "../../../client/dynamodb/tables.js";
+import { SystemClock } from "../../../core/system.js";
+import { IS_LONG } from "../../harness/mode.js";
+import { LocalNodes } from "../../support/local-nodes.js";
+import { startDevNode } from "../support/dev-node.js";
+import { Shell } from "../support/shell.js";
+
+const ITEMS = IS_LONG ? 50_000 : 300;
+const TableName = "orders";
+const PATIENT = { timeout: 1_200_000 };
+
+async function startCluster() {
+  const nodes = IS_LONG ? await LocalNodes.start({ security: "none" }) : undefined;
+  const dev = IS_LONG ? undefined : await startDevNode();
+  onTestFinished(async () => void (await Promise.all([nodes?.remove(), dev?.stop()])));
+  const endpoint = dev?.endpoint ?? nodes!.http[0]!;
+  const credentials = () => Promise.resolve({ accessKeyId: "a", secretAccessKey: "b" });
+  const api = new HttpApi(
+    {
+      url: new URL(endpoint),
+      region: "us-east-1",
+      credentials,
+      agent: new Agent(),
+      clock: new SystemClock(),
+    },
+    { forMs: 120_000, onRetry: () => undefined },
+  );
+  const crash = async (): Promise<void> => {
+    await nodes?.kill(1);
+    await nodes?.restart(1);
+  };
+  return { endpoint, api, crash };
+}
+
+const keyOf = (i: number): Item => ({ user: { S: `user-${i >> 2}` }, n: { N: `${i}` } });
+
+function itemOf(i: number, version: number): Item {
+  return {
+    ...keyOf(i),
+    version: { N: `${version}` },
+    state: { S: `state-${version % 3}` },
+    amount: { N: `${i + 1}`.padEnd(38, "7") },
+    nested: { M: { tags: { SS: ["a", `b${i}`] }, list: { L: [{ B: btoa(`\xff${i}`) }, { NULL: true }] } } },
+  };
+}
+
+async function itemsOf(api: DynamoApi): Promise<string[]> {
+  const all: string[] = [];
+  const input = { TableName, ConsistentRead: true };
+  for await (const { items } of scanPages(api, input, ["start"], new AbortController().signal))
+    all.push(...items.map((item) => JSON.stringify(item)));
+  return all.sort();
+}
+
+/** Changes item 0 all the time, and puts and deletes others. Returns a function that stops it. */
+function startWriting(api: DynamoApi): () => Promise<void> {
+  let isStopped = false;
+  const write = async (): Promise<void> => {
+    for (let version = 1; !isStopped; version++) {
+      const i = 10 + ((version * 7_919) % (ITEMS + 50));
+      await Promise.all([
+        api.call("PutItem", { TableName, Item: itemOf(0, version) }),
+        version % 4 === 0
+          ? api.call("DeleteItem", { TableName, Key: keyOf(i) })
+          : api.call("PutItem", { TableName, Item: itemOf(i, version) }),
+      ]);
+      await sleep(10);
+    }
+  };
+  const done = write();
+  return () => ((isStopped = true), done);
+}
+
+it("runs every example in the help of migrate", { timeout: 3_600_000 }, async () => {
+  const [source, target] = await Promise.all([startCluster(), startCluster()]);
+  const shell = new Shell(source.endpoint);
+  onTestFinished(() => shell.remove());
+  const [help] = await Promise.all([
+    shell.ok("covey migrate --help"),
+    shell.ok(
+      "covey table create orders --key user:S,n:N --index by_state=state:S --local-index by_version=user:S,version:N --ttl ends",
+    ),
+  ]);
+  const [follow, verify, finish, ...others] = help
+    .match(/(?<=^ {2})covey .*/gm)!
+    .map((line) => line.replace("$SOURCE", source.endpoint).replace("$TARGET", target.endpoint));
+  expect(others).toEqual([]);
+  const table = (await source.api.call("DescribeTable", { TableName })).Table!;
+  const Tags = [{ Key: "team", Value: "shop" }];
+  await source.api.call("TagResource", { ResourceArn: table.TableArn, Tags });
+  const loader = new BatchWriter(source.api, table, { parallel: 8, onDone: () => undefined });
+  await loader.add(
+    Array.from({ length: ITEMS }, (_, i) => ({ write: { PutRequest: { Item: itemOf(i, 0) } } })),
+  );
+  await loader.finish();
+  const stopWriting = startWriting(source.api);
+  onTestFinished(stopWriting);
+
+  const killed = shell.start(follow!);
+  await expect.poll(killed.stderr, PATIENT).toContain("copying the items");
+  await Promise.all([source.crash(), target.crash()]);
+  await killed.kill("SIGKILL");
+  const following = shell.start(follow!);
+  await expect.poll(following.stderr, PATIENT).toContain("the target has caught up");
+  await Promise.all([source.crash(), target.crash()]);
+
+  const verified = await shell.run(verify!);
+  expect(verified).toMatchObject({ status: 0, stderr: expect.stringContaining(": no difference\n") });
+  expect(await following.ended).toMatchObject({ status: 0, stderr: expect.stringMatching(/taken over\n$/) });
+  if (IS_LONG) console.log(following.stderr(), verified.stderr, `at most ${shell.peakMegabytes} MB`);
+  const ttl = async () => (await target.api.call("DescribeTimeToLive", { TableName })).TimeToLiveDescription;
+  expect(await ttl()).toEqual({ TimeToLiveStatus: "DISABLED" });
+
+  await stopWriting();
+  const finished = await shell.run(`${finish!} --quiet-for 100ms`);
+  expect(finished).toMatchObject({ status: 0, stderr: expect.stringMatching(/ready for writes\n$/) });
+  expect(await itemsOf(target.api)).toEqual(await itemsOf(source.api));
+  expect(await ttl()).toMatchObject({ AttributeName: "ends" });
+  expect(await listTables(target.api)).toEqual([TableName]);
+  const { KeySchema, GlobalSecondaryIndexes, LocalSecondaryIndexes, TableArn } = (
+    await target.api.call("DescribeTable", { TableName })
+  ).Table!;
+  expect([KeySchema, GlobalSecondaryIndexes?.[0]?.KeySchema, LocalSecondaryIndexes?.[0]?.KeySchema]).toEqual(
+    [table, table.GlobalSecondaryIndexes![0]!, table.LocalSecondaryIndexes![0]!].map((one) => one.KeySchema),
+  );
+  expect(await tagsOf(target.api, TableArn!)).toEqual(Tags);
+  const after = (await source.api.call("DescribeTable", { TableName })).Table!;
+  expect(after.StreamSpecification?.StreamEnabled).not.toBe(true);
+});
