@@ -10,7 +10,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { resolveConfig } from "../node/config/resolve.js";
 import { BenchCluster } from "./cluster/bench-cluster.js";
 import { EXIT_INTERRUPTED, SIGNALS } from "./cluster/with-servers.js";
 import { fillOverHttp, withCalls, type Call } from "./load/http-table.js";
@@ -20,7 +19,7 @@ import { NODES_MAX, RATE_CONNECTIONS, securityOf, UsageError, wholeNumber, whole
 import { machineLines } from "./report.js";
 import { DataSet, ITEM_BYTES_MAX, MIXED_SIZES } from "./soak/data-set.js";
 import { MixedLoad } from "./soak/mixed-load.js";
-import { HEADING, mebibytes, Observer } from "./soak/observer.js";
+import { HEADING, mebibytes, memoryBudgetBytes, Observer } from "./soak/observer.js";
 import { failuresOf, SAMPLE_MS, worstOf, type Sample } from "./soak/samples.js";
 
 const MINUTE_MS = 60_000;
@@ -41,9 +40,7 @@ const data = new DataSet(
   positive("gigabytes") * 1e9,
   wholeNumbers("--item-bytes", values["item-bytes"], ITEM_BYTES_MAX),
 );
-const { config } = resolveConfig({ flags: { dataDirectory: tmpdir() }, environment: process.env });
-/** The memory per node that docs/configuration.md recommends under `memorySizeMax`. */
-const budgetBytes = 3 * config.memoryBytesMax + config.cacheBytes + 500 * 2 ** 20;
+const budgetBytes = memoryBudgetBytes();
 const interruption = new AbortController();
 const { signal } = interruption;
 for (const name of SIGNALS) process.on(name, () => interruption.abort());

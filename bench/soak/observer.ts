@@ -1,6 +1,8 @@
 /** Reads the probes and metrics of a cluster's nodes, and prints a row for each period. */
 import { readFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { resolveConfig } from "../../node/config/resolve.js";
 import type { BenchCluster } from "../cluster/bench-cluster.js";
 import type { LoadResult } from "../load/load.js";
 import { stolenMicroseconds } from "../machine.js";
@@ -26,6 +28,12 @@ export const HEADING = HEADINGS.join("  ");
 
 export function mebibytes(bytes: number): string {
   return (bytes / 2 ** 20).toFixed();
+}
+
+/** Returns the memory per node that docs/configuration.md recommends under `memorySizeMax`. */
+export function memoryBudgetBytes(): number {
+  const { config } = resolveConfig({ flags: { dataDirectory: tmpdir() }, environment: process.env });
+  return 3 * config.memoryBytesMax + config.cacheBytes + 500 * 2 ** 20;
 }
 
 export class Observer {
