@@ -50,6 +50,8 @@ const TRAITS: Readonly<Record<string, Traits>> = {
   DescribeContinuousBackups: { effect: "read" },
   DescribeEndpoints: { effect: "read" },
   DescribeLimits: { effect: "read" },
+  DescribeImport: { effect: "read" },
+  ListImports: { effect: "read" },
   ListTables: { effect: "read" },
   GetResourcePolicy: { effect: "read" },
   ListTagsOfResource: { effect: "read" },

@@ -125,6 +125,7 @@ class Coordinator implements DatabaseWithJobs {
       sweepTable: (table) => sweeps.runNow(this.jobs.tableSweeper.taskFor(table)),
       untilClosed: (tableName, deadlineMs) => this.jobs.tableChanges.untilClosed(tableName, deadlineMs),
       backup,
+      lastRecovery,
       transactions: this.#transactions,
       synchronousIndexes: new SynchronousIndexes(partitions, clock, indexes),
       meter,

@@ -32,7 +32,7 @@ import { encodeWriteResult, type Written } from "./commands/write-result.js";
 import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import type { FeedDriver } from "./jobs/feed/feed-driver.js";
 import { backfillKey, indexStatisticsKey } from "./records/derived-key.js";
-import { statisticsKey, tableIdOfItemKey } from "./records/record-key.js";
+import { lastLoadKey, statisticsKey, tableIdOfItemKey } from "./records/record-key.js";
 import { SCAN_GUARDS } from "./records/scan-guards.js";
 import { tableLock } from "./records/table-lock.js";
 import {
@@ -48,6 +48,7 @@ import { feedWrite, fenceWrite } from "./replica/feed-write.js";
 import { backfillWrite } from "./replica/backfill-write.js";
 import { readVersionedItems, readStoredItems, readTransactionRow } from "./replica/item-read.js";
 import { evaluateItemWrite, keysOfItemWrite, refusal, tableNotFound } from "./replica/item-write.js";
+import { loadWrite } from "./replica/load-write.js";
 import { readPage } from "./replica/page-read.js";
 import { readSizes } from "./replica/sizes-read.js";
 import { retainWrite } from "./replica/retain-write.js";
@@ -139,6 +140,8 @@ class DatabaseMachine implements PartitionMachine {
         return adoptWrite(command, this.#tables);
       case "backfill":
         return backfillWrite(command, this.#tables, this.#outboxBound);
+      case "load":
+        return loadWrite(command, this.#tables, this.#outboxBound);
       case "reseal":
         return resealWrite(command, this.#tables);
       case "mark":
@@ -230,7 +233,7 @@ function always(evaluation: Evaluation): WriteCommand {
 function closing(tableIds: readonly number[]): WriteCommand {
   const keys = tableIds.map(statisticsKey);
   return {
-    keys,
+    keys: [...keys, ...tableIds.map(lastLoadKey)],
     evaluate: ({ values }) => {
       const effects: Effect[] = [];
       const withRows: number[] = [];
@@ -239,6 +242,7 @@ function closing(tableIds: readonly number[]): WriteCommand {
         const wasClosed = isClosedTable(record);
         const hasItems = !wasClosed && readTableStats(record, 0)[0]!.count > 0;
         if (!wasClosed) effects.push({ key: keys[i]!, value: CLOSED_TABLE_RECORD });
+        if (values[keys.length + i] !== undefined) effects.push({ key: lastLoadKey(tableId) });
         if (hasItems) effects.push(tableLock(tableId));
         if (wasClosed || hasItems || readDerivedList(record) !== undefined) withRows.push(tableId);
       }

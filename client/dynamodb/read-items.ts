@@ -1,8 +1,8 @@
 /** Reads the items of a file for an import. A bad line is reported in its place, and does not affect the others. */
+import { RECORD_BYTES_MAX, RecordSplitter, type InputRecord } from "../../core/record-splitter.js";
 import type { AttributeValue, Item, TableDescription } from "./api.js";
 import type { Write } from "./batch-write.js";
 import { checkKey, keySchemaOf, type KeySchema } from "./keys.js";
-import { RECORD_BYTES_MAX, RecordSplitter, type InputRecord } from "./records.js";
 import { fromPlain, InputError, isBase64, isNumber, isObject, itemOf, parseJson } from "./values.js";
 import type { FileFormat } from "./write-items.js";
 
@@ -44,7 +44,7 @@ export class ItemReader {
     this.#keyTypes = new Map(
       table.AttributeDefinitions!.map((one) => [one.AttributeName!, one.AttributeType!]),
     );
-    this.#splitter = new RecordSplitter(options.format === "csv");
+    this.#splitter = new RecordSplitter(options.format === "csv" ? "," : undefined);
   }
 
   /**

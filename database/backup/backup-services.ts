@@ -14,6 +14,8 @@ import type { Scratch } from "./objects/scratch.js";
 import { PartitionChanges } from "./partition-changes.js";
 import { Archives } from "./records/archives.js";
 import { Backups } from "./records/backups.js";
+import { BulkJobs } from "./records/bulk-jobs.js";
+import { IMPORTS, RESTORES, type ImportState, type RestoreState } from "./records/load-jobs.js";
 import type { Compression } from "./store/backup-store.js";
 import { BackupStores, type BackupStoresOptions } from "./store/backup-stores.js";
 
@@ -50,6 +52,8 @@ export interface BackupServices extends BackupDependencies {
   readonly archiver: Archiver;
   readonly garbage: Garbage;
   readonly backups: Backups;
+  readonly restores: BulkJobs<RestoreState>;
+  readonly imports: BulkJobs<ImportState>;
 }
 
 /** The parts of the database that the backup services use. */
@@ -78,6 +82,8 @@ export function createBackupServices(dependencies: BackupDependencies, parts: Da
     ...dependencies,
     ...shared,
     archiver,
+    restores: new BulkJobs(RESTORES, context),
+    imports: new BulkJobs(IMPORTS, context),
     garbage: new Garbage(context, archiver.rounds),
     backups: new Backups(group, stores),
   };

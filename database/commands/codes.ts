@@ -18,6 +18,7 @@ export const WriteCode = uniqueCodes({
   transaction: 12,
   reseal: 13,
   mark: 14,
+  load: 15,
 });
 export type WriteCode = (typeof WriteCode)[keyof typeof WriteCode];
 

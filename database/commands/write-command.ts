@@ -10,6 +10,7 @@
  *     adopt, backfill      see derived-commands.ts
  *     reseal               see reseal-command.ts
  *     mark                 see change-commands.ts
+ *     load                 see load-command.ts
  *     transaction          see transaction-command.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
@@ -35,6 +36,7 @@ import {
   type FenceCommand,
 } from "./feed-command.js";
 import { decodeItemCommand, encodeItemCommand, type ItemWriteCommand } from "./item-command.js";
+import { encodeLoad, readLoad, type LoadCommand } from "./load-command.js";
 import { readTableIds, writeTableIds } from "./table-ids.js";
 import { encodeTransaction, readTransaction, type TransactionCommand } from "./transaction-command.js";
 
@@ -58,6 +60,7 @@ export type DatabaseCommand =
   | FenceCommand
   | AdoptCommand
   | BackfillCommand
+  | LoadCommand
   | ResealCommand
   | MarkCommand
   | TransactionCommand;
@@ -87,6 +90,8 @@ export function encodeCommand(command: DatabaseCommand): Uint8Array {
       return encodeAdopt(command);
     case "backfill":
       return encodeBackfill(command);
+    case "load":
+      return encodeLoad(command);
     case "reseal":
       return encodeReseal(command);
     case "mark":
@@ -123,6 +128,8 @@ export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
       return readAdopt(reader);
     case WriteCode.backfill:
       return readBackfill(reader);
+    case WriteCode.load:
+      return readLoad(reader);
     case WriteCode.reseal:
       return readReseal(reader);
     case WriteCode.mark:

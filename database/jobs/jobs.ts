@@ -2,11 +2,14 @@
 import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
 import type { BackupServices } from "../backup/backup-services.js";
-import type { TableDefinition } from "../tables/table-definition.js";
+import type { DeletedTable, TableDefinition } from "../tables/table-definition.js";
 import { ArchiveGarbage } from "./archive/archive-garbage.js";
 import { ArchiveKeeper } from "./archive/archive-keeper.js";
 import { ArchiveRounds } from "./archive/archive-rounds.js";
 import { BacklogBound, type BacklogBoundOptions } from "./archive/backlog-bound.js";
+import { BulkJobDriver } from "./backup/bulk-job-driver.js";
+import { importWork } from "./backup/import.js";
+import { restoreWork } from "./backup/restore.js";
 import { Expirer, type ExpirerOptions } from "./expirer.js";
 import { FeedDriver, type FeedDriverOptions } from "./feed/feed-driver.js";
 import { IndexRepair, type IndexRepairOptions } from "./indexes/index-repair.js";
@@ -30,7 +33,7 @@ export type JobsOptions = BacklogBoundOptions &
   FeedDriverOptions &
   IndexRepairOptions &
   KeyRotationOptions &
-  TransactionRecoveryOptions & { readonly backup: BackupServices };
+  TransactionRecoveryOptions & { readonly backup: BackupServices; readonly newUuid: () => string };
 
 export class Jobs {
   readonly feed: FeedDriver;
@@ -61,6 +64,10 @@ export class Jobs {
     this.#add(new ArchiveRounds(options));
     this.#add(new ArchiveGarbage(options));
     this.backlog = this.#add(new BacklogBound(options));
+    const sweepTable = (table: DeletedTable): void =>
+      this.runnerOf(this.tableSweeper).runNow(this.tableSweeper.taskFor(table));
+    this.#add(new BulkJobDriver(restoreWork({ ...options, sweepTable }), options));
+    this.#add(new BulkJobDriver(importWork({ ...options, sweepTable }), options));
     this.keyRotation = new KeyRotation(options, this.#addOnDemand("key-rotation"));
   }
 

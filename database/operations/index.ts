@@ -9,6 +9,7 @@ import { deleteResourcePolicy } from "./policies/delete-resource-policy.js";
 import { deleteTable } from "./tables/delete-table.js";
 import { describeContinuousBackups } from "./tables/describe-continuous-backups.js";
 import { describeEndpoints } from "./tables/describe-endpoints.js";
+import { describeImport } from "./backups/describe-import.js";
 import { describeLimits } from "./tables/describe-limits.js";
 import { describeStream } from "./streams/describe-stream.js";
 import { describeTable } from "./tables/describe-table.js";
@@ -19,6 +20,8 @@ import { getItem } from "./items/get-item.js";
 import { getRecords } from "./streams/get-records.js";
 import { getResourcePolicy } from "./policies/get-resource-policy.js";
 import { getShardIterator } from "./streams/get-shard-iterator.js";
+import { importTable } from "./backups/import-table.js";
+import { listImports } from "./backups/list-imports.js";
 import { listStreams } from "./streams/list-streams.js";
 import { listTables } from "./tables/list-tables.js";
 import { listTagsOfResource } from "./tables/list-tags-of-resource.js";
@@ -26,6 +29,8 @@ import type { Operation } from "./operation.js";
 import { putItem } from "./items/put-item.js";
 import { putResourcePolicy } from "./policies/put-resource-policy.js";
 import { query } from "./items/query.js";
+import { restoreTableFromBackup } from "./backups/restore-table-from-backup.js";
+import { restoreTableToPointInTime } from "./backups/restore-table-to-point-in-time.js";
 import { scan } from "./items/scan.js";
 import { tagResource } from "./tables/tag-resource.js";
 import type { Effect, RawInput } from "./traits.js";
@@ -46,6 +51,7 @@ export const OPERATIONS: readonly Operation[] = [
   deleteTable,
   describeContinuousBackups,
   describeEndpoints,
+  describeImport,
   describeLimits,
   describeStream,
   describeTable,
@@ -56,12 +62,16 @@ export const OPERATIONS: readonly Operation[] = [
   getRecords,
   getResourcePolicy,
   getShardIterator,
+  importTable,
+  listImports,
   listStreams,
   listTables,
   listTagsOfResource,
   putItem,
   putResourcePolicy,
   query,
+  restoreTableFromBackup,
+  restoreTableToPointInTime,
   scan,
   tagResource,
   transactGetItems,

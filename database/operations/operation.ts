@@ -2,6 +2,7 @@
 import type { Account } from "../../access/identities/account.js";
 import type { Permission } from "../../access/permission.js";
 import type { Clock } from "../../core/clock.js";
+import type { Epoch } from "../../core/ids.js";
 import type { Partitions } from "../../replication/partitions.js";
 import type { TimeSlice } from "../../replication/time-slice.js";
 import type { BackupServices } from "../backup/backup-services.js";
@@ -29,6 +30,7 @@ export type Tables = Pick<
   | "names"
   | "refresh"
   | "create"
+  | "creation"
   | "change"
 >;
 
@@ -50,6 +52,8 @@ export interface Services {
   readonly transactions: Pick<Transactions, "write" | "items">;
   readonly synchronousIndexes: SynchronousIndexes;
   readonly backup: BackupServices;
+  /** Returns the topology epoch of the last unsafe recovery, or 0 if there has been none. */
+  readonly lastRecovery: () => Epoch;
   readonly meter: TableMeter;
   /** Every operation on items counts them here, to find hot keys. */
   readonly traffic: TrafficSampler;

@@ -5,6 +5,7 @@
  *     local index      kind  table(4) index(1)  token(4) partition-key index-sort-key sort-key
  *     item collection  kind  table(4) 0         token(4) partition-key
  *     statistics       kind  "statistics/" table(4)
+ *     last load        kind  "load/" table(4)
  *
  * The token comes before the key values so that token ranges can be scanned in parallel. The partition key is
  * length-prefixed, since it is only compared for equality. Sort keys preserve order: the last one is stored as is, and
@@ -18,6 +19,7 @@ import { prefixEnd } from "../../core/bytes.js";
 const COLLECTION_INDEX = 0;
 const INDEX_AT = 5;
 const STATISTICS_NAME = Buffer.from("statistics/", "latin1");
+const LOAD_NAME = Buffer.from("load/", "latin1");
 
 /** The rows of a table, or of one of its indexes. */
 export interface RowSource {
@@ -103,6 +105,11 @@ export function isCollectionKey(key: Uint8Array): boolean {
 /** Returns the key of a table's statistics in this partition; see `table-statistics-record.ts`. */
 export function statisticsKey(tableId: number): Uint8Array {
   return new KeyWriter().byte(RecordKind.meta).raw(STATISTICS_NAME).uint32(tableId).key();
+}
+
+/** Returns the key of the row that holds the term and sequence of a table's last load (B17). */
+export function lastLoadKey(tableId: number): Uint8Array {
+  return new KeyWriter().byte(RecordKind.meta).raw(LOAD_NAME).uint32(tableId).key();
 }
 
 /** Returns the key prefix of a collection's rows. */

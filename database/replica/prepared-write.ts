@@ -102,7 +102,7 @@ function indexRowWrite(
  * Whether the effect is an outbox row that writes an index row. An outbox row with an empty value deletes the index row
  * instead.
  */
-function isNewIndexRow({ key, value }: Effect): boolean {
+export function isNewIndexRow({ key, value }: Effect): boolean {
   return key[0] === RecordKind.outbox && value !== undefined && value.length > 0;
 }
 

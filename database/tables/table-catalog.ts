@@ -219,25 +219,32 @@ export class TableCatalog implements TableLookup {
 
   /** Creates a table with a new id. Throws ResourceInUseException if the name is taken, even by a DELETING table (F1). */
   async create(table: TableProperties): Promise<void> {
+    await this.#attempt(table.name, async () => await this.#group.compareAndSet([this.creation(table)]));
+  }
+
+  /** Returns the change that `create` commits, for a caller that commits it with others. Refresh the catalog first. */
+  creation(table: TableProperties): SystemChange {
     const { name } = table;
+    if (this.#byName.has(name))
+      throw new CoveyError("ResourceInUseException", `Table already exists: ${name}`);
     const { secrets, newKey } = this.#sealing ?? {};
     const keys = newKey && { keyring: TableKeyring.create({ table, secrets }, newKey) };
-    await this.#attempt(name, async () => {
-      const old = this.#byName.get(name);
-      if (old !== undefined) throw new CoveyError("ResourceInUseException", `Table already exists: ${name}`);
-      const value = encodeTable({ ...this.#markRepaired(table), ...keys });
-      return await this.#group.compareAndSet([
-        { key: TABLE_PREFIX + name, expectedVersion: 0, value, numberedBy: TABLE_ID_KEY },
-      ]);
-    });
+    const value = encodeTable({ ...this.#markRepaired(table), ...keys });
+    return { key: TABLE_PREFIX + name, expectedVersion: 0, value, numberedBy: TABLE_ID_KEY };
+  }
+
+  /** Returns the change that replaces a table's definition and increments its revision. */
+  replacement({ table: old, version }: CatalogEntry, table: TableDefinition): SystemChange {
+    const value = encodeTable({ ...table, revision: old.revision + 1 });
+    return { key: TABLE_PREFIX + old.name, expectedVersion: version, value };
   }
 
   /**
    * Changes a table. `change` receives the current entry and returns the new definition, whose revision is then
    * incremented. It can also return the same object to do nothing, or throw to reject the change. Resolves to the entry
    * that was written, although by then the table may have been deleted or replaced. Throws ResourceInUseException while
-   * the table is being deleted. A client's request passes its `operation`, so that all its attempts apply to
-   * the same table (F8).
+   * the table is being deleted, or is being created and the change does not delete it. A client's request passes its
+   * `operation`, so that all its attempts apply to the same table (F8).
    */
   async change(
     name: string,
@@ -248,14 +255,13 @@ export class TableCatalog implements TableLookup {
       const entry = this.#byName.get(name);
       if (operation.operationId !== undefined) await this.#bind(operation, name, entry?.table.id);
       if (entry === undefined) throw tableNotFound(name);
-      refuseIfDeleting(entry.table);
+      if (statusOf(entry.table) === "DELETING") throw stillInUse(name, "deleted");
       const table = change(entry);
+      if (statusOf(table) === "CREATING") throw stillInUse(name, "created");
       if (table === entry.table) return entry;
       const changed = entry.table.derived === undefined ? this.#markRepaired(table) : table;
       const next = { ...changed, revision: entry.table.revision + 1 };
-      const version = await this.#group.compareAndSet([
-        { key: TABLE_PREFIX + name, expectedVersion: entry.version, value: encodeTable(next) },
-      ]);
+      const version = await this.#group.compareAndSet([this.replacement(entry, next)]);
       return version === undefined ? undefined : { table: next, version };
     });
     this.onOwnChange?.(written.table);
@@ -397,11 +403,10 @@ export class TableCatalog implements TableLookup {
   }
 }
 
-function refuseIfDeleting({ name, deletedAtMs }: TableDefinition): void {
-  if (deletedAtMs === undefined) return;
-  throw new CoveyError(
+function stillInUse(name: string, being: "created" | "deleted"): CoveyError {
+  return new CoveyError(
     "ResourceInUseException",
-    `Attempt to change a resource which is still in use: Table is being deleted: ${name}`,
+    `Attempt to change a resource which is still in use: Table is being ${being}: ${name}`,
   );
 }
 

@@ -35,6 +35,15 @@ export interface DeletedTable {
   readonly hasDerivedData: boolean;
 }
 
+/** Where a restored table came from. */
+export interface RestoreOrigin {
+  readonly tableName: string;
+  /** Absent if a point in time was restored. */
+  readonly backupId?: string;
+  /** The restored point, or the backup's creation time. */
+  readonly atMs: number;
+}
+
 export type TableStatus = "CREATING" | "UPDATING" | "ACTIVE" | "DELETING";
 
 export const TABLE_POLICY = "table";
@@ -50,6 +59,9 @@ export interface TableDefinition {
   readonly revision: number;
   /** Set by DeleteTable. The record is removed once every partition has closed the table. */
   readonly deletedAtMs?: number;
+  /** Set until a restore or import has completed the items and indexes. The table is CREATING until then. */
+  readonly isLoading?: boolean;
+  readonly restoredFrom?: RestoreOrigin;
   readonly key: KeySchema;
   /** The attribute definitions in request order, which DescribeTable returns. */
   readonly attributes: readonly KeyAttribute[];
@@ -85,9 +97,10 @@ export interface TableDefinition {
   readonly policies?: Readonly<Record<string, ResourcePolicy>>;
 }
 
-/** Returns the status that DescribeTable shows. CREATING and UPDATING appear only in the responses to those changes. */
-export function statusOf({ deletedAtMs }: TableDefinition): TableStatus {
-  return deletedAtMs === undefined ? "ACTIVE" : "DELETING";
+/** Returns the status that DescribeTable shows. UPDATING appears only in the response to that change. */
+export function statusOf({ deletedAtMs, isLoading }: TableProperties): TableStatus {
+  if (deletedAtMs !== undefined) return "DELETING";
+  return isLoading === true ? "CREATING" : "ACTIVE";
 }
 
 /** Whether the table's items and keys are still needed. A DELETING table needs them for its last backup (B11). */
@@ -111,6 +124,10 @@ export type TableIndex = LocalIndex | GlobalIndex;
 
 export function isGlobalIndex(index: TableIndex): index is GlobalIndex {
   return "partition" in index;
+}
+
+export function indexCountOf({ localIndexes, derived }: TableDefinition): number {
+  return localIndexes.length + (derived?.globalIndexes.length ?? 0);
 }
 
 /** Returns an index's key attributes, excluding the partition key that a local index shares with its table. */

@@ -10,6 +10,7 @@ import {
   type Throughput,
 } from "./index-settings.js";
 import {
+  isGlobalIndex,
   usedAttributes,
   type LocalIndex,
   type TableProperties,
@@ -67,6 +68,7 @@ export function describeTable(
       GlobalSecondaryIndexes: globalIndexes.map((index) => describeGlobalIndex(index, indexes)),
     }),
     ...describeStream(config, table),
+    ...describeRestore(config, table),
     ...describeEncryption(config, table),
     ...(table.tableClass !== undefined && { TableClassSummary: { TableClass: table.tableClass } }),
     DeletionProtectionEnabled: table.deletionProtection,
@@ -150,6 +152,23 @@ function describeStream(config: DatabaseConfig, table: TableProperties): object 
   };
 }
 
+function describeRestore(
+  config: DatabaseConfig,
+  { restoredFrom, isLoading = false }: TableProperties,
+): object {
+  if (restoredFrom === undefined) return {};
+  const { tableName, backupId, atMs } = restoredFrom;
+  const arn = tableArn(config, tableName);
+  return {
+    RestoreSummary: {
+      ...(backupId !== undefined && { SourceBackupArn: `${arn}/backup/${backupId}` }),
+      SourceTableArn: arn,
+      RestoreDateTime: seconds(atMs),
+      RestoreInProgress: isLoading,
+    },
+  };
+}
+
 /** Table-level data needed to describe an index. */
 interface IndexContext {
   readonly table: TableProperties;
@@ -161,9 +180,7 @@ interface IndexContext {
 
 function describeLocalIndex(index: LocalIndex, { table, arn, stats }: IndexContext): object {
   return {
-    IndexName: index.name,
-    KeySchema: keySchema([table.key.partition], [index.sort]),
-    Projection: describeProjection(index),
+    ...describeIndexSchema(table, index),
     ...describeStats(index, arn, stats),
   };
 }
@@ -171,9 +188,7 @@ function describeLocalIndex(index: LocalIndex, { table, arn, stats }: IndexConte
 function describeGlobalIndex(index: GlobalIndex, { table, status, arn, stats }: IndexContext): object {
   const throughput = shownThroughput(table, index, status);
   return {
-    IndexName: index.name,
-    KeySchema: keySchema(index.partition, index.sort),
-    Projection: describeProjection(index),
+    ...describeIndexSchema(table, index),
     IndexStatus: indexStatus(index, status, throughput),
     ...(index.state === "building" && { Backfilling: index.backfilling === true }),
     ProvisionedThroughput: describeThroughput(throughput),
@@ -189,10 +204,18 @@ function indexStatus(index: GlobalIndex, table: TableStatus, shown: Throughput):
   return shown === index.throughput ? "ACTIVE" : "UPDATING";
 }
 
-function describeProjection({ projection, included }: TableIndex): object {
+/** Returns an index's name, keys and projection, as CreateTable takes them. */
+export function describeIndexSchema({ key }: TableProperties, index: TableIndex) {
+  const { name, projection, included } = index;
   return {
-    ProjectionType: projection,
-    ...(projection === "INCLUDE" && { NonKeyAttributes: included }),
+    IndexName: name,
+    KeySchema: isGlobalIndex(index)
+      ? keySchema(index.partition, index.sort)
+      : keySchema([key.partition], [index.sort]),
+    Projection: {
+      ProjectionType: projection,
+      ...(projection === "INCLUDE" && { NonKeyAttributes: included }),
+    },
   };
 }
 
@@ -205,11 +228,11 @@ function describeStats({ id, name }: TableIndex, arn: string, stats: ReadonlyMap
 }
 
 /** Returns the KeySchema of the table itself. */
-export function tableKeySchema({ key }: TableProperties): readonly object[] {
+export function tableKeySchema({ key }: TableProperties) {
   return keySchema([key.partition], key.sort === undefined ? [] : [key.sort]);
 }
 
-function keySchema(partition: readonly KeyAttribute[], sort: readonly KeyAttribute[]): readonly object[] {
+function keySchema(partition: readonly KeyAttribute[], sort: readonly KeyAttribute[]) {
   return [
     ...partition.map(({ name }) => ({ AttributeName: name, KeyType: "HASH" })),
     ...sort.map(({ name }) => ({ AttributeName: name, KeyType: "RANGE" })),

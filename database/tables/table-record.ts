@@ -72,6 +72,10 @@ const propertiesSchema = z.looseObject({
   createdAtMs: z.number(),
   revision: z.number(),
   deletedAtMs: optionalNumber,
+  isLoading: z.boolean().exactOptional(),
+  restoredFrom: z
+    .looseObject({ tableName: z.string(), backupId: z.string().exactOptional(), atMs: z.number() })
+    .exactOptional(),
   key: z.looseObject({ partition: attribute, sort: attribute.exactOptional() }),
   attributes: z.array(attribute),
   localIndexes: z.array(index.extend({ sort: attribute })),

@@ -40,7 +40,8 @@ export class TableStatistics {
 
   /** Returns the stats keyed by index id, with 0 for the table. Partitions that cannot be read count as empty. */
   async of(table: TableDefinition): Promise<ReadonlyMap<number, ItemStats>> {
-    if (this.#hasAllPartitions()) return await this.#sum(table);
+    // The sums of a CREATING table are not cached, because they would still be shown once it is ACTIVE.
+    if (table.isLoading === true || this.#hasAllPartitions()) return await this.#sum(table);
     const nowMs = this.#clock.monotonicMs();
     const known = this.#sums.get(table.id);
     if (known !== undefined && nowMs - known.askedAtMs < FRESH_MS) return await known.stats;

@@ -49,7 +49,7 @@ const INDEX = {
 
 export const LOCAL_INDEXES: Shape = { kind: "list", of: structure("LocalSecondaryIndex", INDEX) };
 
-const ON_DEMAND_THROUGHPUT: Shape = structure("OnDemandThroughput", {
+export const ON_DEMAND_THROUGHPUT: Shape = structure("OnDemandThroughput", {
   MaxReadRequestUnits: { kind: "integer", javaType: "Long" },
   MaxWriteRequestUnits: { kind: "integer", javaType: "Long" },
 });
@@ -87,6 +87,15 @@ export const GLOBAL_INDEX_UPDATES: Shape = {
 
 export const BILLING_MODE: Shape = { kind: "string", values: ["PROVISIONED", "PAY_PER_REQUEST"] };
 
+export const SSE_SPECIFICATION: Shape = structure("SSESpecification", {
+  Enabled: BOOLEAN,
+  SSEType: { kind: "string", values: ["AES256", "KMS"] },
+  KMSMasterKeyId: { kind: "string", lengthMin: 1, lengthMax: 2_048 },
+});
+
+/** The name of a table that a restore or import creates. It cannot be an ARN. */
+export const NEW_TABLE_NAME: Shape = { ...INDEX_NAME, required: true };
+
 /** Members shared by CreateTable and UpdateTable, in DynamoDB's order. */
 export const SETTINGS: Readonly<Record<string, Shape>> = {
   StreamSpecification: structure("StreamSpecification", {
@@ -96,11 +105,7 @@ export const SETTINGS: Readonly<Record<string, Shape>> = {
       values: ["NEW_IMAGE", "OLD_IMAGE", "NEW_AND_OLD_IMAGES", "KEYS_ONLY"],
     },
   }),
-  SSESpecification: structure("SSESpecification", {
-    Enabled: BOOLEAN,
-    SSEType: { kind: "string", values: ["AES256", "KMS"] },
-    KMSMasterKeyId: { kind: "string", lengthMin: 1, lengthMax: 2_048 },
-  }),
+  SSESpecification: SSE_SPECIFICATION,
   OnDemandThroughput: ON_DEMAND_THROUGHPUT,
   TableClass: { kind: "string", values: ["STANDARD", "STANDARD_INFREQUENT_ACCESS"] },
   DeletionProtectionEnabled: BOOLEAN,

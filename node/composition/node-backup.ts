@@ -1,12 +1,21 @@
 /** Gives the database what backups need from a real node: the object store, threads for compression, and its peers. */
 import { statfs } from "node:fs/promises";
+import { pipeline } from "node:stream";
 import { promisify } from "node:util";
-import { gunzip, gzip } from "node:zlib";
+import { createGunzip, gunzip, gzip } from "node:zlib";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
+import type { Compression } from "../../database/backup/store/backup-store.js";
 import { ScratchFolder } from "../../storage/directory/scratch-folder.js";
 import type { Store } from "../../storage/store.js";
 import { objectStoreOf } from "./object-store.js";
 import type { ProcessContext } from "./process-context.js";
+
+export const THREADED_COMPRESSION: Compression = {
+  gzip: promisify(gzip),
+  gunzip: promisify(gunzip),
+  // A failed pipeline destroys its last stream with the error, so the reader gets it.
+  gunzipStream: (chunks) => pipeline(chunks, createGunzip({ chunkSize: 64 * 1024 }), () => {}),
+};
 
 export function backupDependenciesOf(
   { config, secretLoader, directory }: ProcessContext,
@@ -21,7 +30,7 @@ export function backupDependenciesOf(
     ...cluster,
     objects: objectStoreOf(config),
     backupBucket: config.backupBucket,
-    compression: { gzip: promisify(gzip), gunzip: promisify(gunzip) },
+    compression: THREADED_COMPRESSION,
     scratch: new ScratchFolder(directory.path),
     disk: {
       approximateBytes: (partition, range) => store.approximateBytes(partition, range),

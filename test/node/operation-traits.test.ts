@@ -29,6 +29,11 @@ describe("lists of operation names", () => {
       "DescribeContinuousBackups",
       "DescribeEndpoints",
       "DescribeLimits",
+      "DescribeImport",
+      "ImportTable",
+      "ListImports",
+      "RestoreTableFromBackup",
+      "RestoreTableToPointInTime",
       ...ABSENT_FEATURE_OPERATIONS.map(({ name }) => name),
     ];
     expect([...Object.keys(databaseMethods), ...httpOnly].sort()).toEqual([...NAMES].sort());

@@ -17,6 +17,11 @@ const CHUNK_BYTES = 4096;
 export const INLINE_COMPRESSION: Compression = {
   gzip: async (bytes) => gzipSync(bytes, { level: 1 }),
   gunzip: async (bytes) => gunzipSync(bytes),
+  async *gunzipStream(chunks) {
+    const all: Uint8Array[] = [];
+    for await (const chunk of chunks) all.push(chunk);
+    yield gunzipSync(Buffer.concat(all));
+  },
 };
 
 type Action = "put" | "get" | "list" | "delete";

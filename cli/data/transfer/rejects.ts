@@ -11,7 +11,7 @@ import {
   truncateSync,
   writeFileSync,
 } from "node:fs";
-import type { InputRecord } from "../../../client/dynamodb/records.js";
+import type { InputRecord } from "../../../core/record-splitter.js";
 import { CommandError } from "../../command-context.js";
 import { withFile } from "./job.js";
 

@@ -154,7 +154,15 @@ export class BulkJobs<State> {
       const all = this.#all();
       const earlier = token && this.#withToken(all, token);
       if (earlier !== undefined) return earlier;
-      const { state, commit = this.#commit } = await prepare(id);
+      let prepared: Prepared<State>;
+      try {
+        prepared = await prepare(id);
+      } catch (error) {
+        // Another attempt of this request may have just succeeded, and taken the table's name.
+        if (error instanceof CoveyError && this.#runningList().version !== running.version) continue;
+        throw error;
+      }
+      const { state, commit = this.#commit } = prepared;
       if (running.keys.length >= RUNNING_JOBS_MAX) throw tooManyJobs();
       const job = { startedAtMs, fraction: 0, itemCount: 0, ...(token && { token }), state };
       const changes = [

@@ -24,6 +24,8 @@ export interface BackupStore extends Pick<Bucket, "list" | "delete"> {
 export interface Compression {
   readonly gzip: (bytes: Uint8Array) => Promise<Uint8Array>;
   readonly gunzip: (bytes: Uint8Array) => Promise<Uint8Array>;
+  /** Yields small chunks, and decompresses only as fast as they are taken. Throws zlib's errors, or that of `chunks`. */
+  readonly gunzipStream: (chunks: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
 }
 
 /** An object of a backup is missing or has the wrong content. A retry will not help. */

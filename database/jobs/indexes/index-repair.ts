@@ -1,7 +1,7 @@
 /** Schedules index repairs (table-repair.ts): after an unsafe recovery, and as a weekly scrub. */
 import type { Epoch } from "../../../core/ids.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
-import type { TableDefinition } from "../../tables/table-definition.js";
+import { statusOf, type TableDefinition } from "../../tables/table-definition.js";
 import {
   tableTask,
   type Attempt,
@@ -114,7 +114,7 @@ export class IndexRepair implements Job<TableTask> {
   }
 
   #isOutstanding(table: TableDefinition): boolean {
-    if (table.deletedAtMs !== undefined) return false;
+    if (statusOf(table) !== "ACTIVE") return false;
     if (this.#needsRepair(table)) return true;
     const { repairedAtMs = table.createdAtMs } = derivedDataOf(table);
     return indexesOf(table).length > 0 && this.#options.clock.wallMs() - repairedAtMs > SCRUB_INTERVAL_MS;

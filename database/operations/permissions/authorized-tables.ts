@@ -5,6 +5,7 @@
  */
 import type { Authorize } from "../../../access/permission.js";
 import type { WriteOptions } from "../../../replication/partitions.js";
+import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import type { CatalogEntry } from "../../tables/table-catalog.js";
 import type { TableProperties, TableDefinition } from "../../tables/table-definition.js";
 import type { OperationPermission, Tables } from "../operation.js";
@@ -64,6 +65,10 @@ export class AuthorizedTables implements Tables {
 
   create(table: TableProperties): Promise<void> {
     return this.#checked().create(table);
+  }
+
+  creation(table: TableProperties): SystemChange {
+    return this.#checked().creation(table);
   }
 
   change(

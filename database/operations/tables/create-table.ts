@@ -23,7 +23,7 @@ import { boundPolicy, checkPolicy, newPolicy } from "../policies/policy-members.
 import { definedSettings, type TableSettings } from "./table-settings.js";
 import { withWarmThroughput } from "./warm-throughput.js";
 
-interface CreateTableRequest extends TableSpec, TableSettings {
+export interface CreateTableRequest extends TableSpec, TableSettings {
   readonly Tags?: readonly TagInput[];
   readonly ResourcePolicy?: string;
 }
@@ -70,34 +70,39 @@ export const createTable: Operation<CreateTableRequest> = {
   },
 
   async run(request, context, services) {
-    const mode = request.BillingMode ?? "PROVISIONED";
-    checkBilling(mode, request.ProvisionedThroughput);
-    const keys = checkedKeys(request, mode);
-    const { ResourcePolicy: json } = request;
-    if (json !== undefined) checkPolicy(json, tableArn(services.config, request.TableName), services);
-    const derived = withFirstStream(
-      initialDerivedData(keys.globalIndexes),
-      request.StreamSpecification,
-      services.clock.wallMs(),
-    );
-    const tags = checkTags(request.Tags ?? []);
-
-    const name = request.TableName;
-    // Validate the name again, because the shape check accepts any ARN. Policies would mistake a name that contains a
-    // slash for an index or stream.
-    if (!VALID_NAME.test(name)) throw validationError(`Invalid table name in ARN: ${name}`);
-    if ((await services.tables.names()).length >= TABLES_MAX) {
-      throw new CoveyError(
-        "LimitExceededException",
-        `Subscriber limit exceeded: There is a limit of ${TABLES_MAX} tables per subscriber`,
-      );
-    }
-    const policy = json && (await boundPolicy(json, services));
-    const table = definitionOf(request, { name, mode, keys, derived, tags, policy, services });
+    const table = await newTable(request, services);
     await createWhenFree(table, context, services);
     return jsonResponse({ TableDescription: describeTable(services.config, table, "CREATING") });
   },
 };
+
+/** Checks a request and returns the table's definition, without creating the table. Throws CoveyError. */
+export async function newTable(request: CreateTableRequest, services: Services): Promise<TableProperties> {
+  const mode = request.BillingMode ?? "PROVISIONED";
+  checkBilling(mode, request.ProvisionedThroughput);
+  const keys = checkedKeys(request, mode);
+  const { ResourcePolicy: json } = request;
+  if (json !== undefined) checkPolicy(json, tableArn(services.config, request.TableName), services);
+  const derived = withFirstStream(
+    initialDerivedData(keys.globalIndexes),
+    request.StreamSpecification,
+    services.clock.wallMs(),
+  );
+  const tags = checkTags(request.Tags ?? []);
+
+  const name = request.TableName;
+  // Validate the name again, because the shape check accepts any ARN. Policies would mistake a name that contains a
+  // slash for an index or stream.
+  if (!VALID_NAME.test(name)) throw validationError(`Invalid table name in ARN: ${name}`);
+  if ((await services.tables.names()).length >= TABLES_MAX) {
+    throw new CoveyError(
+      "LimitExceededException",
+      `Subscriber limit exceeded: There is a limit of ${TABLES_MAX} tables per subscriber`,
+    );
+  }
+  const policy = json && (await boundPolicy(json, services));
+  return definitionOf(request, { name, mode, keys, derived, tags, policy, services });
+}
 
 /**
  * Creates the table. If a DELETING table still has the name, first closes that one from here, because the node that

@@ -6,7 +6,7 @@
 /** An item has at most 400 KB, but a list of nulls that large takes over 3 MB as DynamoDB JSON. */
 export const RECORD_BYTES_MAX = 4 << 20;
 
-const [NEWLINE, QUOTE, COMMA] = [0x0a, 0x22, 0x2c];
+const [NEWLINE, QUOTE] = [0x0a, 0x22];
 const BYTE_ORDER_MARK = [0xef, 0xbb, 0xbf];
 
 export interface InputRecord {
@@ -15,10 +15,11 @@ export interface InputRecord {
   readonly lastLine: number;
   /** Without the final line feed. Undefined if the record is longer than RECORD_BYTES_MAX. */
   readonly bytes: Uint8Array | undefined;
+  readonly length: number;
 }
 
 export class RecordSplitter {
-  readonly #isCsv: boolean;
+  readonly #delimiter: number | undefined;
   /** The start of the current record, from earlier chunks. */
   #parts: Uint8Array[] = [];
   #length = 0;
@@ -28,8 +29,9 @@ export class RecordSplitter {
   #state: "mayOpen" | "quoted" | "bare" = "mayOpen";
   #markBytes = 0;
 
-  constructor(isCsv: boolean) {
-    this.#isCsv = isCsv;
+  /** Splits CSV records if there is a `delimiter`, which is one ASCII character, and otherwise lines. */
+  constructor(delimiter: string | undefined) {
+    this.#delimiter = delimiter?.charCodeAt(0);
   }
 
   /** Yields the records that end in this chunk. The caller must not change the chunk afterwards. */
@@ -48,7 +50,7 @@ export class RecordSplitter {
   }
 
   #endOfRecord(chunk: Uint8Array, start: number): number {
-    if (!this.#isCsv) return chunk.indexOf(NEWLINE, start);
+    if (this.#delimiter === undefined) return chunk.indexOf(NEWLINE, start);
     for (let i = start; i < chunk.length; i++) {
       const byte = chunk[i];
       if (this.#markBytes < BYTE_ORDER_MARK.length) {
@@ -60,7 +62,7 @@ export class RecordSplitter {
         else if (byte === NEWLINE) this.#line++;
       } else if (byte === NEWLINE) return i;
       else if (byte === QUOTE && this.#state === "mayOpen") this.#state = "quoted";
-      else this.#state = byte === COMMA ? "mayOpen" : "bare";
+      else this.#state = byte === this.#delimiter ? "mayOpen" : "bare";
     }
     return -1;
   }
@@ -73,7 +75,7 @@ export class RecordSplitter {
         : this.#length === 0
           ? last
           : join([...this.#parts, last], length);
-    const record = { line: this.#firstLine, lastLine: this.#line, bytes };
+    const record = { line: this.#firstLine, lastLine: this.#line, bytes, length };
     this.#firstLine = ++this.#line;
     this.#parts = [];
     this.#length = 0;

@@ -1,0 +1,44 @@
+/** Finds the files of an import, and decompresses them. */
+import { createHash } from "node:crypto";
+import { CoveyError } from "../../../core/errors.js";
+import type { Bucket, ListedObject } from "../../../core/object-store.js";
+import type { Compression } from "../store/backup-store.js";
+import { InvalidInput } from "./invalid-input.js";
+
+/** DynamoDB's limit. */
+const FILES_MAX = 50_000;
+
+/** Lists the files under a prefix, except empty ones. Throws LimitExceededException, or the store's error. */
+export async function listImportFiles(
+  bucket: Bucket,
+  prefix: string | undefined,
+  signal: AbortSignal,
+): Promise<ListedObject[]> {
+  const files: ListedObject[] = [];
+  for await (const file of bucket.list(prefix ?? "", {}, signal))
+    if (file.bytes > 0 && files.push(file) > FILES_MAX)
+      throw new CoveyError("LimitExceededException", `An import can have at most ${FILES_MAX} files`);
+  return files;
+}
+
+export function digestOfFiles(files: readonly ListedObject[]): string {
+  const hash = createHash("sha256");
+  for (const { name, bytes } of files) hash.update(JSON.stringify([name, bytes]));
+  return hash.digest("base64");
+}
+
+/** Yields a file's content in small chunks, however well it is compressed. Throws InvalidInput, or the store's error. */
+export async function* decompress(
+  chunks: AsyncIterable<Uint8Array>,
+  type: "GZIP" | "ZSTD" | "NONE",
+  { gunzipStream }: Compression,
+): AsyncGenerator<Uint8Array> {
+  if (type === "NONE") return yield* chunks;
+  if (type === "ZSTD") return yield* (await import("./zstd.js")).unzstd(chunks);
+  try {
+    yield* gunzipStream(chunks);
+  } catch (error) {
+    const isFromZlib = String((error as { code?: unknown }).code).startsWith("Z_");
+    throw isFromZlib ? new InvalidInput("The file is damaged, or not compressed with GZIP") : error;
+  }
+}

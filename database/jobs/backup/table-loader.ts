@@ -1,0 +1,154 @@
+/** Sends the items of a restore or import to their partitions in `load` commands (B17). */
+import { bytesToMapKey } from "../../../core/bytes.js";
+import { CoveyError } from "../../../core/errors.js";
+import { forEachBounded } from "../../../core/for-each-bounded.js";
+import type { PartitionId } from "../../../core/ids.js";
+import type { CanonicalItem } from "../../../core/items/item-codec.js";
+import { partitionOfToken } from "../../../core/token.js";
+import { REPEATABLE, type Partitions } from "../../../replication/partitions.js";
+import { NO_CLAUSES } from "../../commands/clauses.js";
+import { decodeBackfillResult } from "../../commands/derived-commands.js";
+import type { PutCommand } from "../../commands/item-command.js";
+import {
+  decodeLoadResult,
+  encodeLoad,
+  FINAL_TERM,
+  needsBackfill,
+  type LoadCommand,
+  type LoadResult,
+} from "../../commands/load-command.js";
+import { encodeCommand } from "../../commands/write-command.js";
+import { itemKey } from "../../records/record-key.js";
+import { derivedDataOf } from "../../tables/derived-data.js";
+import { indexCountOf, type TableDefinition } from "../../tables/table-definition.js";
+import { addressOfItem } from "../../tables/table-key.js";
+import { forEachPartition, untilDelivered } from "../indexes/partition-steps.js";
+import type { Attempt } from "../runner/job.js";
+
+/** A larger item gets a command of its own. */
+const COMMAND_BYTES_MAX = 256 * 1024;
+/** The leader evaluates a command without a break, so this limits how long clients wait behind it. */
+const COMMAND_ROWS_MAX = 256;
+const BUFFER_BYTES_MAX = 4 * 1024 * 1024;
+/** The memory that a buffered put takes besides its JSON. */
+const PUT_OVERHEAD_BYTES = 256;
+/** Kept low, to leave the nodes time for clients. */
+const LOAD_CONCURRENCY = 4;
+const END_CONCURRENCY = 32;
+const PAUSE_MS = 100;
+
+type LoadedItem = Omit<CanonicalItem, "json"> & { readonly json: Uint8Array };
+
+export class TableLoader {
+  readonly #partitions: Partitions;
+  readonly #table: TableDefinition;
+  readonly #attempt: Attempt & { readonly term: number };
+  /** The puts that have not been sent, by partition and item key. */
+  #buffer = new Map<PartitionId, Map<string, PutCommand>>();
+  #bufferedBytes = 0;
+  #sequence = 0;
+
+  /** `term` must be greater than that of every earlier loader of this table. */
+  constructor(partitions: Partitions, table: TableDefinition, attempt: Attempt & { readonly term: number }) {
+    this.#partitions = partitions;
+    this.#table = table;
+    this.#attempt = attempt;
+  }
+
+  /** If true, call `flush` before adding more. */
+  get isFull(): boolean {
+    return this.#bufferedBytes >= BUFFER_BYTES_MAX;
+  }
+
+  /** Buffers an item, which replaces any earlier one with its key. Throws ValidationException if the key is invalid. */
+  add({ item, json, size }: LoadedItem): void {
+    const address = addressOfItem(this.#table, item);
+    const key = itemKey(address);
+    const partition = partitionOfToken(address.token, this.#partitions.partitionCount);
+    let puts = this.#buffer.get(partition);
+    if (puts === undefined) this.#buffer.set(partition, (puts = new Map<string, PutCommand>()));
+    const put = { kind: "put", key, returns: "NONE", failsWithItem: false, clauses: NO_CLAUSES } as const;
+    puts.set(bytesToMapKey(key), { ...put, size, json });
+    this.#bufferedBytes += json.length + PUT_OVERHEAD_BYTES;
+  }
+
+  /** Resolves once all buffered items are committed. After it has rejected, the loader must not be used again. */
+  async flush(): Promise<void> {
+    const buffered = [...this.#buffer];
+    this.#buffer = new Map();
+    this.#bufferedBytes = 0;
+    await forEachBounded(buffered, LOAD_CONCURRENCY, ([partition, puts]) =>
+      this.#send(partition, [...puts.values()]),
+    );
+  }
+
+  /** Makes every partition refuse further loads, and waits until the global indexes have all rows. Safe to repeat. */
+  async end(): Promise<void> {
+    const partitions = this.#partitions;
+    const positions = await forEachPartition(partitions, END_CONCURRENCY, async (partition) => {
+      const result = await this.#load(partition, { term: FINAL_TERM, sequence: 0, puts: [] });
+      if (result.kind !== "loaded") throw refusedBy(partition);
+      return result.position;
+    });
+    if (derivedDataOf(this.#table).globalIndexes.length === 0) return;
+    await forEachPartition(partitions, END_CONCURRENCY, (partition) =>
+      untilDelivered(partitions, partition, positions[partition]!, this.#attempt.pause),
+    );
+  }
+
+  async #send(partition: PartitionId, all: readonly PutCommand[]): Promise<void> {
+    const { term, pause, signal } = this.#attempt;
+    const indexCount = indexCountOf(this.#table);
+    let countMax = Math.ceil(COMMAND_ROWS_MAX / (1 + indexCount));
+    for (let sent = 0; sent < all.length;) {
+      if (signal.aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
+      const puts = firstThatFit(all.slice(sent, sent + countMax));
+      const result = await this.#load(partition, { term, sequence: ++this.#sequence, puts });
+      if (result.kind === "refused") throw refusedBy(partition);
+      if (result.kind === "paused") {
+        // One put is enough to find out whether the outbox has room again.
+        countMax = 1;
+        await pause(PAUSE_MS);
+        continue;
+      }
+      for (const put of puts.slice(0, result.count))
+        if (needsBackfill(put, indexCount)) await this.#backfill(partition, put.key);
+      sent += result.count;
+      countMax = Math.ceil(COMMAND_ROWS_MAX / (1 + indexCount));
+    }
+  }
+
+  async #load(partition: PartitionId, load: Omit<LoadCommand, "kind" | "tableId">): Promise<LoadResult> {
+    const { id: tableId, keyring } = this.#table;
+    const command = encodeLoad({ kind: "load", tableId, ...load }, keyring?.lookup);
+    return decodeLoadResult(await this.#partitions.write(partition, command, REPEATABLE));
+  }
+
+  /** Builds one item's global index rows, each in an entry of its own. */
+  async #backfill(partition: PartitionId, key: Uint8Array): Promise<void> {
+    for (const { id: derivedId } of derivedDataOf(this.#table).globalIndexes) {
+      const repair = { kind: "backfill", purpose: "repair", tableId: this.#table.id, derivedId } as const;
+      const command = encodeCommand({ ...repair, items: [{ key }] });
+      for (;;) {
+        const { kind } = decodeBackfillResult(await this.#partitions.write(partition, command, REPEATABLE));
+        if (kind === "backfilled") break;
+        if (kind === "notAdopted") throw refusedBy(partition);
+        await this.#attempt.pause(PAUSE_MS);
+      }
+    }
+  }
+}
+
+/** Returns as many of the first puts as fit in one command, and at least one. */
+function firstThatFit(puts: readonly PutCommand[]): readonly PutCommand[] {
+  let bytes = 0;
+  const count = puts.findIndex(({ key, json }) => (bytes += key.length + json.length) > COMMAND_BYTES_MAX);
+  return count < 0 ? puts : puts.slice(0, Math.max(count, 1));
+}
+
+function refusedBy(partition: PartitionId): CoveyError {
+  return new CoveyError(
+    "ServiceUnavailable",
+    `partition ${partition} refused to load items, because another node took the job over or the table was deleted`,
+  );
+}

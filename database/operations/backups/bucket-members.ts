@@ -1,0 +1,52 @@
+/** What imports and exports share: the members that name a place in a bucket, client tokens, and pages of jobs. */
+import { CoveyError, validationError } from "../../../core/errors.js";
+import { checkPrefix, type Bucket } from "../../../core/object-store.js";
+import type { BulkJob } from "../../backup/records/bulk-jobs.js";
+import type { RequestContext } from "../../database.js";
+import type { Shape } from "../../validation/shape.js";
+import type { OperationPermission, Services } from "../operation.js";
+
+export const CLIENT_TOKEN: Shape = { kind: "string", pattern: "[^\\$]+", lengthMax: 1024 };
+export const S3_BUCKET: Shape = { kind: "string", required: true, lengthMax: 255 };
+export const S3_BUCKET_OWNER: Shape = { kind: "string", pattern: "[0-9]{12}" };
+export const S3_PREFIX: Shape = { kind: "string", lengthMax: 1024 };
+
+const PAGE_SIZE_MAX = 25;
+export const PAGE_SIZE: Shape = { kind: "integer", javaType: "Integer", min: 1, max: PAGE_SIZE_MAX };
+
+export function objectPermission(action: `s3:${string}`, bucket: string, name: string): OperationPermission {
+  return { action, resource: `arn:aws:s3:::${bucket}/${name}` };
+}
+
+/**
+ * Returns the bucket of an import or export. Throws ValidationException for an invalid name or prefix and for the
+ * backup bucket, and ContinuousBackupsUnavailableException if this node has no store.
+ */
+export function clientBucket(name: string, prefix: string, { backup }: Services): Bucket {
+  if (backup.objects === undefined)
+    throw new CoveyError(
+      "ContinuousBackupsUnavailableException",
+      "imports and exports need an object store: set objectStore to a folder or to the URL of an S3 service",
+    );
+  // A folder store may be on a file system that ignores case.
+  if (name.toLowerCase() === backup.backupBucket.toLowerCase())
+    throw validationError(`The bucket ${name} holds the backups, and cannot be used for imports or exports`);
+  checkPrefix(prefix);
+  return backup.objects.bucket(name);
+}
+
+/** Returns what identifies a request across retries. Each principal has its own client tokens (A5). */
+export function jobToken(clientToken: string | undefined, context: RequestContext): string | undefined {
+  return clientToken === undefined ? context.operationId : `${context.clientScope ?? ""} ${clientToken}`;
+}
+
+/** Returns one page of `jobs`, which are newest first. Throws ValidationException if the token is invalid. */
+export function pageOfJobs<Job extends BulkJob>(
+  jobs: readonly Job[],
+  token: string | undefined,
+  size = PAGE_SIZE_MAX,
+): { readonly jobs: readonly Job[]; readonly NextToken: string | undefined } {
+  if (token !== undefined && !/^\d{14}-[0-9a-f]{8}$/.test(token)) throw validationError("Invalid NextToken");
+  const rest = token === undefined ? jobs : jobs.filter(({ id }) => id < token);
+  return { jobs: rest.slice(0, size), NextToken: rest.length > size ? rest[size - 1]!.id : undefined };
+}

@@ -1,0 +1,32 @@
+import { CoveyError } from "../../../core/errors.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
+import { structure } from "../../validation/shape.js";
+import type { Operation } from "../operation.js";
+import { checkArnScope } from "../resource-arn.js";
+import { importArn, importDescription, parseImportArn } from "./import-description.js";
+
+export const describeImport: Operation<{ readonly ImportArn: string }> = {
+  name: "DescribeImport",
+  describesCatalog: true,
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
+  shape: structure("DescribeImportInput", {
+    ImportArn: { kind: "string", required: true, lengthMin: 37, lengthMax: 1024 },
+  }),
+
+  permissions({ ImportArn: arn }, { config }) {
+    const { tableName, id } = parseImportArn(arn);
+    return [{ action: "dynamodb:DescribeImport", resource: importArn(config, tableName, id) }];
+  },
+
+  async run({ ImportArn: arn }, _context, services) {
+    const { tableArn, tableName, id } = parseImportArn(arn);
+    checkArnScope(tableArn, this.name, services);
+    const job = services.backup.imports.get(id);
+    if (job?.state.tableName !== tableName)
+      throw new CoveyError("ImportNotFoundException", `The specified import was not found: ${arn}`);
+    return jsonResponse({ ImportTableDescription: importDescription(services.config, job) });
+  },
+};

@@ -1,0 +1,138 @@
+import { validationError } from "../../../core/errors.js";
+import { ObjectStoreError, type ListedObject } from "../../../core/object-store.js";
+import { digestOfFiles, listImportFiles } from "../../backup/formats/import-files.js";
+import type { ImportRequest } from "../../backup/records/load-jobs.js";
+import type { RequestContext } from "../../database.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
+import { tableArn } from "../../tables/table-description.js";
+import * as members from "../../validation/members.js";
+import { structure } from "../../validation/shape.js";
+import * as tableMembers from "../../validation/table-members.js";
+import type { Operation, Services } from "../operation.js";
+import { newTable, type CreateTableRequest } from "../tables/create-table.js";
+import {
+  CLIENT_TOKEN,
+  clientBucket,
+  jobToken,
+  objectPermission,
+  S3_BUCKET,
+  S3_BUCKET_OWNER,
+  S3_PREFIX,
+} from "./bucket-members.js";
+import { beforeDeadline } from "./deadline.js";
+import { importDescription } from "./import-description.js";
+
+type ImportTableRequest = ImportRequest & { readonly TableCreationParameters: CreateTableRequest };
+
+/** Every node keeps the request in memory, in the job's record. */
+const HEADER_BYTES_MAX = 64 * 1024;
+
+export const importTable: Operation<ImportTableRequest> = {
+  name: "ImportTable",
+  api: "DynamoDB",
+  effect: "definition",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
+  shape: structure("ImportTableInput", {
+    ClientToken: CLIENT_TOKEN,
+    S3BucketSource: structure(
+      "S3BucketSource",
+      { S3BucketOwner: S3_BUCKET_OWNER, S3Bucket: S3_BUCKET, S3KeyPrefix: S3_PREFIX },
+      { required: true },
+    ),
+    InputFormat: { kind: "string", required: true, values: ["DYNAMODB_JSON", "ION", "CSV"] },
+    InputFormatOptions: structure("InputFormatOptions", {
+      Csv: structure("CsvOptions", {
+        Delimiter: { kind: "string", lengthMin: 1, lengthMax: 1, pattern: "[,;:|\\t ]" },
+        HeaderList: {
+          kind: "list",
+          lengthMin: 1,
+          lengthMax: 255,
+          of: { kind: "string", required: true, lengthMin: 1 },
+        },
+      }),
+    }),
+    InputCompressionType: { kind: "string", values: ["GZIP", "ZSTD", "NONE"] },
+    TableCreationParameters: structure(
+      "TableCreationParameters",
+      {
+        TableName: tableMembers.NEW_TABLE_NAME,
+        AttributeDefinitions: tableMembers.ATTRIBUTE_DEFINITIONS,
+        KeySchema: tableMembers.KEY_SCHEMA,
+        BillingMode: tableMembers.BILLING_MODE,
+        ProvisionedThroughput: members.PROVISIONED_THROUGHPUT,
+        OnDemandThroughput: tableMembers.ON_DEMAND_THROUGHPUT,
+        SSESpecification: tableMembers.SSE_SPECIFICATION,
+        GlobalSecondaryIndexes: tableMembers.GLOBAL_INDEXES,
+        VectorIndexes: tableMembers.VECTOR_INDEXES,
+      },
+      { required: true },
+    ),
+  }),
+
+  permissions: ({ TableCreationParameters: table, S3BucketSource: source }, { config }) => [
+    { action: "dynamodb:ImportTable", resource: tableArn(config, table.TableName) },
+    objectPermission("s3:GetObject", source.S3Bucket, source.S3KeyPrefix ?? ""),
+  ],
+
+  async run(request, context, services) {
+    const { backup, tables, config } = services;
+    const { ClientToken: token, ...parameters } = request;
+    checkFormatOptions(request);
+    const job = await backup.imports.start({
+      token: jobToken(token, context),
+      parameters,
+      prepare: async () => {
+        const table = await newTable(request.TableCreationParameters, services);
+        const creation = tables.creation({ ...table, isLoading: true });
+        const filesDigest = digestOfFiles(await allowedFiles(request, context, services));
+        const target = {
+          tableName: table.name,
+          tableUuid: table.uuid,
+          recoveryEpoch: services.lastRecovery(),
+        };
+        const progress = { isLoaded: false, file: 0, line: 0, processedBytes: 0, errorCount: 0 };
+        return {
+          state: { ...target, request, filesDigest, ...progress },
+          commit: async (changes) => (await backup.group.compareAndSet([...changes, creation])) !== undefined,
+        };
+      },
+    });
+    return jsonResponse({ ImportTableDescription: importDescription(config, job) });
+  },
+};
+
+function checkFormatOptions({ InputFormat: format, InputFormatOptions: options }: ImportRequest): void {
+  if (options?.Csv !== undefined && format !== "CSV")
+    throw validationError(
+      `Invalid Request: Unsupported InputFormatOptions for the given input format: ${format}`,
+    );
+  const header = options?.Csv?.HeaderList ?? [];
+  if (new Set(header).size < header.length)
+    throw validationError("Invalid Request: HeaderList has duplicates");
+  if (Buffer.byteLength(header.join("")) > HEADER_BYTES_MAX)
+    throw validationError(`Invalid Request: HeaderList is larger than ${HEADER_BYTES_MAX} bytes`);
+}
+
+/**
+ * Lists the files to import, and checks that the caller may read each one. The job reads no others. As in DynamoDB, a
+ * bucket that is missing or forbidden fails the job rather than the request.
+ */
+async function allowedFiles(
+  { S3BucketSource: { S3Bucket: name, S3KeyPrefix: prefix = "" } }: ImportRequest,
+  context: RequestContext,
+  services: Services,
+): Promise<readonly ListedObject[]> {
+  const bucket = clientBucket(name, prefix, services);
+  try {
+    const files = await beforeDeadline(context, services, (signal) =>
+      listImportFiles(bucket, prefix, signal),
+    );
+    for (const file of files)
+      await services.slice.run(() => context.authorize?.(objectPermission("s3:GetObject", name, file.name)));
+    return files;
+  } catch (error) {
+    if (error instanceof ObjectStoreError && error.reason !== "unreachable") return [];
+    throw error;
+  }
+}

@@ -1,0 +1,305 @@
+import { describe, expect, it } from "vitest";
+import { CoveyError } from "../../../../core/errors.js";
+import { RecordKind } from "../../../../core/record-kind.js";
+import { WriteCode } from "../../../../database/commands/codes.js";
+import { decodeLoadResult } from "../../../../database/commands/load-command.js";
+import { decodeCommand } from "../../../../database/commands/write-command.js";
+import { runFor, runThrough, runUntil } from "../../../support/run-clock.js";
+import { createTable, globalIndex } from "../../../support/tables.js";
+import { LoadingNode } from "./loading-node.js";
+
+const SOURCE = { SourceTableName: "Source", TargetTableName: "Copy" };
+const LATEST = { ...SOURCE, UseLatestRestorableTime: true };
+const THROUGHPUT = { ReadCapacityUnits: 3, WriteCapacityUnits: 4 };
+const item = (p: string, more: object = {}) => ({ p: { S: p }, s: { N: "1" }, ...more });
+const ITEMS = ["a", "b", "c", "d", "e", "f"].map((p, i) => item(p, { l: { N: `${i}` }, g: { S: `g${i}` } }));
+
+/** Returns a node whose table Source has `items` and point-in-time recovery. */
+async function withSource(items: readonly object[] = ITEMS, globalIndexes = ["global g:S - ALL"]) {
+  const node = new LoadingNode();
+  await createTable(node, "Source", "p:S s:N", {
+    localIndexes: ["local l:N KEYS_ONLY"],
+    globalIndexes,
+    request: {
+      Tags: [{ Key: "team", Value: "a" }],
+      StreamSpecification: { StreamEnabled: true, StreamViewType: "KEYS_ONLY" },
+    },
+  });
+  for (const Item of items) await node.run("PutItem", { TableName: "Source", Item });
+  const { archiver, archives } = node.database.backup;
+  await archiver.setRecovery("Source", 35, {});
+  await runUntil(node.clock, () => archives.windowOf(node.tables.usable("Source")).length > 0);
+  return node;
+}
+
+/** Makes reads of archived items fail until the returned function is called. */
+function holdReads(node: LoadingNode): () => void {
+  node.objects.before = (action, name) => {
+    if (action === "get" && name.includes("/base/")) throw new CoveyError("ServiceUnavailable", "away");
+  };
+  return () => (node.objects.before = undefined);
+}
+
+async function restore(node: LoadingNode, request: object = LATEST, operation = "RestoreTableToPointInTime") {
+  await node.call(operation, request);
+  await node.untilJobsEnd();
+  return (await node.run("DescribeTable", { TableName: "Copy" })).Table;
+}
+
+const pinsOf = ({ group }: LoadingNode) => group.list("archive/pin/restore");
+
+describe("a restore to a point in time", () => {
+  it("has that second's items, indexes and counts, under new keys and without the table's other settings", async () => {
+    const node = await withSource();
+    await runFor(node.clock, 3_000);
+    const RestoreDateTime = node.clock.nowMs / 1000;
+    await runFor(node.clock, 3_000);
+    await node.run("PutItem", { TableName: "Source", Item: item("a") });
+    const table = await restore(node, { ...SOURCE, RestoreDateTime });
+
+    expect(await node.itemsOf("Copy")).toEqual(ITEMS);
+    expect(await node.itemsOf("Copy", "global")).toEqual(ITEMS);
+    expect(await node.itemsOf("Copy", "local")).toHaveLength(6);
+    expect(table).toMatchObject({
+      TableStatus: "ACTIVE",
+      ItemCount: 6,
+      GlobalSecondaryIndexes: [{ IndexStatus: "ACTIVE", ItemCount: 6 }],
+      RestoreSummary: { RestoreDateTime: Math.floor(RestoreDateTime), RestoreInProgress: false },
+    });
+    expect(table.RestoreSummary.SourceTableArn).toMatch(/:table\/Source$/);
+    const [source, copy] = [node.tables.usable("Source"), node.tables.usable("Copy")];
+    expect([copy.tags, copy.recovery, table.StreamSpecification]).toEqual([[], undefined, undefined]);
+    expect(copy.keyring!.wrappedKeys()).not.toEqual(source.keyring!.wrappedKeys());
+    const rows = [...(await node.partitions.rows(0)), ...(await node.partitions.rows(1))];
+    expect(rows.filter(({ value }) => Buffer.from(value).includes('"S":'))).toEqual([]);
+    expect(node.database.backup.restores.list()).toMatchObject([{ fraction: 1, itemCount: 6 }]);
+    expect(pinsOf(node)).toEqual([]);
+  });
+
+  it("applies overrides, and leaves an item out of an index whose key it has with another type", async () => {
+    const node = await withSource([item("a", { g: { N: "1" } }), item("b", { g: { S: "x" } })], []);
+    await node.call("UpdateTable", {
+      TableName: "Source",
+      AttributeDefinitions: [{ AttributeName: "g", AttributeType: "S" }],
+      GlobalSecondaryIndexUpdates: [{ Create: globalIndex("later g:S - ALL").index }],
+    });
+    const other = { ...globalIndex("other g:S - KEYS_ONLY").index, ProvisionedThroughput: THROUGHPUT };
+    const table = await restore(node, {
+      ...LATEST,
+      BillingModeOverride: "PROVISIONED",
+      ProvisionedThroughputOverride: THROUGHPUT,
+      LocalSecondaryIndexOverride: [],
+      GlobalSecondaryIndexOverride: [other],
+    });
+    expect(table).toMatchObject({ ProvisionedThroughput: THROUGHPUT, GlobalSecondaryIndexes: [other] });
+    expect(table.LocalSecondaryIndexes).toBeUndefined();
+    expect(await node.itemsOf("Copy")).toHaveLength(2);
+    expect(await node.itemsOf("Copy", "other")).toEqual([item("b", { g: { S: "x" } })]);
+  });
+
+  it("refuses bad requests, and leaves nothing behind", async () => {
+    const node = await withSource();
+    await createTable(node, "Plain", "p:S");
+    const local = { ...globalIndex("local p:S g:S ALL").index };
+    const cases: [object, string][] = [
+      [SOURCE, "ValidationException"],
+      [{ ...LATEST, RestoreDateTime: 1 }, "ValidationException"],
+      [{ ...LATEST, SourceTableArn: "Source" }, "ValidationException"],
+      [{ ...LATEST, BillingModeOverride: "PROVISIONED" }, "ValidationException"],
+      [{ ...LATEST, LocalSecondaryIndexOverride: [local] }, "ValidationException"],
+      [
+        { ...LATEST, GlobalSecondaryIndexOverride: [globalIndex("new x:S - ALL").index] },
+        "ValidationException",
+      ],
+      [{ ...LATEST, SourceTableName: "Missing" }, "TableNotFoundException"],
+      [{ ...LATEST, SourceTableName: "Plain" }, "PointInTimeRecoveryUnavailableException"],
+      [{ ...LATEST, TargetTableName: "Plain" }, "TableAlreadyExistsException"],
+      ...[1, -1e300, 1e300, node.clock.nowMs / 1000 + 3_600].map((RestoreDateTime): [object, string] => [
+        { ...SOURCE, RestoreDateTime },
+        "InvalidRestoreTimeException",
+      ]),
+    ];
+    for (const [request, code] of cases)
+      await expect(node.call("RestoreTableToPointInTime", request)).rejects.toMatchObject({ code });
+    expect([await node.tables.names(), node.database.backup.restores.list()]).toEqual([
+      ["Plain", "Source"],
+      [],
+    ]);
+    expect(pinsOf(node)).toEqual([]);
+  });
+
+  it("starts once for a retried request, and at most eight at a time", async () => {
+    const node = await withSource();
+    holdReads(node);
+    const start = (TargetTableName: string) =>
+      node.call(
+        "RestoreTableToPointInTime",
+        { ...LATEST, TargetTableName },
+        { operationId: TargetTableName },
+      );
+    const [first, second] = await Promise.all([start("Copy"), start("Copy")]);
+    expect(second.TableDescription.TableId).toBe(first.TableDescription.TableId);
+    const others = await Promise.allSettled(Array.from({ length: 8 }, (_, i) => start(`Copy${i}`)));
+    const refused = others.filter(({ status }) => status === "rejected");
+    expect(refused).toMatchObject([{ reason: { code: "LimitExceededException" } }]);
+    expect(await node.tables.names()).toHaveLength(9);
+  });
+});
+
+describe("a table that is being restored", () => {
+  it("refuses requests while the store is away, and is completed even if its source was deleted", async () => {
+    const node = await withSource();
+    const release = holdReads(node);
+    const { TableDescription: table } = await node.call("RestoreTableToPointInTime", LATEST);
+    expect(table).toMatchObject({ TableStatus: "CREATING", RestoreSummary: { RestoreInProgress: true } });
+    await node.call("DeleteTable", { TableName: "Source" });
+    await runFor(node.clock, 60_000);
+    const TableName = "Copy";
+    const cases: [string, object, string][] = [
+      ["PutItem", { TableName, Item: item("a") }, "ResourceNotFoundException"],
+      ["Scan", { TableName }, "ResourceNotFoundException"],
+      ["UpdateTable", { TableName, DeletionProtectionEnabled: true }, "ResourceInUseException"],
+      [
+        "TagResource",
+        { ResourceArn: table.TableArn, Tags: [{ Key: "a", Value: "b" }] },
+        "ResourceInUseException",
+      ],
+    ];
+    for (const [operation, request, code] of cases)
+      expect((await node.error(operation, request)).code).toBe(code);
+    expect(await node.statusOf("Copy")).toBe("CREATING");
+    release();
+    await node.untilJobsEnd();
+    expect(await node.itemsOf("Copy")).toEqual(ITEMS);
+  });
+
+  it("stays CREATING until its global index has every row", async () => {
+    const node = await withSource();
+    await node.feed();
+    let isFeedDown = true;
+    node.beforeWrites(([code]) => {
+      if (code === WriteCode.feed && isFeedDown) throw new CoveyError("ServiceUnavailable", "no leader");
+    });
+    await node.call("RestoreTableToPointInTime", LATEST);
+    await runFor(node.clock, 10_000);
+    expect(await node.statusOf("Copy")).toBe("CREATING");
+    isFeedDown = false;
+    await node.untilJobsEnd();
+    expect(await node.itemsOf("Copy", "global")).toEqual(ITEMS);
+  });
+
+  it("can be deleted, which cancels the job and releases the pin", async () => {
+    const node = await withSource();
+    holdReads(node);
+    await node.call("RestoreTableToPointInTime", LATEST);
+    expect(pinsOf(node)).toHaveLength(1);
+    await node.call("DeleteTable", { TableName: "Copy" });
+    await createTable(node, "Copy", "p:S");
+    await node.untilJobsEnd();
+    expect(node.database.backup.restores.list()).toMatchObject([{ failure: { code: "Cancelled" } }]);
+    expect([await node.statusOf("Copy"), pinsOf(node)]).toEqual(["ACTIVE", []]);
+  });
+
+  it.each(["flipped", "missing"])("is deleted if an object is %s, and the error names it", async (damage) => {
+    const node = await withSource();
+    const objects = node.objects.objectsIn("covey-backups");
+    const names = [...objects.keys()].filter((name) => name.includes("/base/"));
+    expect(names).toHaveLength(2);
+    for (const name of names) {
+      const intact = objects.get(name)!;
+      if (damage === "missing") objects.delete(name);
+      else
+        objects.set(
+          name,
+          intact.map((byte, i) => (i === intact.length >> 1 ? byte ^ 1 : byte)),
+        );
+      await node.call("RestoreTableToPointInTime", LATEST);
+      await runUntil(node.clock, () => node.tables.byName("Copy") === undefined);
+      const reason = expect.stringContaining(name.slice(name.indexOf("/") + 1));
+      expect(node.database.backup.restores.list()[0]!.failure).toEqual({
+        code: "DamagedObject",
+        message: reason,
+      });
+      expect(node.logged).toContainEqual(expect.objectContaining({ table: "Copy", reason }));
+      objects.set(name, intact);
+      node.clock.advance(1);
+    }
+    expect(pinsOf(node)).toEqual([]);
+  });
+});
+
+describe("loads", () => {
+  it("are refused by every partition before the table is ACTIVE (B17)", async () => {
+    const node = await withSource(ITEMS, []);
+    const sent: [number, Uint8Array][] = [];
+    node.beforeWrites((command, partition) => {
+      const decoded = decodeCommand(command);
+      if (decoded.kind === "load" && decoded.puts.length > 0) sent.push([partition, command]);
+    });
+    const { group } = node;
+    const compareAndSet = group.compareAndSet.bind(group);
+    const results: string[] = [];
+    group.compareAndSet = async (changes) => {
+      const isActivation = changes.some(
+        ({ key, expectedVersion }) => key === "table/Copy" && expectedVersion > 0,
+      );
+      for (const [partition, command] of isActivation ? [...sent] : [])
+        results.push(decodeLoadResult(await node.partitions.write(partition, command, {})).kind);
+      return await compareAndSet(changes);
+    };
+    await restore(node);
+    expect(results).toEqual(["refused", "refused"]);
+
+    await node.call("DeleteTable", { TableName: "Copy" });
+    const rows = [...(await node.partitions.rows(0)), ...(await node.partitions.rows(1))];
+    expect(
+      rows.filter(({ key }) => key[0] === RecordKind.meta && Buffer.from(key).includes("load/")),
+    ).toEqual([]);
+  });
+
+  it("continue from the cursor after a failure, and keep no key in the system group", async () => {
+    const items = Array.from({ length: 30 }, (_, i) =>
+      item(`key${10 + i}`, { v: { S: "v".repeat(40_000) } }),
+    );
+    const node = await withSource(items, []);
+    let [loads, puts] = [0, 0];
+    const cursors: string[] = [];
+    node.beforeWrites((command) => {
+      const decoded = decodeCommand(command);
+      if (decoded.kind !== "load" || decoded.puts.length === 0) return;
+      expect(command.length).toBeLessThan(257 * 1024);
+      cursors.push(node.database.backup.restores.running()[0]!.state.cursor ?? "");
+      if (++loads === 4) throw new CoveyError("ServiceUnavailable", "no leader");
+      puts += decoded.puts.length;
+    });
+    // Every page takes long enough for the cursor to be saved.
+    const atTurnEnd = node.clock.atTurnEnd.bind(node.clock);
+    node.clock.atTurnEnd = (callback) => atTurnEnd(() => ((node.clock.nowMs += 2_000), callback()));
+    await restore(node);
+    expect(await node.itemsOf("Copy")).toEqual(items);
+    expect(node.database.backup.restores.list()).toMatchObject([{ itemCount: 30 }]);
+    expect(puts).toBeLessThan(38);
+    expect(Buffer.from(cursors.at(-1)!, "base64").toString()).toMatch(/[^0-9a-f]/);
+  });
+
+  it("take an item that does not fit in one entry with its index rows", async () => {
+    const large = item("a", { g: { S: "x" }, v: { S: "\u0001".repeat(390_000) } });
+    const node = await withSource([large], ["global g:S - KEYS_ONLY"]);
+    const indexes = Array.from({ length: 14 }, (_, i) => globalIndex(`index${i} g:S - ALL`).index);
+    const table = await restore(node, { ...LATEST, GlobalSecondaryIndexOverride: indexes });
+    expect(table.GlobalSecondaryIndexes).toMatchObject(indexes.map(() => ({ ItemCount: 1 })));
+    expect(await runThrough(node.clock, node.itemsOf("Copy", "index13"))).toEqual([large]);
+  });
+
+  it("wait while the outbox is half full", async () => {
+    const node = await withSource();
+    let fullness = 0.5;
+    node.feeding.fullness = () => fullness;
+    await node.call("RestoreTableToPointInTime", LATEST);
+    await runFor(node.clock, 3_000);
+    expect((await node.run("DescribeTable", { TableName: "Copy" })).Table.ItemCount).toBe(0);
+    fullness = 0.4;
+    await node.untilJobsEnd();
+    expect(await node.itemsOf("Copy", "global")).toEqual(ITEMS);
+  });
+});
