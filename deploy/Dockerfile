@@ -27,7 +27,7 @@ RUN ln -s /opt/covey/bin/covey /usr/local/bin/covey \
   # Start a node once to fill the code cache, which containers cannot write. The node stops when its input closes.
   && sleep 5 | covey dev --memory --port 0 --stop-with-parent \
   # New Docker volumes take their owner from these directories. The image itself holds no secret.
-  && install -d -o 10001 -g 10001 /data /etc/covey/secret /etc/covey/ca
+  && install -d -o 10001 -g 10001 /data /buckets /etc/covey/secret /etc/covey/ca
 USER 10001:10001
 # Nobody can reach a container's loopback address. On 0.0.0.0, `start` requires a cluster secret, and `dev` warns.
 ENV NODE_ENV=production COVEY_DATA=/data COVEY_HOST=0.0.0.0

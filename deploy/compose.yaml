@@ -25,6 +25,8 @@ x-settings: &settings
   COVEY_SEEDS: node-1:7946,node-2:7946,node-3:7946
   COVEY_CLUSTER_SECRET_FILE: &secret /etc/covey/secret/cluster-secret
   COVEY_HOST: 0.0.0.0
+  # For backups that outlive this machine, use the URL of an S3 service instead.
+  COVEY_OBJECT_STORE: /buckets
 
 services:
   # Creates the cluster secret once. It is in a volume, so it lasts as long as the data: until `down --volumes`.
@@ -49,17 +51,17 @@ services:
     <<: *node
     environment: { <<: *settings, COVEY_NAME: node-1, COVEY_ADVERTISE_HOST: node-1 }
     ports: ["127.0.0.1:8000:8000", "127.0.0.1:8080:8080"]
-    volumes: ["node-1:/data", "secret:/etc/covey/secret:ro"]
+    volumes: ["node-1:/data", "buckets:/buckets", "secret:/etc/covey/secret:ro"]
   node-2:
     <<: *node
     environment: { <<: *settings, COVEY_NAME: node-2, COVEY_ADVERTISE_HOST: node-2 }
     ports: ["127.0.0.1:8001:8000", "127.0.0.1:8081:8080"]
-    volumes: ["node-2:/data", "secret:/etc/covey/secret:ro"]
+    volumes: ["node-2:/data", "buckets:/buckets", "secret:/etc/covey/secret:ro"]
   node-3:
     <<: *node
     environment: { <<: *settings, COVEY_NAME: node-3, COVEY_ADVERTISE_HOST: node-3 }
     ports: ["127.0.0.1:8002:8000", "127.0.0.1:8082:8080"]
-    volumes: ["node-3:/data", "secret:/etc/covey/secret:ro"]
+    volumes: ["node-3:/data", "buckets:/buckets", "secret:/etc/covey/secret:ro"]
 
   prometheus:
     image: prom/prometheus:v3.5.0
@@ -101,6 +103,7 @@ configs:
 volumes:
   secret:
   ca:
+  buckets:
   node-1:
   node-2:
   node-3:

@@ -68,7 +68,7 @@ interface DatabaseParts extends Pick<
 export function createBackupServices(dependencies: BackupDependencies, parts: DatabaseParts): BackupServices {
   const { group, secrets } = dependencies;
   const { tables, account, lastRecovery } = parts;
-  const stores = new BackupStores({ ...dependencies, newUuid: parts.newUuid });
+  const stores = new BackupStores({ ...dependencies, clock: parts.clock, newUuid: parts.newUuid });
   const shared = {
     stores,
     tuning: { ...DEFAULT_TUNING, ...dependencies.tuning },

@@ -91,6 +91,18 @@ describe("the Kubernetes manifests", needs("kubectl"), () => {
     expect(anywhere).toEqual(expect.arrayContaining([53, 443, 6443]));
   });
 
+  it("the backups component lets the nodes themselves reach S3, with or without static keys", () => {
+    const objects = withComponents("production", ["components/backups"]);
+    const policy = objects.find(({ metadata }) => metadata.name === "covey-backups") as unknown as {
+      spec: { podSelector: object; egress: object[] };
+    };
+    const { selector, template } = statefulSetOf(objects).spec;
+    expect(policy.spec.podSelector).toEqual(selector);
+    expect(policy.spec.egress).toContainEqual({ ports: [{ port: 443, protocol: "TCP" }] });
+    const keys = template.spec!.containers[0]!.env!.filter(({ name }) => name.startsWith("AWS_"));
+    expect(keys.map(({ valueFrom }) => valueFrom?.secretKeyRef?.optional)).toEqual([true, true]);
+  });
+
   /** The namespace enforces this standard and would reject any pod that violates it. */
   it("pods keep to the restricted security standard", () => {
     const workloads = withComponents("production").filter(({ kind }) =>
@@ -192,12 +204,18 @@ it("nodes accept their settings in compose.yaml", () => {
   expect(Object.values(services).filter(({ build }) => build !== undefined)).toHaveLength(1);
   for (const name of ["node-1", "node-2", "node-3"]) {
     const { environment, volumes } = services[name]!;
-    expect(volumes).toEqual([`${name}:/data`, "secret:/etc/covey/secret:ro"]);
+    expect(volumes).toEqual([`${name}:/data`, "buckets:/buckets", "secret:/etc/covey/secret:ro"]);
     const { config, warnings } = resolveConfig({
       flags: {},
       environment: { COVEY_DATA: "/data", ...environment },
     });
     expect(warnings).toEqual([]);
-    expect(config).toMatchObject({ name, advertiseHost: name, expect: 3, ...SECURE });
+    expect(config).toMatchObject({
+      name,
+      advertiseHost: name,
+      expect: 3,
+      objectStore: "/buckets",
+      ...SECURE,
+    });
   }
 });

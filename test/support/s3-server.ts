@@ -36,7 +36,7 @@ export async function startS3Server(buckets: readonly string[], start = 1): Prom
   ];
   const child = spawn("weed", ["server", ...flags], {
     cwd: directory.path,
-    env: { ...process.env, ...S3_ENVIRONMENT },
+    env: { ...process.env, ...S3_ENVIRONMENT, WEED_MASTER_VOLUME_GROWTH_COPY_1: "1" },
     stdio: ["ignore", "ignore", "pipe"],
   });
   let log = "";
@@ -52,13 +52,17 @@ export async function startS3Server(buckets: readonly string[], start = 1): Prom
   };
   const endpoint = `http://127.0.0.1:${ports[0]}`;
   const client = new AwsClient({ ...S3_CREDENTIALS, service: "s3", region: "us-east-1", retries: 0 });
-  const succeeds = (method: string, path: string): Promise<boolean> =>
-    client.fetch(`${endpoint}/${path}`, { method }).then(
+  const isWritable = async (bucket: string): Promise<boolean> =>
+    (await succeeds("PUT", bucket)) &&
+    (await succeeds("PUT", `${bucket}/ready`, "x")) &&
+    (await succeeds("DELETE", `${bucket}/ready`));
+  const succeeds = (method: string, path: string, body: string | null = null): Promise<boolean> =>
+    client.fetch(`${endpoint}/${path}`, { method, body, signal: AbortSignal.timeout(2_000) }).then(
       ({ ok, status }) => ok || status === 409,
       () => false,
     );
   for (const bucket of buckets)
-    while (!(await succeeds("PUT", bucket))) {
+    while (!(await isWritable(bucket))) {
       if (child.exitCode !== null) {
         await stop();
         if (start < STARTS_MAX) return await startS3Server(buckets, start + 1);

@@ -16,6 +16,7 @@ import { parseDocument } from "../../../core/json-document.js";
 import type { SystemGroup } from "../../../replication/system-group/system-group.js";
 import type { TableCatalog } from "../../tables/table-catalog.js";
 import { tableSchema, type StoredTable } from "../../tables/table-record.js";
+import { STORE_RECORD_KEY } from "../store/backup-stores.js";
 
 export const CATALOG_PREFIX = "catalog/";
 
@@ -72,7 +73,8 @@ export class CatalogWriter {
     const { group, tables, account, secrets } = this.#sources;
     // With the tables' revisions, these counters make the content differ even after a change is undone.
     const counters = [tables.lastId, identitiesVersion(group)];
-    const { state } = this;
+    // A store that the cluster has just adopted has no catalog yet.
+    const state = [this.state, group.get(STORE_RECORD_KEY)?.version].join();
     if (state === this.#stored?.state) return this.#stored.name;
 
     const current = account();

@@ -9,15 +9,18 @@
  */
 import { z } from "zod";
 import { sealerOf, type ClusterSecrets, type WrappedKeys } from "../../../access/secret/cluster-secrets.js";
-import { CoveyError } from "../../../core/errors.js";
+import type { Clock } from "../../../core/clock.js";
+import { CoveyError, validationError } from "../../../core/errors.js";
 import { ObjectStoreError, type Bucket, type ObjectStore } from "../../../core/object-store.js";
 import { parseRecord, type SystemGroup } from "../../../replication/system-group/system-group.js";
 import { ArchiveKeys, NO_SECRET } from "./archive-keys.js";
 import { DamagedObjectError, type BackupStore, type Compression } from "./backup-store.js";
 import { SealedFolder } from "./sealed-folder.js";
 
-const RECORD_KEY = "object-store";
+export const STORE_RECORD_KEY = "object-store";
 const recordSchema = z.object({ id: z.string(), keys: z.base64() });
+/** A node that uses the store checks this often that the keys are still there. */
+const KEYS_CHECK_MS = 3_600_000;
 /** Sorts after every character that Covey uses in names. */
 const LAST_CHARACTER = "~";
 
@@ -29,6 +32,7 @@ interface StoreRecord {
 
 export interface BackupStoresOptions {
   readonly group: SystemGroup;
+  readonly clock: Clock;
   readonly clusterId: string;
   /** Undefined if the setting `objectStore` is not set. */
   readonly objects: ObjectStore | undefined;
@@ -43,19 +47,25 @@ export interface BackupStoresOptions {
 /** Methods reject with a CoveyError, which is ContinuousBackupsUnavailableException if the node has no store. */
 export class BackupStores implements WrappedKeys {
   readonly #options: BackupStoresOptions;
-  /** The keys of this version of the record. This node has seen them in the store. */
-  #opened: { readonly version: number; readonly keys: ArchiveKeys } | undefined;
+  /** The keys of this version of the record. This node saw them in the store at the monotonic time `atMs`. */
+  #opened: { readonly version: number; readonly keys: ArchiveKeys; readonly atMs: number } | undefined;
 
   constructor(options: BackupStoresOptions) {
     this.#options = options;
   }
 
+  /** False until the cluster's first backup. */
+  get isUsed(): boolean {
+    return this.#options.group.get(STORE_RECORD_KEY) !== undefined;
+  }
+
   /** Opens this cluster's folder. The first call in a cluster creates the store's id and the archive key. */
   async own(signal: AbortSignal): Promise<BackupStore> {
-    const { clusterId, compression } = this.#options;
+    const { clusterId, compression, clock } = this.#options;
     const bucket = this.#bucket();
-    const record = this.#record() ?? (await this.#create(signal));
-    if (this.#opened?.version !== record.version) await this.#open(record, signal);
+    const record = await this.#withSecret(this.#record() ?? (await this.#create(signal)));
+    if (this.#opened?.version !== record.version || clock.monotonicMs() - this.#opened.atMs > KEYS_CHECK_MS)
+      await this.#open(record, signal);
     const keys = (): ArchiveKeys => this.#opened!.keys;
     const confirm = (signal: AbortSignal): Promise<void> => this.#confirm(record.id, signal);
     return new SealedFolder({ bucket, clusterId, compression, isReadOnly: false, keys, confirm });
@@ -97,7 +107,7 @@ export class BackupStores implements WrappedKeys {
     const ids: string[] = [];
     let name = await firstAfter(bucket, "", signal).catch((error: unknown) => {
       // A folder store has no backup bucket until the first backup.
-      const isUnused = error instanceof ObjectStoreError && error.reason === "no-bucket" && !this.#record();
+      const isUnused = error instanceof ObjectStoreError && error.reason === "no-bucket" && !this.isUsed;
       if (!isUnused) throw error;
     });
     // Reads one name of each folder, and skips the rest of it.
@@ -140,6 +150,7 @@ export class BackupStores implements WrappedKeys {
     await group.refresh();
     const record = this.#record();
     if (record === undefined || secrets === undefined) return 0;
+    if (sealerOf(record.wrapped) === NO_SECRET) return await this.own(signal).then(() => 1);
     if (sealerOf(record.wrapped) === secrets.first.fingerprint) return 0;
     const wrapped = this.#unwrap(record).wrap(secrets);
     await this.#confirm(record.id, signal);
@@ -149,39 +160,85 @@ export class BackupStores implements WrappedKeys {
     return 1;
   }
 
-  async #create(signal: AbortSignal): Promise<StoreRecord> {
-    const { group, clusterId, secrets, newUuid } = this.#options;
+  /**
+   * Makes the store that the nodes now see the cluster's own, in place of a lost or abandoned one. `forget` must drop
+   * everything that refers to the old store's objects. It runs once every live member sees the new store. Safe to repeat.
+   */
+  async adopt(forget: () => Promise<void>, signal: AbortSignal): Promise<void> {
+    const { group, clusterId } = this.#options;
     await group.refresh();
-    if (this.#record() !== undefined) return this.#record()!;
-    const bucket = this.#bucket();
-    await bucket.prepare(signal);
+    const record = this.#record();
+    if (record === undefined)
+      throw validationError("the cluster has not used an object store yet, so it accepts any");
+    await this.#bucket().prepare(signal);
+    if ((await this.#bucket().get(idName(clusterId, record.id), signal)) !== undefined)
+      throw validationError("the cluster already uses this object store");
+    // Garbage collection would delete backups there that the cluster has forgotten.
+    if ((await this.#keyNames(clusterId, signal)).length > 0)
+      throw validationError(
+        `this store already has backups of the cluster: if it is the right one, create the empty object ${idName(clusterId, record.id)} in the backup bucket; otherwise choose an empty bucket`,
+      );
+    const id = await this.#newId(signal);
+    await forget();
+    if (!(await this.#save({ ...record, id })))
+      throw new CoveyError(
+        "ServiceUnavailable",
+        "another request changed the object store's record: try again",
+      );
+    await this.own(signal);
+  }
+
+  async #create(signal: AbortSignal): Promise<StoreRecord> {
+    const { group, clusterId, secrets } = this.#options;
+    await group.refresh();
+    if (this.isUsed) return this.#record()!;
+    await this.#bucket().prepare(signal);
     // An unsafe recovery may have lost the record. The keys in the store still open the older backups.
     const keys = (await this.#storedKeys(clusterId, signal)) ?? ArchiveKeys.generate(clusterId);
-    const id = newUuid();
-    await bucket.put(idName(clusterId, id), new Uint8Array(), signal);
-    try {
-      // A store that only some members see is never recorded, so the operator can still choose another.
-      await this.#requireMembers(id);
-    } catch (error) {
-      await bucket.delete(idName(clusterId, id), signal);
-      throw error;
-    }
+    const id = await this.#newId(signal);
     await this.#save({ id, wrapped: keys.wrap(secrets), version: 0 });
     await group.refresh();
     const record = this.#record()!;
-    if (record.id !== id) await bucket.delete(idName(clusterId, id), signal);
+    if (record.id !== id) await this.#bucket().delete(idName(clusterId, id), signal);
     return record;
+  }
+
+  /** Writes a new id to the store. Rejects unless every live member sees it, so the operator can still choose another store. */
+  async #newId(signal: AbortSignal): Promise<string> {
+    const id = this.#options.newUuid();
+    const name = idName(this.#options.clusterId, id);
+    await this.#bucket().put(name, new Uint8Array(), signal);
+    try {
+      await this.#requireMembers(id);
+    } catch (error) {
+      await this.#bucket().delete(name, signal);
+      throw error;
+    }
+    return id;
+  }
+
+  /** Adds a key if the cluster has got its first secret, because anyone could read the old key in the store. */
+  async #withSecret(record: StoreRecord): Promise<StoreRecord> {
+    const { group, secrets } = this.#options;
+    if (secrets === undefined || sealerOf(record.wrapped) !== NO_SECRET) return record;
+    await this.#save({ ...record, wrapped: this.#unwrap(record).withNewKey().wrap(secrets) });
+    await group.refresh();
+    return this.#record()!;
   }
 
   /** Makes sure that the store has the keys before anything is sealed with them. */
   async #open(record: StoreRecord, signal: AbortSignal): Promise<void> {
+    const { clusterId, clock } = this.#options;
     const keys = this.#unwrap(record);
-    const name = keysName(this.#options.clusterId, record.wrapped);
+    const name = keysName(clusterId, record.wrapped);
     await this.#confirm(record.id, signal);
     const stored = await this.#bucket().get(name, signal);
-    if (stored === undefined || Buffer.compare(stored, record.wrapped) !== 0)
+    if (stored === undefined || Buffer.compare(stored, record.wrapped) !== 0) {
       await this.#bucket().put(name, record.wrapped, signal);
-    this.#opened = { version: record.version, keys };
+      if (sealerOf(record.wrapped) !== NO_SECRET)
+        await this.#bucket().delete(`${clusterId}/keys/${NO_SECRET}`, signal);
+    }
+    this.#opened = { version: record.version, keys, atMs: clock.monotonicMs() };
   }
 
   async #confirm(storeId: string, signal: AbortSignal): Promise<void> {
@@ -232,7 +289,7 @@ export class BackupStores implements WrappedKeys {
   }
 
   #record(): StoreRecord | undefined {
-    const record = this.#options.group.get(RECORD_KEY);
+    const record = this.#options.group.get(STORE_RECORD_KEY);
     if (record === undefined) return undefined;
     const { id, keys } = parseRecord(recordSchema, record);
     return { id, wrapped: Buffer.from(keys, "base64"), version: record.version };
@@ -241,7 +298,7 @@ export class BackupStores implements WrappedKeys {
   /** Resolves to false if the record is no longer at `version`. */
   async #save({ id, wrapped, version }: StoreRecord): Promise<boolean> {
     const value = Buffer.from(JSON.stringify({ id, keys: Buffer.from(wrapped).toString("base64") }));
-    const change = { key: RECORD_KEY, expectedVersion: version, value };
+    const change = { key: STORE_RECORD_KEY, expectedVersion: version, value };
     return (await this.#options.group.compareAndSet([change])) !== undefined;
   }
 

@@ -7,8 +7,15 @@ resources:
 # components:
 #   - ../../monitoring
 #   - ../../components/autoscaling
+#   - ../../components/backups
 #   - ../../components/own-certificate
 #   - ../../components/zone-from-node # before Kubernetes 1.35
+# configMapGenerator: # for components/backups
+#   - name: covey-settings
+#     behavior: merge
+#     literals:
+#       - COVEY_OBJECT_STORE=https://s3.eu-west-1.amazonaws.com
+#       - COVEY_BACKUP_BUCKET=my-covey-backups
 # replicas: # 3 by default; the autoscaler sets it by itself. A new cluster needs the same number as COVEY_EXPECT.
 #   - name: covey
 #     count: 5

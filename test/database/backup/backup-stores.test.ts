@@ -1,0 +1,204 @@
+import { randomUUID } from "node:crypto";
+import { beforeEach, describe, expect, it } from "vitest";
+import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
+import { ClusterSecrets, sealerOf } from "../../../access/secret/cluster-secrets.js";
+import { DamagedObjectError, type BackupStore } from "../../../database/backup/store/backup-store.js";
+import { BackupStores, type BackupStoresOptions } from "../../../database/backup/store/backup-stores.js";
+import { INLINE_COMPRESSION, MemoryObjectStore } from "../../support/memory-objects.js";
+import { LocalSystemGroup, ManualClock } from "../../support/single-node.js";
+
+const NEVER = new AbortController().signal;
+const TEXT = "a confidential line\n".repeat(50);
+const UNAVAILABLE = "ContinuousBackupsUnavailableException";
+const [OLD, NEW] = [new ClusterSecret(), new ClusterSecret()];
+
+let objects: MemoryObjectStore;
+let files: Map<string, Uint8Array>;
+let cluster: BackupStoresOptions & { readonly clock: ManualClock };
+beforeEach(() => {
+  objects = new MemoryObjectStore();
+  files = objects.objectsIn("backups");
+  cluster = {
+    group: new LocalSystemGroup(),
+    clock: new ManualClock(),
+    clusterId: "first",
+    objects,
+    backupBucket: "backups",
+    compression: INLINE_COMPRESSION,
+    secrets: new ClusterSecrets([OLD]),
+    newUuid: randomUUID,
+    membersWithout: async () => [],
+  };
+});
+
+const node = (options: Partial<BackupStoresOptions> = {}) => new BackupStores({ ...cluster, ...options });
+/** A node of a new cluster that has only the store and these secrets. */
+const successor = (...secrets: ClusterSecret[]) =>
+  node({
+    group: new LocalSystemGroup(),
+    clusterId: "second",
+    secrets: secrets[0] && new ClusterSecrets(secrets),
+  });
+const write = async (stores: BackupStores, name = "a/b") =>
+  await (await stores.own(NEVER)).put(name, Buffer.from(TEXT), NEVER);
+const read = async (store: Promise<BackupStore>, name = "a/b") =>
+  String(await (await store).get(name, NEVER));
+const named = (prefix: string) => [...files.keys()].filter((name) => name.startsWith(prefix));
+
+async function listed(store: BackupStore, after?: string): Promise<string[]> {
+  const names: string[] = [];
+  for await (const { name } of store.list("a/", { after }, NEVER)) names.push(name);
+  return names;
+}
+
+describe("objects", () => {
+  it("are compressed and sealed, and have names relative to the cluster's folder", async () => {
+    const stored = await write(node());
+    await write(node(), "a/c");
+    const file = Buffer.from(files.get("first/a/b")!);
+    expect(stored).toMatchObject({ name: "a/b", bytes: file.length });
+    expect(file.length).toBeLessThan(TEXT.length / 4);
+    await expect(INLINE_COMPRESSION.gunzip(file.subarray(33))).rejects.toThrow("incorrect header");
+    const store = await node().own(NEVER);
+    expect(String(await store.get("a/b", NEVER, stored.sha256))).toBe(TEXT);
+    expect([await listed(store), await listed(store, "a/b")]).toEqual([["a/b", "a/c"], ["a/c"]]);
+  });
+
+  it.each([true, false])("fail by name after any change; the cluster has a secret: %s", async (hasSecret) => {
+    const stores = node(hasSecret ? {} : { secrets: undefined });
+    await write(stores);
+    const whole = files.get("first/a/b")!;
+    const flipped = Array.from(whole, (byte, at) => whole.with(at, byte ^ 1));
+    for (const damaged of [...flipped, whole.subarray(0, -1), whole.subarray(0, 5), new Uint8Array()]) {
+      files.set("first/a/b", damaged);
+      await expect(read(stores.own(NEVER))).rejects.toMatchObject({ objectName: "a/b" });
+    }
+    files.set("first/a/renamed", whole);
+    await expect(read(stores.own(NEVER), "a/renamed")).rejects.toThrow("a/renamed is damaged");
+    await expect(read(stores.own(NEVER), "a/none")).rejects.toThrow(
+      new DamagedObjectError("a/none", "is missing"),
+    );
+    await write(stores);
+    await expect((await stores.own(NEVER)).get("a/b", NEVER, "00")).rejects.toThrow("a/b was replaced");
+  });
+});
+
+describe("archive keys", () => {
+  it("are the same for nodes that create them at the same time", async () => {
+    await Promise.all(["x", "y", "z"].map((name) => write(node(), name)));
+    expect([named("first/id/").length, named("first/keys/")]).toEqual([1, [`first/keys/${OLD.fingerprint}`]]);
+    for (const name of ["x", "y", "z"])
+      expect(await read(successor(OLD).of("first", NEVER), name)).toBe(TEXT);
+  });
+
+  it("are read back from the store after an unsafe recovery has lost their record", async () => {
+    await write(node());
+    expect(await read(node({ group: new LocalSystemGroup() }).own(NEVER))).toBe(TEXT);
+  });
+
+  it("are stored again within an hour if someone deletes them", async () => {
+    const stores = node();
+    await write(stores);
+    files.delete(named("first/keys/")[0]!);
+    cluster.clock.advance(3_600_001);
+    await stores.own(NEVER);
+    expect(await read(successor(OLD).of("first", NEVER))).toBe(TEXT);
+  });
+
+  it("keep the old secret in use until the store has them under the new one (K2)", async () => {
+    const stores = node();
+    await write(stores);
+    cluster.secrets!.replace([NEW, OLD]);
+    objects.before = (action) => void (objects.isAway ||= action === "put");
+    await expect(stores.rewrap()).rejects.toMatchObject({ reason: "unreachable" });
+    expect(stores.wrappedKeys().map(sealerOf)).toEqual([OLD.fingerprint]);
+
+    [objects.before, objects.isAway] = [undefined, false];
+    expect([await stores.rewrap(), await stores.rewrap()]).toEqual([1, 0]);
+    expect(stores.wrappedKeys().map(sealerOf)).toEqual([NEW.fingerprint]);
+    expect(await read(successor(NEW).of("first", NEVER))).toBe(TEXT);
+    await expect(successor(OLD).of("first", NEVER)).rejects.toMatchObject({
+      code: UNAVAILABLE,
+      message: expect.stringContaining(`fingerprint ${NEW.fingerprint}`),
+    });
+  });
+
+  it("get a confidential successor when a cluster is given its first secret", async () => {
+    await write(node({ secrets: undefined }));
+    const copied = new Map(files);
+    await write(node(), "later");
+    expect(named("first/keys/")).toEqual([`first/keys/${OLD.fingerprint}`]);
+    for (const name of ["a/b", "later"])
+      expect(await read(successor(OLD).of("first", NEVER), name)).toBe(TEXT);
+    for (const [name, bytes] of copied) files.set(name, bytes);
+    await expect(read(successor().of("first", NEVER), "later")).rejects.toThrow("unknown key");
+  });
+});
+
+describe("the store's id (B18)", () => {
+  it("keeps writes off a volume that vanishes, and does not report its objects as missing", async () => {
+    await write(node());
+    const store = await node().own(NEVER);
+    files.clear();
+    const calls = [
+      store.put("a/c", Buffer.of(1), NEVER),
+      store.delete("a/b", NEVER),
+      store.get("a/b", NEVER),
+    ];
+    for (const { reason } of (await Promise.allSettled([
+      ...calls,
+      listed(store),
+      write(node()),
+    ])) as PromiseRejectedResult[])
+      expect(reason).toMatchObject({ reason: "unreachable", message: expect.stringContaining("mounted") });
+    expect(files.size).toBe(0);
+  });
+
+  it("refuses requests while a member does not see it, and records no store that only some see", async () => {
+    let theirs = new MemoryObjectStore();
+    const stores = node({
+      membersWithout: async (id) => {
+        const problem = await node({ objects: theirs }).problemWith(id, NEVER);
+        return problem === "" ? [] : [{ name: "node-2", problem }];
+      },
+    });
+    const refusal = {
+      code: UNAVAILABLE,
+      message: expect.stringMatching(/^node-2 cannot use the object store/),
+    };
+    await expect(stores.requireEverywhere(NEVER)).rejects.toMatchObject(refusal);
+    expect([files.size, stores.isUsed]).toEqual([0, false]);
+    theirs = objects;
+    await stores.requireEverywhere(NEVER);
+    theirs = new MemoryObjectStore();
+    await expect(stores.requireEverywhere(NEVER)).rejects.toMatchObject(refusal);
+  });
+
+  it("is needed for requests, which say what is missing", async () => {
+    await expect(node({ objects: undefined }).requireEverywhere(NEVER)).rejects.toThrow("set objectStore");
+    objects.isAway = true;
+    await expect(node().requireEverywhere(NEVER)).rejects.toMatchObject({ code: UNAVAILABLE });
+  });
+});
+
+describe("other clusters", () => {
+  it("are the folders that have keys", async () => {
+    objects.missingBuckets.add("backups");
+    expect(await node().others(NEVER)).toEqual([]);
+    objects.missingBuckets.clear();
+    for (const clusterId of ["a", "a-b", "first", "z"])
+      await write(node({ clusterId, group: new LocalSystemGroup() }));
+    for (const name of ["README", "photos/1", "photos/été"]) files.set(name, Buffer.of());
+    expect((await node().others(NEVER)).sort()).toEqual(["a", "a-b", "z"]);
+    await expect(node().of("photos", NEVER)).rejects.toMatchObject({ code: "BackupNotFoundException" });
+  });
+
+  it("are read-only", async () => {
+    await write(node());
+    const before = new Map(files);
+    const store = await successor(NEW, OLD).of("first", NEVER);
+    await expect(store.put("x", Buffer.of(), NEVER)).rejects.toThrow("read-only");
+    await expect(store.delete("a/b", NEVER)).rejects.toThrow("read-only");
+    expect(files).toEqual(before);
+  });
+});
