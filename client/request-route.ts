@@ -47,6 +47,8 @@ const TRAITS: Readonly<Record<string, Traits>> = {
   BatchGetItem: { effect: "read" },
   TransactGetItems: { effect: "read" },
   DescribeTable: { effect: "read" },
+  DescribeBackup: { effect: "read" },
+  ListBackups: { effect: "read" },
   DescribeContinuousBackups: { effect: "read" },
   DescribeEndpoints: { effect: "read" },
   DescribeLimits: { effect: "read" },

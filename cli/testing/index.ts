@@ -38,8 +38,9 @@ export interface Covey extends AsyncDisposable {
   /** The URL of the admin port. */
   readonly adminEndpoint: string;
   /**
-   * Deletes all tables, even protected ones, with their streams, and all IAM identities. Forgets transaction tokens and
-   * undoes `advanceTime`. The endpoint stays the same, so clients can be reused. Rejects if the node has stopped.
+   * Deletes all tables, even protected ones, with their streams and backups, and all IAM identities. Forgets transaction
+   * tokens and undoes `advanceTime`. The endpoint stays the same, so clients can be reused. Rejects if the node has
+   * stopped.
    */
   reset(): Promise<void>;
   /**

@@ -4,6 +4,7 @@ import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import type { Epoch, PartitionId } from "../../core/ids.js";
 import type { ObjectStore } from "../../core/object-store.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
+import type { BackupSchedule } from "../tables/backups-tag.js";
 import type { KeyRange } from "../records/record-key.js";
 import type { ChangeRows } from "../replica/change-rows.js";
 import { DEFAULT_TUNING, type ArchiveContext, type ArchiveTuning } from "./archive/archive-context.js";
@@ -26,6 +27,8 @@ export interface BackupDependencies {
   /** Undefined if the setting `objectStore` is not set. */
   readonly objects: ObjectStore | undefined;
   readonly backupBucket: string;
+  /** For tables without the tag `covey:backups`. By default they get no scheduled backups. */
+  readonly schedule?: BackupSchedule;
   readonly compression: Compression;
   readonly scratch: Scratch;
   readonly secrets: ClusterSecrets | undefined;

@@ -10,6 +10,10 @@ import { BacklogBound, type BacklogBoundOptions } from "./archive/backlog-bound.
 import { BulkJobDriver } from "./backup/bulk-job-driver.js";
 import { importWork } from "./backup/import.js";
 import { restoreWork } from "./backup/restore.js";
+import { BackupExpirer } from "./backup/backup-expirer.js";
+import { BackupFinisher } from "./backup/backup-finisher.js";
+import { BackupRecovery } from "./backup/backup-recovery.js";
+import { BackupScheduler } from "./backup/backup-scheduler.js";
 import { Expirer, type ExpirerOptions } from "./expirer.js";
 import { FeedDriver, type FeedDriverOptions } from "./feed/feed-driver.js";
 import { IndexRepair, type IndexRepairOptions } from "./indexes/index-repair.js";
@@ -63,6 +67,10 @@ export class Jobs {
     this.#add(new ArchiveKeeper(options));
     this.#add(new ArchiveRounds(options));
     this.#add(new ArchiveGarbage(options));
+    this.#add(new BackupFinisher(options));
+    this.#add(new BackupScheduler(options));
+    this.#add(new BackupExpirer(options));
+    this.#add(new BackupRecovery(options));
     this.backlog = this.#add(new BacklogBound(options));
     const sweepTable = (table: DeletedTable): void =>
       this.runnerOf(this.tableSweeper).runNow(this.tableSweeper.taskFor(table));

@@ -4,7 +4,8 @@
  * tables whose sweep is overdue.
  *
  * Partitions are closed first, so that a late write cannot add a row after the sweep, and so that every partition
- * rejects the old table before a new one serves requests under its name (F1).
+ * rejects the old table before a new one serves requests under its name (F1). Before even that, the table's backups
+ * are completed (B11).
  */
 import { forEachBounded } from "../../core/for-each-bounded.js";
 import type { PartitionId } from "../../core/ids.js";
@@ -12,7 +13,9 @@ import { rangesOfTable } from "../records/derived-key.js";
 import { rangeOfTableLock } from "../records/table-lock.js";
 import { sweepRanges } from "../tables/range-sweep.js";
 import type { DeletedTable } from "../tables/table-definition.js";
-import { tableTask, type Job, type JobContext, type TableTask } from "./runner/job.js";
+import type { BackupJobContext } from "./backup/backup-task.js";
+import { finishLastBackups } from "./backup/last-backups.js";
+import { tableTask, type Attempt, type Job, type TableTask } from "./runner/job.js";
 import type { TableChanges } from "./table-changes.js";
 import { TableCloser } from "./table-closer.js";
 
@@ -31,11 +34,11 @@ export class TableSweeper implements Job<SweepTask> {
   /** Unlimited, because tables that are swept together share the log entries that close them. */
   readonly concurrency = Infinity;
   readonly retry = "backoff";
-  readonly #context: JobContext;
+  readonly #context: BackupJobContext;
   readonly #changes: TableChanges;
   readonly #closer: TableCloser;
 
-  constructor(context: JobContext, changes: TableChanges) {
+  constructor(context: BackupJobContext, changes: TableChanges) {
     this.#context = context;
     this.#changes = changes;
     this.#closer = new TableCloser(context.partitions);
@@ -53,11 +56,11 @@ export class TableSweeper implements Job<SweepTask> {
     return { ...tableTask(table, this.#context.partitions), table };
   }
 
-  async run({ table }: SweepTask): Promise<void> {
+  async run({ table }: SweepTask, attempt: Attempt): Promise<void> {
     const { partitions, tables } = this.#context;
     // Nothing to do if another node has finished the sweep, or if an unsafe recovery has undone the deletion.
     if (!tables.awaitsSweep(table)) return;
-    const withRows = await this.#changes.track(table.name, this.#close(table));
+    const withRows = await this.#changes.track(table.name, this.#close(table, attempt));
     if (withRows.length === 0) return;
     // The lock comes last, because it must outlast the items (F2).
     const ranges = [...rangesOfTable(table.id, table.hasDerivedData), rangeOfTableLock(table.id)];
@@ -68,7 +71,9 @@ export class TableSweeper implements Job<SweepTask> {
   }
 
   /** Closes the table and releases its name. Resolves to the partitions that may still have its rows. */
-  async #close(table: DeletedTable): Promise<PartitionId[]> {
+  async #close(table: DeletedTable, attempt: Attempt): Promise<PartitionId[]> {
+    await finishLastBackups(this.#context, table.id, attempt);
+    if (!this.#context.tables.awaitsSweep(table)) return [];
     const withRows = await this.#closer.close(table.id);
     await this.#context.tables.release(table, { hasRows: withRows.length > 0 });
     return withRows;

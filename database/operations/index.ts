@@ -3,11 +3,14 @@ import { ABSENT_FEATURE_OPERATIONS } from "./tables/absent-features.js";
 import { batchExecuteStatement } from "./statements/batch-execute-statement.js";
 import { batchGetItem } from "./items/batch-get-item.js";
 import { batchWriteItem } from "./items/batch-write-item.js";
+import { createBackup } from "./backups/create-backup.js";
 import { createTable } from "./tables/create-table.js";
+import { deleteBackup } from "./backups/delete-backup.js";
 import { deleteItem } from "./items/delete-item.js";
 import { deleteResourcePolicy } from "./policies/delete-resource-policy.js";
 import { deleteTable } from "./tables/delete-table.js";
-import { describeContinuousBackups } from "./tables/describe-continuous-backups.js";
+import { describeBackup } from "./backups/describe-backup.js";
+import { describeContinuousBackups } from "./backups/describe-continuous-backups.js";
 import { describeEndpoints } from "./tables/describe-endpoints.js";
 import { describeImport } from "./backups/describe-import.js";
 import { describeLimits } from "./tables/describe-limits.js";
@@ -22,6 +25,7 @@ import { getResourcePolicy } from "./policies/get-resource-policy.js";
 import { getShardIterator } from "./streams/get-shard-iterator.js";
 import { importTable } from "./backups/import-table.js";
 import { listImports } from "./backups/list-imports.js";
+import { listBackups } from "./backups/list-backups.js";
 import { listStreams } from "./streams/list-streams.js";
 import { listTables } from "./tables/list-tables.js";
 import { listTagsOfResource } from "./tables/list-tags-of-resource.js";
@@ -37,6 +41,7 @@ import type { Effect, RawInput } from "./traits.js";
 import { transactGetItems } from "./transactions/transact-get-items.js";
 import { transactWriteItems } from "./transactions/transact-write-items.js";
 import { untagResource } from "./tables/untag-resource.js";
+import { updateContinuousBackups } from "./backups/update-continuous-backups.js";
 import { updateItem } from "./items/update-item.js";
 import { updateTable } from "./tables/update-table.js";
 import { updateTimeToLive } from "./tables/update-time-to-live.js";
@@ -45,10 +50,13 @@ export const OPERATIONS: readonly Operation[] = [
   batchExecuteStatement,
   batchGetItem,
   batchWriteItem,
+  createBackup,
   createTable,
+  deleteBackup,
   deleteItem,
   deleteResourcePolicy,
   deleteTable,
+  describeBackup,
   describeContinuousBackups,
   describeEndpoints,
   describeImport,
@@ -64,6 +72,7 @@ export const OPERATIONS: readonly Operation[] = [
   getShardIterator,
   importTable,
   listImports,
+  listBackups,
   listStreams,
   listTables,
   listTagsOfResource,
@@ -77,6 +86,7 @@ export const OPERATIONS: readonly Operation[] = [
   transactGetItems,
   transactWriteItems,
   untagResource,
+  updateContinuousBackups,
   updateItem,
   updateTable,
   updateTimeToLive,

@@ -1,5 +1,6 @@
 /** Validates table tags, using DynamoDB's error messages. */
 import { validationError } from "../../core/errors.js";
+import { BACKUPS_TAG, BACKUPS_TAG_SYNTAX, parseBackupsTag } from "../tables/backups-tag.js";
 import { INDEX_MODES, INDEXES_TAG } from "../tables/indexes-tag.js";
 import type { Tag } from "../tables/table-definition.js";
 
@@ -27,6 +28,9 @@ export function checkTags(tags: readonly TagInput[]): readonly Tag[] {
     }
     if (key === INDEXES_TAG && !INDEX_MODES.some((mode) => mode === value)) {
       throw validationError(`The tag ${key} must be ${INDEX_MODES.join(" or ")}, Value: ${value}`);
+    }
+    if (key === BACKUPS_TAG && parseBackupsTag(value) === undefined) {
+      throw validationError(`The tag ${key} must be ${BACKUPS_TAG_SYNTAX}, Value: ${value}`);
     }
     if (keys.has(key)) {
       throw validationError(`Duplicate Tag Keys provided as input: Duplicate Tag Key found ${key}`);

@@ -18,6 +18,11 @@ variable "warm_read_units" {
   default = 15000
 }
 
+variable "point_in_time_recovery" {
+  type    = bool
+  default = true
+}
+
 variable "global_indexes" {
   description = "The partition key of each global index, by index name."
   type        = map(string)
@@ -73,6 +78,11 @@ resource "aws_dynamodb_table" "orders" {
   ttl {
     enabled        = true
     attribute_name = "expires_at"
+  }
+
+  point_in_time_recovery {
+    enabled                 = var.point_in_time_recovery
+    recovery_period_in_days = 14
   }
 
   warm_throughput {

@@ -9,7 +9,10 @@ import { forEachBounded } from "../../core/for-each-bounded.js";
 import { pause } from "../../core/pause.js";
 import { newId } from "../../core/system.js";
 import type { Identities } from "../../access/identities/identities.js";
+import type { BackupServices } from "../../database/backup/backup-services.js";
+import { markDeleting } from "../../database/backup/records/backups.js";
 import type { Database, RequestContext } from "../../database/database.js";
+import type { SystemChange } from "../../replication/system-group/system-group.js";
 import type { ClusterServices } from "./cluster-services.js";
 import type { GatedDatabase } from "./gated-database.js";
 
@@ -18,6 +21,7 @@ const RESET_TIMEOUT_MS = 50_000;
 const LEAD_MS_MAX = 100 * 365 * 24 * 60 * 60 * 1_000;
 const RETRY_MS = 10;
 const TABLE_CONCURRENCY = 16;
+const BACKUPS_PER_CHANGE = 100;
 /** Identities are deleted in this order, so that none refers to one that is already gone. */
 const IDENTITY_KINDS = ["User", "Role", "Group", "Policy"] as const;
 
@@ -48,7 +52,7 @@ export class DevMode implements Pick<Database, "operations" | "execute"> {
   }
 
   /**
-   * Deletes all tables (even protected ones) and identities, and undoes `advanceTime`. Resolves to the number of tables
+   * Deletes all tables (even protected ones), backups and identities, and undoes `advanceTime`. Resolves to the number of tables
    * deleted. Rejects with CoveyError.
    */
   async reset(): Promise<number> {
@@ -57,7 +61,10 @@ export class DevMode implements Pick<Database, "operations" | "execute"> {
     services.expiryLeadMs = 0;
     this.#resetId = newId();
     const names = await this.#tableNames();
-    await forEachBounded(names, TABLE_CONCURRENCY, (name) => this.#deleteTable(name, deadlineMs));
+    await forEachBounded(names, TABLE_CONCURRENCY, (name) =>
+      this.#deleteTable(name, services.backup, deadlineMs),
+    );
+    await this.#deleteBackups(services.backup);
     await this.#deleteIdentities();
     return names.length;
   }
@@ -100,10 +107,12 @@ export class DevMode implements Pick<Database, "operations" | "execute"> {
   }
 
   /** Deletes the table, and resolves once it is not found any more. */
-  async #deleteTable(name: string, deadlineMs: number): Promise<void> {
+  async #deleteTable(name: string, { archiver }: BackupServices, deadlineMs: number): Promise<void> {
     const { clock } = this.#options;
     for (let isProtected = false; ;) {
       try {
+        // Otherwise DeleteTable would first make a system backup.
+        await archiver.setRecovery(name, undefined, {});
         if (isProtected)
           await this.#call("UpdateTable", { TableName: name, DeletionProtectionEnabled: false });
         await this.#call("DeleteTable", { TableName: name });
@@ -115,6 +124,18 @@ export class DevMode implements Pick<Database, "operations" | "execute"> {
         else throw error;
       }
     }
+  }
+
+  /** Unlike DeleteBackup, this also deletes system backups. */
+  async #deleteBackups({ group, backups }: BackupServices): Promise<void> {
+    const remaining = (): SystemChange[] =>
+      backups
+        .all()
+        .filter(({ backup }) => backup.state !== "deleting")
+        .slice(0, BACKUPS_PER_CHANGE)
+        .map(markDeleting);
+    for (let changes; (changes = remaining()).length > 0;)
+      if ((await group.compareAndSet(changes)) === undefined) await group.refresh();
   }
 
   async #deleteIdentities(): Promise<void> {

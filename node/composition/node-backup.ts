@@ -31,6 +31,7 @@ export function backupDependenciesOf(
     objects: objectStoreOf(config),
     backupBucket: config.backupBucket,
     compression: THREADED_COMPRESSION,
+    schedule: { intervalMs: config.backupIntervalMs, retentionMs: config.backupRetentionMs },
     scratch: new ScratchFolder(directory.path),
     disk: {
       approximateBytes: (partition, range) => store.approximateBytes(partition, range),

@@ -1,7 +1,7 @@
 /** The settings of backups, exports and imports. `settings.ts` includes them. */
 import { z } from "zod";
 import { isBucketName } from "../../core/object-store.js";
-import { percent, setting } from "./setting.js";
+import { duration, percent, setting } from "./setting.js";
 
 /** The object store of `npm start` and `covey dev`, inside their data directory. */
 export const BUCKETS_FOLDER = "buckets";
@@ -52,6 +52,16 @@ export const backupSettings = {
     expected: "a bucket name of letters, digits, dots and dashes",
     summary: "Bucket of `objectStore` that holds the backups",
     cost: "Covey creates it in a folder; in S3, create it yourself. Several clusters can share it. Exports and imports need another bucket.",
+  }),
+  backupIntervalMs: duration("0", {
+    range: ["0", "365d"],
+    summary: "Interval between automatic backups of each table, or 0 for none",
+    cost: "With `1d`, backups start just after midnight UTC. The table tag `covey:backups` overrides this: `off`, an interval such as `6h`, or an interval and a retention such as `6h/14d`. Each backup of a table without point-in-time recovery is a full copy. Give all nodes the same value.",
+  }),
+  backupRetentionMs: duration("35d", {
+    range: ["1m", "3650d"],
+    summary: "How long automatic backups are kept",
+    cost: "A change applies to new backups only. A table's newest automatic backup is kept until you delete it, even after the table is deleted.",
   }),
   backupBacklogPercent: percent(10, 50, {
     summary: "Share of the disk that changes may take while they cannot be written to the object store",

@@ -26,6 +26,11 @@ describe("lists of operation names", () => {
 
   it("gRPC has a method for every operation, except those that only AWS tools call", () => {
     const httpOnly = [
+      "CreateBackup",
+      "DeleteBackup",
+      "DescribeBackup",
+      "ListBackups",
+      "UpdateContinuousBackups",
       "DescribeContinuousBackups",
       "DescribeEndpoints",
       "DescribeLimits",

@@ -98,7 +98,10 @@ export class ManualClock implements Clock {
   advance(ms: number): void {
     this.nowMs += ms;
     for (const timer of this.#timers.filter((one) => one.atMs <= this.nowMs)) {
-      this.#timers.splice(this.#timers.indexOf(timer), 1);
+      const at = this.#timers.indexOf(timer);
+      // An earlier callback may have canceled it.
+      if (at < 0) continue;
+      this.#timers.splice(at, 1);
       timer.callback();
     }
   }
@@ -365,6 +368,8 @@ export class SingleNode {
   /** The users and roles that resource policies can name. */
   account = new Account([], DEFAULT_ARN_SCOPE);
   backlogBytesMax = Infinity;
+  /** The epoch of the last unsafe recovery. */
+  lastRecovery = 0;
   readonly clock = new ManualClock();
   readonly group = new LocalSystemGroup();
   readonly secrets = new ClusterSecrets([new ClusterSecret()]);
@@ -442,6 +447,7 @@ export class SingleNode {
       }),
       ...this.jobContext,
       local: partitions,
+      lastRecovery: () => this.lastRecovery,
       newUuid: randomUUID,
       coordinator: { nodeId: "single", startId: "7fffffff", bootCount: 1 },
       account: () => this.account,

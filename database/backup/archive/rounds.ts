@@ -42,6 +42,7 @@ export class Rounds {
   /** The last head that this node has stored. */
   #head = { name: "", end: 0 };
   #isHeadMissing = false;
+  #requestedAfter: number | undefined;
 
   /** `signal` returns the signal that is aborted when the node stops. */
   constructor(context: ArchiveContext, signal: () => AbortSignal) {
@@ -52,6 +53,16 @@ export class Rounds {
   /** Whether this node recorded a round and then failed to store its head. */
   get isHeadMissing(): boolean {
     return this.#isHeadMissing;
+  }
+
+  /** Whether `request` was called since the last round. */
+  get isRequested(): boolean {
+    return this.#requestedAfter === this.#context.archives.end;
+  }
+
+  /** Makes the next round due as soon as it would be under writes. Further calls do not make it any sooner. */
+  request(): void {
+    this.#requestedAfter = this.#context.archives.end;
   }
 
   /** Runs a round, or joins the one that this node is running. */

@@ -8,6 +8,7 @@ import {
   decodeBackup,
   encodeBackup,
   parseBackupArn,
+  summaryOf,
   type BackupRecord,
 } from "./backup-record.js";
 import { readManifest, type Manifest } from "./manifests.js";
@@ -33,6 +34,11 @@ export function putBackup(backup: BackupRecord, expectedVersion: number): System
   return { key: PREFIX + backup.request, expectedVersion, value: encodeBackup(backup) };
 }
 
+/** Returns the change that deletes a backup as far as the API is concerned. */
+export function markDeleting({ backup, version }: BackupEntry): SystemChange {
+  return putBackup({ ...summaryOf(backup), state: "deleting" }, version);
+}
+
 export function removeBackup({ backup, version }: BackupEntry): SystemChange {
   return { key: PREFIX + backup.request, expectedVersion: version };
 }
@@ -42,6 +48,7 @@ export class Backups {
   readonly #stores: BackupStores;
   readonly #byKey = new Map<string, BackupEntry>();
   readonly #byId = new Map<string, BackupEntry>();
+  readonly #unfinished = new Map<string, BackupEntry>();
   #sorted: readonly BackupEntry[] | undefined;
 
   /** Tracks changes to `group` for the group's lifetime. */
@@ -57,6 +64,11 @@ export class Backups {
   /** Returns all records, oldest first. */
   all(): readonly BackupEntry[] {
     return (this.#sorted ??= [...this.#byId.values()].sort((a, b) => (a.backup.id < b.backup.id ? -1 : 1)));
+  }
+
+  /** Returns the backups that are being created or deleted. */
+  unfinished(): readonly BackupEntry[] {
+    return [...this.#unfinished.values()];
   }
 
   byId(id: string): BackupEntry | undefined {
@@ -115,10 +127,13 @@ export class Backups {
     const known = this.#byKey.get(key);
     if (known !== undefined) this.#byId.delete(known.backup.id);
     this.#byKey.delete(key);
+    this.#unfinished.delete(key);
     const record = this.#group.get(key);
     if (record === undefined) return;
     const entry = { backup: decodeBackup(record), version: record.version };
     this.#byKey.set(key, entry);
     this.#byId.set(entry.backup.id, entry);
+    const { state } = entry.backup;
+    if (state === "creating" || state === "deleting") this.#unfinished.set(key, entry);
   }
 }

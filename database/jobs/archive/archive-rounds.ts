@@ -40,7 +40,7 @@ export class ArchiveRounds implements Job {
 
   /** Returns for how long a round has been due. The result is negative if none is. */
   #lateMs(): number {
-    const { archives, changes, catalog } = this.#backup;
+    const { archives, archiver, changes, catalog } = this.#backup;
     if (!archives.hasOpen) return -1;
     const { end, isBusy } = archives.round;
     const nowMs = this.#context.clock.monotonicMs();
@@ -48,6 +48,7 @@ export class ArchiveRounds implements Job {
     const sinceMs = nowMs - this.#seen.atMs;
     if (sinceMs < BUSY_MS) return -1;
     const hasNews = isBusy || changes.latestChangeSecond() >= end || catalog.state !== this.#seen.catalog;
-    return sinceMs - (hasNews || archives.isRoundAwaited() ? BUSY_MS : IDLE_MS);
+    const isAwaited = archiver.rounds.isRequested || archives.isRoundAwaited();
+    return sinceMs - (hasNews || isAwaited ? BUSY_MS : IDLE_MS);
   }
 }

@@ -1,13 +1,14 @@
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { jsonResponse } from "../../responses/json-bytes.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
-import { unclosedTable } from "../../tables/table-definition.js";
+import type { CatalogEntry } from "../../tables/table-catalog.js";
+import { unclosedTable, type TableDefinition } from "../../tables/table-definition.js";
 import { describeTable } from "../../tables/table-description.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { refuseMissingName } from "./create-table.js";
 import { onTable } from "../permissions/table-permissions.js";
-import type { Operation } from "../operation.js";
+import type { Operation, Services } from "../operation.js";
 
 /** Members that DynamoDB omits from this response. */
 const OMITTED: ReadonlySet<string> = new Set([
@@ -29,28 +30,43 @@ export const deleteTable: Operation<{ readonly TableName: string }> = {
   permissions: onTable("dynamodb:DeleteTable"),
 
   async run(request, context, services) {
-    const { table } = await services.tables.change(
-      request.TableName,
-      (current) => {
-        if (current.table.deletionProtection) {
-          throw validationError(
-            "Resource cannot be deleted as it is currently protected against deletion. Disable deletion protection first.",
-          );
-        }
-        if (derivedDataOf(current.table).globalIndexes.some(({ state }) => state !== "active")) {
-          throw new CoveyError(
-            "ResourceInUseException",
-            "Attempt to change a resource which is still in use: " +
-              "Cannot delete table while indexes are being created, updated, or deleted.",
-          );
-        }
-        return { ...current.table, deletedAtMs: services.clock.wallMs() };
-      },
-      context,
-    );
+    const { tables, clock, backup } = services;
+    let archived: TableDefinition | undefined;
+    const mark = ({ table }: CatalogEntry): TableDefinition => {
+      refuseIfKept(table, services);
+      const needsArchive = table.recovery !== undefined && table.id !== archived?.id;
+      return needsArchive ? table : { ...table, deletedAtMs: clock.wallMs() };
+    };
+    let { table } = await tables.change(request.TableName, mark, context);
+    // B11: the system backup needs a running archive, which a DELETING table can no longer get.
+    while (table.deletedAtMs === undefined) {
+      await backup.archiver.start(table);
+      archived = table;
+      ({ table } = await tables.change(request.TableName, mark, context));
+    }
     const described = Object.entries(describeTable(services.config, table, "DELETING"));
     const description = Object.fromEntries(described.filter(([member]) => !OMITTED.has(member)));
     services.sweepTable(unclosedTable(table)!);
     return jsonResponse({ TableDescription: description });
   },
 };
+
+function refuseIfKept(table: TableDefinition, { backup }: Services): void {
+  if (table.deletionProtection) {
+    throw validationError(
+      "Resource cannot be deleted as it is currently protected against deletion. Disable deletion protection first.",
+    );
+  }
+  if (derivedDataOf(table).globalIndexes.some(({ state }) => state !== "active")) {
+    throw new CoveyError(
+      "ResourceInUseException",
+      "Attempt to change a resource which is still in use: " +
+        "Cannot delete table while indexes are being created, updated, or deleted.",
+    );
+  }
+  if (table.recovery !== undefined && backup.objects === undefined) {
+    throw validationError(
+      "The table's last backup needs an object store. Set objectStore, or disable point-in-time recovery first.",
+    );
+  }
+}

@@ -307,7 +307,8 @@ export const ADMIN_ROUTES = {
     method: "POST",
     path: "/dev/reset",
     permission: "covey:Administer",
-    description: "Only in `covey dev`: deletes all tables and identities, and undoes `/dev/advance-time`.",
+    description:
+      "Only in `covey dev`: deletes all tables, backups and identities, and undoes `/dev/advance-time`.",
     input: noInput,
     output: node.resetResult,
     audit: "call",

@@ -1,5 +1,6 @@
 /** Valid requests that together cover every supported parameter, and a helper that observes a request's effects. */
 import { CoveyError } from "../../../core/errors.js";
+import { runThrough, runUntil } from "../../support/run-clock.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable, globalIndex, tableRequest } from "../../support/tables.js";
 
@@ -33,6 +34,18 @@ async function prepared(): Promise<SingleNode> {
   return node;
 }
 
+/** Like `prepared`, but with running jobs and two backups. Their ARNs are the same every time. */
+async function preparedWithBackups(): Promise<SingleNode> {
+  const node = await prepared();
+  node.database.start();
+  for (const table of ["Others", TableName]) {
+    const request = { TableName: table, BackupName: "kept" };
+    await runThrough(node.clock, node.run("CreateBackup", request, { operationId: table }));
+    await runUntil(node.clock, () => node.database.backup.backups.unfinished().length === 0);
+  }
+  return node;
+}
+
 function provisioned(name: string): Json {
   const index = { ...globalIndex("global g:N - ALL").index, ProvisionedThroughput: PROVISIONED };
   const request = { BillingMode: "PROVISIONED", ProvisionedThroughput: PROVISIONED };
@@ -49,13 +62,16 @@ export interface Outcome {
 
 /** Runs the request on a new node. It is sent twice, so that idempotency parameters have a visible effect. */
 export async function outcomeOf([operation, request]: Sample): Promise<Outcome> {
-  const node = await prepared();
+  const usesBackups = operation.includes("Backup");
+  const node = await (usesBackups ? preparedWithBackups() : prepared());
   const needs: string[] = [];
-  const send = (name: string, input: object, context = {}): Promise<Json | CoveyError> =>
-    node.run(name, input, context).catch((error: unknown) => {
+  const send = (name: string, input: object, context = {}): Promise<Json | CoveyError> => {
+    const response = node.run(name, input, context);
+    return (usesBackups ? runThrough(node.clock, response) : response).catch((error: unknown) => {
       if (error instanceof CoveyError) return error;
       throw error;
     });
+  };
   const first = await send(operation, request, {
     authorize: ({ action }: { action: string }) => needs.push(action),
   });
@@ -71,6 +87,8 @@ export async function outcomeOf([operation, request]: Sample): Promise<Outcome> 
   }
   const observed = JSON.stringify([needs, seen], (name, value: unknown) => {
     if (value instanceof CoveyError) return [value.message, value.details];
+    // A new backup's ARN ends with random digits.
+    if (typeof value === "string") value = value.replace(/(\/backup\/\d+)-\w+/, "$1");
     return name === "TableId" ? undefined : value;
   });
   return first instanceof CoveyError
@@ -86,6 +104,7 @@ export async function samples(): Promise<readonly Sample[]> {
     ...(await statementSamples(node)),
     ...(await tableSamples(node, TableArn)),
     ...(await streamSamples(node, LatestStreamArn)),
+    ...(await backupSamples()),
   ];
 }
 
@@ -242,6 +261,25 @@ async function tableSamples(node: SingleNode, ResourceArn: string): Promise<read
     ["GetResourcePolicy", { ResourceArn }],
     ["PutResourcePolicy", { ResourceArn, Policy, ExpectedRevisionId, ConfirmRemoveSelfResourceAccess: true }],
     ["DeleteResourcePolicy", { ResourceArn, ExpectedRevisionId }],
+  ];
+}
+
+async function backupSamples(): Promise<readonly Sample[]> {
+  const node = await preparedWithBackups();
+  const [{ BackupArn, BackupCreationDateTime: time }] = (await node.run("ListBackups", {})).BackupSummaries;
+  await node.database.stop();
+  const PointInTimeRecoverySpecification = { PointInTimeRecoveryEnabled: true, RecoveryPeriodInDays: 7 };
+  return [
+    ["UpdateContinuousBackups", { TableName, PointInTimeRecoverySpecification }],
+    ["CreateBackup", { TableName, BackupName: "new" }],
+    ["DescribeBackup", { BackupArn }],
+    ["DeleteBackup", { BackupArn }],
+    ["ListBackups", { TableName }],
+    ["ListBackups", { Limit: 1 }],
+    ["ListBackups", { TimeRangeLowerBound: time }],
+    ["ListBackups", { TimeRangeUpperBound: time }],
+    ["ListBackups", { ExclusiveStartBackupArn: BackupArn }],
+    ["ListBackups", { BackupType: "SYSTEM" }],
   ];
 }
 

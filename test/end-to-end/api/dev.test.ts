@@ -180,6 +180,24 @@ describe("startCovey", () => {
     expect(await ids()).toEqual(["kept", "written"]);
   });
 
+  it("backs up a deleted table without any setting, and resets backups and point-in-time recovery", async () => {
+    const PointInTimeRecoverySpecification = { PointInTimeRecoveryEnabled: true };
+    for (const TableName of ["deleted", "kept"]) {
+      await client.createTable(table(TableName));
+      await client.updateContinuousBackups({ TableName, PointInTimeRecoverySpecification });
+    }
+    await client.putItem({ TableName: "deleted", Item: { id: { S: "a" } } });
+    await client.deleteTable({ TableName: "deleted" });
+    const backups = async () => (await client.listBackups({ BackupType: "ALL" })).BackupSummaries!;
+    await expect
+      .poll(backups)
+      .toMatchObject([{ BackupName: "deleted$DeletedTableBackup", BackupStatus: "AVAILABLE" }]);
+    await client.createBackup({ TableName: "kept", BackupName: "unfinished" });
+
+    await db.reset();
+    expect([await backups(), (await client.listTables({})).TableNames]).toEqual([[], []]);
+  });
+
   it("rejects with the node's explanation if it cannot start", async () => {
     const port = Number(new URL(db.endpoint).port);
 

@@ -25,6 +25,7 @@ const CHANGES = [
   "-var=warm_read_units=20000",
   `-var=kms_key_arn=${OTHER_KEY}`,
   '-var=global_indexes={by_status="status",by_customer="customer"}',
+  "-var=point_in_time_recovery=false",
   '-var=tags={owner="sales"}',
 ];
 
@@ -62,6 +63,9 @@ function closing<T extends { destroy(): void }>(client: T): T {
 async function lifecycle(tofu: Tofu, config: Partial<SdkConfig>, whileCreated?: () => Promise<void>) {
   const [dynamodb, iam] = [closing(new DynamoDB(config)), closing(new IAM(config))];
   const table = async () => (await dynamodb.describeTable({ TableName })).Table!;
+  const recovery = async () =>
+    (await dynamodb.describeContinuousBackups({ TableName })).ContinuousBackupsDescription!
+      .PointInTimeRecoveryDescription;
   const warm = (ReadUnitsPerSecond: number) => ({ WarmThroughput: { ReadUnitsPerSecond } });
 
   expect(await tofu("apply", "-auto-approve")).toContain("7 added, 0 changed, 0 destroyed");
@@ -78,6 +82,7 @@ async function lifecycle(tofu: Tofu, config: Partial<SdkConfig>, whileCreated?: 
     TimeToLiveStatus: "ENABLED",
     AttributeName: "expires_at",
   });
+  expect(await recovery()).toMatchObject({ PointInTimeRecoveryStatus: "ENABLED", RecoveryPeriodInDays: 14 });
   expect(await tofu("plan", "-detailed-exitcode")).toContain("No changes.");
 
   expect(await tofu("apply", "-auto-approve", ...CHANGES)).toContain("0 added, 2 changed, 0 destroyed");
@@ -90,6 +95,7 @@ async function lifecycle(tofu: Tofu, config: Partial<SdkConfig>, whileCreated?: 
   expect((await dynamodb.listTagsOfResource({ ResourceArn: created.TableArn })).Tags).toEqual([
     { Key: "owner", Value: "sales" },
   ]);
+  expect(await recovery()).toEqual({ PointInTimeRecoveryStatus: "DISABLED" });
   expect(await tofu("plan", "-detailed-exitcode", ...CHANGES)).toContain("No changes.");
 
   await whileCreated?.();

@@ -53,8 +53,8 @@ describe.each(WAYS)("by %s", (way) => {
     });
 
     it("says so of an operation that is not built yet", async () => {
-      const reply = await endpoint.send({ headers: signedRequest("CreateBackup"), body: "{}" });
-      const message = "CreateBackup is not supported by this version of Covey";
+      const reply = await endpoint.send({ headers: signedRequest("CreateGlobalTable"), body: "{}" });
+      const message = "CreateGlobalTable is not supported by this version of Covey";
       expectError(reply, 400, "com.amazon.coral.service#UnknownOperationException", message);
     });
 

@@ -134,4 +134,5 @@ export const VALID: readonly (readonly [operation: string, input: object])[] = [
   ],
   ["GetRecords", { ShardIterator: `${STREAM_ARN}|1|${Buffer.alloc(22).toString("base64url")}`, Limit: 10 }],
   ["DescribeContinuousBackups", { TableName }],
+  ["ListBackups", { TableName, Limit: 5, TimeRangeLowerBound: 1.5, BackupType: "ALL" }],
 ];

@@ -1,8 +1,10 @@
 /** A table of scores with indexes and a stream, and requests for it. */
-import { expect } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import { Account } from "../../../../access/identities/account.js";
 import { DEFAULT_ARN_SCOPE } from "../../../../core/ids.js";
 import type { RequestContext } from "../../../../database/database.js";
+import { TABLES } from "../../../support/policies.js";
+import { runThrough, runUntil } from "../../../support/run-clock.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
@@ -72,6 +74,8 @@ export class Game extends SingleNode {
   streamArn = "";
   shard = {};
   iterator = "";
+  /** Names no backup until `backUp` is called. */
+  backupArn = `${TABLES}${TableName}/backup/01700000000000-00000000`;
 
   static async start(): Promise<Game> {
     const game = new Game();
@@ -98,6 +102,18 @@ export class Game extends SingleNode {
     game.shard = { StreamArn, ShardId, ShardIteratorType: "TRIM_HORIZON" };
     game.iterator = (await game.run("GetShardIterator", game.shard)).ShardIterator;
     return game;
+  }
+
+  /** Starts the jobs for the rest of the test, and makes a backup. */
+  async backUp(): Promise<void> {
+    this.database.start();
+    onTestFinished(() => this.database.stop());
+    const created = await runThrough(
+      this.clock,
+      this.run("CreateBackup", { TableName, BackupName: "first" }),
+    );
+    this.backupArn = created.BackupDetails.BackupArn;
+    await runUntil(this.clock, () => this.database.backup.backups.unfinished().length === 0);
   }
 
   async allows(context: RequestContext, ...calls: Call[]): Promise<void> {

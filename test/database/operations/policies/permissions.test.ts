@@ -4,6 +4,7 @@ import { describe, expect, it, vi } from "vitest";
 import type { Permission } from "../../../../access/permission.js";
 import { OPERATIONS } from "../../../../database/operations/index.js";
 import { allow, asAlice, policy, TABLES } from "../../../support/policies.js";
+import { runThrough } from "../../../support/run-clock.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { tableRequest } from "../../../support/tables.js";
 import { Game, itemCalls, keyed, query, scan, sql, TableName, where, type Call } from "./game.js";
@@ -14,7 +15,7 @@ const ALWAYS_NOT_FOUND = [
   "DescribeTableReplicaAutoScaling",
 ];
 
-function everyCall({ streamArn, shard, iterator }: Game): Call[] {
+function everyCall({ streamArn, shard, iterator, backupArn: BackupArn }: Game): Call[] {
   const ResourceArn = TABLES + TableName;
   const Tags = [{ Key: "a", Value: "b" }];
   const Policy = policy({ ...allow("*"), Principal: "*" });
@@ -40,6 +41,12 @@ function everyCall({ streamArn, shard, iterator }: Game): Call[] {
     ["CreateTable", tableRequest("Other", "pk:S", { request: { Tags, ResourcePolicy: Policy } })],
     ["UpdateTable", { TableName, DeletionProtectionEnabled: false }],
     ["UpdateTimeToLive", { TableName, TimeToLiveSpecification: { Enabled: true, AttributeName: "ends" } }],
+    [
+      "UpdateContinuousBackups",
+      { TableName, PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: false } },
+    ],
+    ["CreateBackup", { TableName, BackupName: "new" }],
+    ...each("ListBackups DescribeBackup DeleteBackup", { BackupArn }),
     ["DeleteTable", { TableName }],
   ];
 }
@@ -67,6 +74,7 @@ function rowOf(operation: string, { action, resource, values = {}, requestTags }
     .replace(TABLES, "table/")
     .replace(/Scores|Other/, "T")
     .replace(/By\w+$/, "I")
+    .replace(/\d{14}-.*/, "B")
     .replace(/\d{4}-.*/, "L");
   return `${operation} ${action} ${form} ${keys.join(", ")}`;
 }
@@ -74,11 +82,15 @@ function rowOf(operation: string, { action, resource, values = {}, requestTags }
 describe("every operation", () => {
   it("needs what the documentation says", async () => {
     const game = await Game.start();
+    await game.backUp();
     const rows = new Set<string>();
     for (const [name, input] of everyCall(game)) {
-      const response = game.run(name, input, {
-        authorize: (permission) => rows.add(rowOf(name, permission)),
-      });
+      const response = runThrough(
+        game.clock,
+        game.run(name, input, {
+          authorize: (permission) => rows.add(rowOf(name, permission)),
+        }),
+      );
       await (ALWAYS_NOT_FOUND.includes(name) ? expect(response).rejects.toThrow("does not exist") : response);
     }
     expect([...rows].sort()).toEqual(documented().sort());

@@ -51,8 +51,8 @@ describe("descriptions of settings", () => {
   });
 
   it("an operation that there is not is unknown", async () => {
-    expect((await node.error("DescribeBackup", {})).code).toBe("UnknownOperationException");
-    expect(node.database.operations.has("DescribeBackup")).toBe(false);
+    expect((await node.error("CreateGlobalTable", {})).code).toBe("UnknownOperationException");
+    expect(node.database.operations.has("CreateGlobalTable")).toBe(false);
   });
 
   it("a request that is no object is refused by its type", async () => {

@@ -1,0 +1,82 @@
+/** Starts backups. A backup's record and its pin are committed together, and `BackupFinisher` does the rest. */
+import { createHash } from "node:crypto";
+import { CoveyError } from "../../core/errors.js";
+import type { SystemGroup } from "../../replication/system-group/system-group.js";
+import type { TableDefinition } from "../tables/table-definition.js";
+import type { Archiver } from "./archive/archiver.js";
+import type { PartitionChanges } from "./partition-changes.js";
+import { backupId, pinNameOf, withoutKeys, type BackupRecord } from "./records/backup-record.js";
+import { putBackup, type Backups } from "./records/backups.js";
+
+/** Concurrent requests may exceed it, and so may DeleteTable's backup. */
+const BACKUPS_MAX = 10_000;
+const ATTEMPTS_MAX = 16;
+
+export interface NewBackup extends Pick<BackupRecord, "request" | "name" | "origin"> {
+  /** If absent, the backup never expires. */
+  readonly lifetimeMs?: number;
+}
+
+interface Services {
+  readonly group: SystemGroup;
+  readonly backups: Backups;
+  readonly archiver: Pick<Archiver, "pinNow">;
+  readonly changes: Pick<PartitionChanges, "clusterMs">;
+}
+
+/** Returns a value for `BackupRecord.request`. Nodes that pass the same parts make one backup between them. */
+export function requestHash(...parts: readonly (string | number)[]): string {
+  return createHash("sha256").update(JSON.stringify(parts)).digest("hex").slice(0, 24);
+}
+
+/** Returns cluster time in whole milliseconds. Throws ServiceUnavailable if this node does not know it yet. */
+export function clusterTimeMs(changes: Services["changes"]): number {
+  const nowMs = Math.floor(changes.clusterMs());
+  if (nowMs > 0) return nowMs;
+  throw new CoveyError("ServiceUnavailable", "this node has not heard the clocks of a majority yet");
+}
+
+export function newBackupRecord(
+  table: TableDefinition,
+  { lifetimeMs, ...wanted }: NewBackup,
+  createdAtMs: number,
+): BackupRecord {
+  return {
+    ...wanted,
+    id: backupId(createdAtMs, wanted.request),
+    tableName: table.name,
+    tableUuid: table.uuid,
+    ...(lifetimeMs !== undefined && { expiresAtMs: createdAtMs + lifetimeMs }),
+    bytes: 0,
+    state: "creating",
+    definition: withoutKeys(table),
+  };
+}
+
+/**
+ * Starts a backup with every write that was acknowledged before the call, and none that begins after it resolves (B12).
+ * If the same request has made a backup already, resolves to that one. Rejects with CoveyError.
+ */
+export async function startBackup(
+  { group, backups, archiver, changes }: Services,
+  table: TableDefinition,
+  wanted: NewBackup,
+): Promise<BackupRecord> {
+  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+    await group.refresh();
+    const known = backups.byRequest(wanted.request);
+    if (known === undefined) {
+      if (wanted.origin !== "deletedTable" && backups.all().length >= BACKUPS_MAX) {
+        const message = `Subscriber limit exceeded: There is a limit of ${BACKUPS_MAX} backups`;
+        throw new CoveyError("LimitExceededException", message);
+      }
+    } else if (known.backup.state !== "creating" || known.backup.tableUuid !== table.uuid) {
+      return known.backup;
+    }
+    // An earlier attempt may have ended between the pin and its mark, so a known backup is pinned again.
+    const backup = known?.backup ?? newBackupRecord(table, wanted, clusterTimeMs(changes));
+    const second = await archiver.pinNow(pinNameOf(backup), table, [putBackup(backup, known?.version ?? 0)]);
+    if (second !== undefined) return backup;
+  }
+  throw new CoveyError("ThrottlingException", `too many concurrent backups of one table: ${table.name}`);
+}

@@ -1,0 +1,78 @@
+/** Marks a backup as deleted. `BackupFinisher` then removes its manifest and its pin. */
+import { CoveyError, validationError } from "../../../core/errors.js";
+import { backupNotFound, type BackupRecord } from "../../backup/records/backup-record.js";
+import { markDeleting } from "../../backup/records/backups.js";
+import { readManifest, type Manifest } from "../../backup/records/manifests.js";
+import type { RequestContext } from "../../database.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
+import { structure } from "../../validation/shape.js";
+import type { Operation, Services } from "../operation.js";
+import { backupDescription, backupTypeOf } from "./backup-description.js";
+import { BACKUP_ARN, backupPermission, checkBackupArn } from "./backup-members.js";
+import { beforeDeadline } from "./deadline.js";
+
+const ATTEMPTS_MAX = 16;
+
+export const deleteBackup: Operation<{ readonly BackupArn: string }> = {
+  name: "DeleteBackup",
+  api: "DynamoDB",
+  effect: "definition",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
+  shape: structure("DeleteBackupInput", { BackupArn: BACKUP_ARN }),
+  permissions: ({ BackupArn }, services) => [backupPermission("dynamodb:DeleteBackup", BackupArn, services)],
+
+  async run({ BackupArn: arn }, context, services) {
+    checkBackupArn(arn, this.name, services);
+    const { group, backups } = services.backup;
+    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      await group.refresh();
+      const entry = backups.byArn(arn);
+      if (entry === undefined || entry.backup.state === "deleting") throw backupNotFound(arn);
+      const { backup } = entry;
+      refuseIfKept(backup, arn);
+      const manifest =
+        backup.state === "available" ? await manifestIfReadable(backup, context, services) : undefined;
+      if ((await group.compareAndSet([markDeleting(entry)])) === undefined) continue;
+      const deleted = { ...backup, state: "deleting" } as const;
+      const definition = manifest?.definition ?? backup.definition;
+      return jsonResponse({
+        BackupDescription: backupDescription(
+          services.config,
+          deleted,
+          definition,
+          manifest?.point.base.itemCount,
+        ),
+      });
+    }
+    throw new CoveyError("ThrottlingException", `too many concurrent changes to one backup: ${arn}`);
+  },
+};
+
+function refuseIfKept(backup: BackupRecord, arn: string): void {
+  if (backup.state === "creating")
+    throw new CoveyError("BackupInUseException", `Backup is being created: ${arn}`);
+  if (backup.readers !== undefined)
+    throw new CoveyError("BackupInUseException", `Backup is being used to restore a table: ${arn}`);
+  // As in DynamoDB, someone who deletes a table cannot also delete its last backup.
+  if (backupTypeOf(backup) === "SYSTEM" && backup.state === "available") {
+    const expiry = new Date(backup.expiresAtMs!).toISOString();
+    throw validationError(`A system backup cannot be deleted. It expires on ${expiry}: ${arn}`);
+  }
+}
+
+/** The manifest only adds detail to the response, so a damaged backup can still be deleted. */
+async function manifestIfReadable(
+  { id }: BackupRecord,
+  context: RequestContext,
+  services: Services,
+): Promise<Manifest | undefined> {
+  try {
+    return await beforeDeadline(context, services, async (signal) =>
+      readManifest(await services.backup.stores.own(signal), id, signal),
+    );
+  } catch (error) {
+    if (error instanceof CoveyError) return undefined;
+    throw error;
+  }
+}
