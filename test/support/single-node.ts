@@ -393,6 +393,7 @@ export class SingleNode {
       readonly meter?: TableMeter;
       readonly indexes?: IndexMode;
       readonly cacheBytes?: number;
+      readonly lastRecovery?: () => number;
       /** By default, the node has the store `objects` to itself. */
       readonly backup?: Partial<BackupDependencies>;
       /** Defaults to true. */
@@ -453,6 +454,7 @@ export class SingleNode {
       account: () => this.account,
       ...(options.config && { config: options.config }),
       ...(options.indexes && { indexes: options.indexes }),
+      ...(options.lastRecovery && { lastRecovery: options.lastRecovery }),
       ...(options.meter && { meter: options.meter }),
     });
     this.feeding = this.database.jobs.feed;

@@ -7,6 +7,9 @@ import { setAttribute, type AttributeValue, type MutableItem } from "../../../co
 import type { KeyAttribute } from "../../expressions/expressions.js";
 import { InvalidInput } from "./invalid-input.js";
 
+/** Limits how long one line of CSV can keep the event loop busy. */
+const COLUMNS_MAX = 10_000;
+
 export interface ImportFormat {
   readonly name: "DYNAMODB_JSON" | "ION" | "CSV";
   /** For CSV: the delimiter, and the column names if the files have no header line. */
@@ -46,14 +49,17 @@ function parseJsonLine(text: string): unknown {
   return line.Item;
 }
 
+function castField(field: string, { quoting, index }: { quoting: boolean; index: number }): string | null {
+  if (index >= COLUMNS_MAX) throw new InvalidInput(`The line has more than ${COLUMNS_MAX} fields`);
+  return quoting ? field : field || null;
+}
+
 async function newCsvParser({ delimiter, header, keys }: ImportFormat): Promise<LineParser> {
   const { parse, CsvError } = await import("csv-parse/sync");
   /** An empty field is null, unless it is in quotes. */
   const fieldsOf = (text: string): (string | null)[] => {
-    // A cast makes the parser several times slower, so only lines that need it get one.
-    const cast =
-      text.includes('""') &&
-      ((field: string, { quoting }: { quoting: boolean }) => (quoting ? field : field || null));
+    // A cast makes the parser several times slower, so only lines that may need it get one.
+    const cast = (text.includes('""') || text.length > COLUMNS_MAX) && castField;
     try {
       const [fields = []] = parse(text, { delimiter, record_delimiter: "\n", cast });
       return cast ? fields : fields.map((field) => field || null);

@@ -16,6 +16,7 @@ const SKIPPABLE_MAGIC = 0x184d2a5;
 /** Enough for the compression levels up to 20. */
 const WINDOW_BYTES_MAX = 32 * 1024 * 1024;
 const BLOCK_BYTES_MAX = 128 * 1024;
+const CHECKSUM_FLAG = 0x04;
 const REPEATED_BYTE_BLOCK = 1;
 const NO_BYTES = new Uint8Array(0);
 
@@ -72,10 +73,9 @@ async function* readFrame(input: Input, magic: Buffer): AsyncGenerator<Uint8Arra
     throw damaged();
 }
 
-/** Reads a frame's header, after the magic number. */
+/** Reads a frame's header, after the magic number. The returned bytes announce no checksum, since fzstd gets none. */
 async function readHeader(input: Input): Promise<{ readonly bytes: Buffer; readonly hasChecksum: boolean }> {
-  const descriptor = await input.take(1);
-  const flags = descriptor[0]!;
+  const flags = (await input.take(1))[0]!;
   const isSingleSegment = (flags & 0x20) !== 0;
   const window = await input.take(isSingleSegment ? 0 : 1);
   const dictionary = await input.take([0, 1, 2, 4][flags & 3]!);
@@ -89,8 +89,8 @@ async function readHeader(input: Input): Promise<{ readonly bytes: Buffer; reado
       `The file needs a ZSTD window of more than ${WINDOW_BYTES_MAX >> 20} MiB: compress it at a lower level`,
     );
   return {
-    bytes: Buffer.concat([descriptor, window, dictionary, contentSize]),
-    hasChecksum: (flags & 4) !== 0,
+    bytes: Buffer.concat([Buffer.of(flags & ~CHECKSUM_FLAG), window, dictionary, contentSize]),
+    hasChecksum: (flags & CHECKSUM_FLAG) !== 0,
   };
 }
 

@@ -1,0 +1,72 @@
+import { gzipSync } from "node:zlib";
+import { describe, expect, it } from "vitest";
+import { ObjectStoreError } from "../../../core/object-store.js";
+import { decompress } from "../../../database/backup/formats/import-files.js";
+import { InvalidInput } from "../../../database/backup/formats/invalid-input.js";
+import { THREADED_COMPRESSION } from "../../../node/composition/node-backup.js";
+
+const TEXT = '{"Item":{"p":{"S":"a"}}}\n'.repeat(20_000);
+/** TEXT after `zstd -19`: several blocks, and a checksum. */
+const ZSTD = Buffer.from(
+  "KLUv/QRoDAEAyHsiSXRlbSI6eyJwIjp7IlMiOiJhIn19fQoBAJH/cz7HRAAAAAEA/f+cTyBEAAAAAQD9/zkAAkUAAAABAB2hOQACoUP0Yg==",
+  "base64",
+);
+const SKIPPABLE_FRAME = Buffer.from("532a4d18020000000102", "hex");
+const FILES = { GZIP: gzipSync(TEXT), ZSTD };
+
+async function* chunksOf(bytes: Uint8Array, size: number, error?: Error): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
+  if (error !== undefined) throw error;
+}
+
+async function textOf(type: "GZIP" | "ZSTD", bytes: Uint8Array, error?: Error): Promise<string> {
+  const output: Uint8Array[] = [];
+  for await (const chunk of decompress(chunksOf(bytes, 7, error), type, THREADED_COMPRESSION))
+    output.push(chunk);
+  return Buffer.concat(output).toString();
+}
+
+/** Returns the start of a Zstandard frame, with blocks that each repeat one byte 128 Ki times. */
+function zstdBomb(windowByte: string, blocks: number): Buffer {
+  return Buffer.from(`28b52ffd00${windowByte}${"02001078".repeat(blocks)}`, "hex");
+}
+
+describe.each(["GZIP", "ZSTD"] as const)("a file in %s", (type) => {
+  const file = FILES[type];
+
+  it("may consist of several compressed files", async () => {
+    const parts = type === "ZSTD" ? [file, SKIPPABLE_FRAME, file] : [file, file];
+    expect((await textOf(type, Buffer.concat(parts))) === TEXT + TEXT).toBe(true);
+  });
+
+  it("is invalid if it is cut short, or if a byte has changed", async () => {
+    await expect(textOf(type, file.subarray(0, -1))).rejects.toThrow(InvalidInput);
+    await expect(textOf(type, file.subarray(0, 30))).rejects.toThrow(InvalidInput);
+    // In the Zstandard file, this is a letter of the text, so only the checksum can tell.
+    const changed = file.map((byte, i) => (i === 16 ? byte ^ 1 : byte));
+    await expect(textOf(type, changed)).rejects.toThrow(InvalidInput);
+  });
+
+  it("is not invalid if the store fails", async () => {
+    const error = new ObjectStoreError("unreachable", "away");
+    await expect(textOf(type, file.subarray(0, 30), error)).rejects.toBe(error);
+  });
+
+  it("is decompressed only as far as it is read, even if it holds 64 GiB", async () => {
+    const member = gzipSync(Buffer.alloc(8 << 20));
+    const endless = async function* (): AsyncGenerator<Uint8Array> {
+      if (type === "ZSTD") yield zstdBomb("38", 1 << 19);
+      else for (let i = 0; i < 1 << 13; i++) yield member;
+    };
+    let count = 0;
+    for await (const { length } of decompress(endless(), type, THREADED_COMPRESSION)) {
+      expect(length).toBeLessThanOrEqual(1 << 20);
+      if (++count === 20) break;
+    }
+    expect(count).toBe(20);
+  });
+});
+
+it("refuses a Zstandard frame that asks for a window of 1 GiB", async () => {
+  await expect(textOf("ZSTD", zstdBomb("a0", 1))).rejects.toThrow("window of more than 32 MiB");
+});
