@@ -2,6 +2,7 @@
  * `npm run sim [name]` runs seeds of a simulation on all cores until one fails. It then finds a minimal set of faults
  * that causes the failure, and prints the command to replay it.
  */
+import { faultsOf as backupFaults } from "./backups/scenario.js";
 import { faultsOf as derivedDataFaults } from "./derived-data/derived-data-chaos.js";
 import { faultsOf as logFaults } from "./chaos.js";
 import { describeFault, type Fault } from "./faults/faults.js";
@@ -27,6 +28,7 @@ const SIMULATIONS: Record<Simulation, { readonly summary: string; readonly fault
   },
   transactions: { summary: "transactions with late and repeated steps", faultsOf: derivedDataFaults },
   catalog: { summary: "a table is deleted and recreated while a node is away", faultsOf: derivedDataFaults },
+  backups: { summary: "backups, point-in-time recovery and restores", faultsOf: backupFaults },
   topology: { summary: "membership changes under crashes and network faults" },
   move: { summary: "every fault at every step of a move; its seeds number these cases" },
   bootstrap: { summary: "bootstrap with nodes that are late, cut off or wiped" },

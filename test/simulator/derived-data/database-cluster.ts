@@ -46,12 +46,17 @@ export type Outcome =
 export class DatabaseCluster extends SimulatedCluster {
   /** Called for every batch of index changes that a node sends to a target partition. */
   onFeed: ((target: number, run: FeedCommand) => void) | undefined;
+  /** Undefined if nothing is encrypted. */
+  readonly secrets: ClusterSecrets | undefined;
   readonly #layers: Map<SimulatedNode, DatabaseLayer>;
 
   constructor(
     world: World,
     options: Omit<ClusterOptions, "layer" | "machine"> &
-      Partial<Pick<DatabaseLayerOptions, "disturb" | "catalogLagMs">>,
+      Partial<Pick<DatabaseLayerOptions, "disturb" | "catalogLagMs">> & {
+        /** Called at every start of a node. */
+        readonly backupOf?: (node: SimulatedNode) => DatabaseLayerOptions["backup"];
+      },
   ) {
     const layers = new Map<SimulatedNode, DatabaseLayer>();
     const secrets = world.seed % 2 === 0 ? new ClusterSecrets([new ClusterSecret()]) : undefined;
@@ -78,6 +83,7 @@ export class DatabaseCluster extends SimulatedCluster {
           lastRecovery: () => this.lastRecovery,
           onFeed: (target, run) => this.onFeed?.(target, run),
           disturb: options.disturb,
+          backup: options.backupOf?.(node),
           fail: (error) => {
             if (!clock.stopped) world.fail(error);
           },
@@ -87,6 +93,7 @@ export class DatabaseCluster extends SimulatedCluster {
       },
     });
     this.#layers = layers;
+    this.secrets = secrets;
   }
 
   /** Increases with every unsafe recovery, like the topology epoch. 0 if there has been none. */

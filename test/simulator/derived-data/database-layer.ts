@@ -5,8 +5,8 @@
 import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
-import type { ObjectStore } from "../../../core/object-store.js";
 import { nextInteger, SeededRandom, type Random } from "../../../core/random.js";
+import type { BackupDependencies } from "../../../database/backup/backup-services.js";
 import { createDatabase, type DatabaseWithJobs } from "../../../database/create-database.js";
 import type { FeedCommand } from "../../../database/commands/feed-command.js";
 import type { FeedDriver } from "../../../database/jobs/feed/feed-driver.js";
@@ -51,8 +51,8 @@ export interface DatabaseLayerOptions {
   readonly others: () => readonly string[];
   /** Undefined if tables are not encrypted. */
   readonly secrets: ClusterSecrets | undefined;
-  /** Shared by all nodes. Without it, the cluster has no backups. */
-  readonly objects?: ObjectStore | undefined;
+  /** Without an object store in it, the cluster has no backups. */
+  readonly backup?: Partial<BackupDependencies> | undefined;
   readonly rotatesKeys: boolean;
   /** The other nodes that are currently reachable. */
   readonly peers: () => readonly string[];
@@ -143,7 +143,7 @@ export class DatabaseLayer implements NodeLayer {
     const database = createDatabase({
       backup: backupDependencies(this.#systemGroup, {
         secrets,
-        objects: this.#options.objects,
+        ...this.#options.backup,
         changeRows: this.#changeRows,
       }),
       partitions,

@@ -1,5 +1,6 @@
 /** Runs one seed of a simulation and returns the outcome as plain data that can cross thread and process boundaries. */
 import { InvariantViolation } from "../../checkers/violation.js";
+import { runBackupsChaos } from "../backups/backups-chaos.js";
 import { runDerivedDataChaos } from "../derived-data/derived-data-chaos.js";
 import { runCacheChaos } from "../cache/cache-chaos.js";
 import { runCatalogChaos } from "../catalog/catalog-chaos.js";
@@ -23,13 +24,14 @@ export type Simulation =
   | "move"
   | "bootstrap"
   | "cache"
-  | "catalog";
+  | "catalog"
+  | "backups";
 
 export interface SeedTask {
   readonly simulation: Simulation;
   readonly seed: number;
   /**
-   * Numbers of the faults to skip. Only `log`, `transfers`, `derived`, `synchronous`, `transactions` and `catalog` support this.
+   * Numbers of the faults to skip. Only the simulations with `faultsOf` in `main.ts` support this.
    */
   readonly without: readonly number[];
 }
@@ -77,6 +79,8 @@ function reportOf({ simulation, seed, without }: SeedTask, log?: Log): Promise<S
       return runTransactionsChaos(options);
     case "catalog":
       return runCatalogChaos(options);
+    case "backups":
+      return runBackupsChaos(options);
     case "topology":
       return runTopologyChaos(seed, log);
     case "move":
