@@ -1,6 +1,7 @@
-/** `covey status` shows one node's view of the members, partitions and moves. */
+/** `covey status` shows one node's view of the members, partitions, moves and backups. */
 import type { RouteOutput } from "../node/admin/api/routes.js";
-import { counted, formatBytes, formatDuration, table } from "./format.js";
+import { counted, escapeControls, formatBytes, formatDuration, table } from "./format.js";
+import { backupTroubles, summarizeBackups, type BackupStatus } from "./inspect/backup-findings.js";
 import { clientOf, jsonOf, type InspectOptions } from "./inspect/options.js";
 import type { CommandContext } from "./command-context.js";
 
@@ -13,15 +14,20 @@ const REASONS_MAX = 10;
 
 export async function showStatus(options: InspectOptions, { print }: CommandContext): Promise<void> {
   const node = clientOf(options);
-  const [status, topology] = await Promise.all([
+  const [status, topology, backups] = await Promise.all([
     node.ask((client) => client.call("status")),
     node.ask((client) => client.call("topology")),
+    node.ask((client) => client.call("backupStatus")),
   ]);
   const overview = overviewOf(status, topology);
-  print(options.output === "json" ? jsonOf(overview) : describe(overview));
+  print(
+    options.output === "json"
+      ? jsonOf({ ...overview, backups })
+      : describe(overview) + describeBackups(backups),
+  );
 }
 
-/** The output of `--output json`. */
+/** The output of `--output json`, except for the backups. */
 export type Overview = ReturnType<typeof overviewOf>;
 
 export function overviewOf(status: RouteOutput<"status">, topology: TopologyView) {
@@ -65,6 +71,13 @@ export function describe(overview: Overview): string {
     describeWarnings(overview.warnings),
     describeLoss(overview.lostMajority),
   ].join("");
+}
+
+/** Returns nothing for a cluster that has never made a backup. */
+export function describeBackups(backups: BackupStatus): string {
+  const troubles = backupTroubles(backups).map(({ message }) => escapeControls(message));
+  if (backups.store?.isUsed !== true && troubles.length === 0) return "";
+  return `${summarizeBackups(backups)}\n${describeWarnings(troubles)}`;
 }
 
 export function describeWarnings(warnings: readonly string[]): string {

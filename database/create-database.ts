@@ -19,6 +19,7 @@ import {
   type BackupDependencies,
   type BackupServices,
 } from "./backup/backup-services.js";
+import { BackupStatus } from "./backup/backup-status.js";
 import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import type { Database, RequestContext } from "./database.js";
 import { Inspector } from "./inspector.js";
@@ -78,6 +79,7 @@ export interface DatabaseDependencies {
 export interface DatabaseWithJobs extends Database {
   readonly jobs: Jobs;
   readonly backup: BackupServices;
+  readonly backupStatus: BackupStatus;
   readonly inspector: Inspector;
   readonly indexWaits: Readonly<IndexWaitCounters>;
 }
@@ -89,6 +91,7 @@ export function createDatabase(dependencies: DatabaseDependencies): DatabaseWith
 class Coordinator implements DatabaseWithJobs {
   readonly jobs: Jobs;
   readonly backup: BackupServices;
+  readonly backupStatus: BackupStatus;
   readonly inspector: Inspector;
   readonly operations: ReadonlySet<string> = new Set(OPERATIONS.map(({ name }) => name));
   readonly #services: Services;
@@ -109,6 +112,7 @@ class Coordinator implements DatabaseWithJobs {
     const account = dependencies.account ?? ((): Account => new Account([], this.#services.config));
     const backup = createBackupServices(dependencies.backup, { ...dependencies, lastRecovery, account });
     this.backup = backup;
+    this.backupStatus = new BackupStatus(backup, tables, clock);
     this.jobs = new Jobs({ ...dependencies, ...keys, backup, lastRecovery, isFirstReplica, isReachable });
     const sweeps = this.jobs.runnerOf(this.jobs.tableSweeper);
     this.#transactions = new Transactions({ partitions, newUuid, coordinator });

@@ -466,7 +466,7 @@ class CoveyNode implements RunningNode {
     // initial messages only once.
     this.#transport.setClusterId(clusterId);
     this.#nodeStore.watch(services.replication, () => this.#storePeers());
-    registerClusterMetrics(this.#metrics.registry, services, this.#transport);
+    registerClusterMetrics(this.#metrics.registry, services, this.#transport, this.#context.clock);
     this.#database.open(services.startDatabase());
     this.#ready = true;
     this.#logger.info("ready");

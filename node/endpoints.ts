@@ -11,6 +11,7 @@ import type { Drain } from "./composition/drain.js";
 import type { ProcessContext } from "./composition/process-context.js";
 import { NodeLoad } from "./composition/node-load.js";
 import type { NodeStatus } from "./composition/node-status.js";
+import { BackupAdmin } from "./composition/backup-admin.js";
 import type { ClusterServices } from "./composition/cluster-services.js";
 import { createClusterService } from "./grpc/cluster-service.js";
 import { createDatabaseService } from "./grpc/database-service.js";
@@ -231,6 +232,10 @@ export class Endpoints {
       drain,
       secrets: this.#options.secretLoader,
       topology,
+      backups: () => {
+        const [cluster, monitor] = [services(), this.#options.monitor()];
+        return cluster && monitor && new BackupAdmin(this.#options.config, cluster, monitor);
+      },
       monitor: this.#options.monitor,
       keys: () => services()?.keys,
       dev: this.#dev,

@@ -20,7 +20,7 @@ export async function doctor(
   const status = await node.call("status");
   const cluster = status.epoch === 0 ? undefined : await clusterOf(node);
   const findings: Finding[] = cluster
-    ? findingsOf(cluster.nodes, cluster.topology)
+    ? findingsOf(cluster.nodes, cluster.topology, cluster.backups)
     : [
         {
           check: "nodes",
@@ -46,8 +46,12 @@ export async function doctor(
 }
 
 async function clusterOf(node: AdminClient) {
-  const [nodes, topology] = await Promise.all([node.call("nodes"), node.call("topology")]);
-  return { nodes, topology };
+  const [nodes, topology, backups] = await Promise.all([
+    node.call("nodes"),
+    node.call("topology"),
+    node.call("backupStatus"),
+  ]);
+  return { nodes, topology, backups };
 }
 
 /** The rest of a bundle. `/cluster/hot` is left out, because it has keys. */

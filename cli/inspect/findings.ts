@@ -2,6 +2,8 @@
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { healthOf } from "../../node/admin/api/summary.js";
 import { counted, formatDuration, formatPercent } from "../format.js";
+import { backupTroubles, summarizeBackups, unprotectedTables, type BackupStatus } from "./backup-findings.js";
+import { problem, runbook, warning, type Trouble } from "./trouble.js";
 
 const CLOCK_OFFSET_MS_MAX = 5_000;
 const DISK_SHARE_MAX = 0.75;
@@ -11,13 +13,8 @@ const OPEN_FILES_MIN = 16_384;
 /** Of the requests that fail or are throttled. */
 const FAILED_SHARE_MAX = 0.01;
 
-export interface Finding {
+export interface Finding extends Trouble {
   readonly check: string;
-  /** A problem needs action now. A warning is a risk that may be acceptable. */
-  readonly level: "ok" | "warning" | "problem";
-  readonly message: string;
-  /** What to do. Absent if all is well, or if the message says it. */
-  readonly advice?: string;
 }
 
 type Nodes = Pick<RouteOutput<"nodes">, "nodes" | "total">;
@@ -27,10 +24,9 @@ type Topology = Pick<
 >;
 type ClusterNode = Nodes["nodes"][number];
 type Reachable = ClusterNode & { readonly [Key in "details" | "load"]-?: NonNullable<ClusterNode[Key]> };
-type Trouble = Omit<Finding, "check">;
 
 /** Returns the problems that each check found, or one "ok" finding for a check that passed. */
-export function findingsOf(cluster: Nodes, topology: Topology): Finding[] {
+export function findingsOf(cluster: Nodes, topology: Topology, backups: BackupStatus): Finding[] {
   const up = cluster.nodes.filter((node): node is Reachable => node.reachable);
   const zones = new Set(cluster.nodes.map(({ zone }) => zone)).size;
   const isLocal = up.every(({ details }) => !details.security.isExposed);
@@ -65,6 +61,11 @@ export function findingsOf(cluster: Nodes, topology: Topology): Finding[] {
       isLocal
         ? "The nodes accept connections only from their own machine."
         : "The nodes verify signatures, use TLS and encrypt new tables.",
+    ],
+    [
+      "backups",
+      [...backupTroubles(backups), ...unprotectedTables(backups)],
+      `There is ${summarizeBackups(backups)}.`,
     ],
   ];
   // The other checks need at least one node's figures.
@@ -231,16 +232,4 @@ function forNodes<Node extends ClusterNode>(
 
 function namesOf(nodes: readonly ClusterNode[]): string {
   return nodes.map(({ name }) => name).join(", ");
-}
-
-function problem(message: string, advice: string): Trouble {
-  return { level: "problem", message, advice };
-}
-
-function warning(message: string, advice: string): Trouble {
-  return { level: "warning", message, advice };
-}
-
-function runbook(alert: string): string {
-  return `See docs/runbooks/Covey${alert}.md.`;
 }

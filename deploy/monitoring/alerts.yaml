@@ -238,6 +238,60 @@ groups:
           summary: The background job {{ $labels.name }} keeps failing
           description: "A task of {{ $labels.name }} on {{ $labels.instance }} has failed for {{ $value | humanizeDuration }}."
           runbook_url: docs/runbooks/CoveyJobFailing.md
+  - name: covey-backups
+    rules:
+      - alert: CoveyBackupStoreUnusable
+        expr: covey_backup_store_unusable == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A node cannot use the object store
+          description: "{{ $labels.instance }} does not see the object store, so new backups are refused."
+          runbook_url: docs/runbooks/CoveyBackupStoreUnusable.md
+      # A node that is cut off has an old figure, so use the lowest.
+      - alert: CoveyBackupBehind
+        expr: min by (job) (covey_backup_lag_seconds) > 300
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: Changes are not being archived
+          description: "The latest restorable time is {{ $value | humanizeDuration }} ago."
+          runbook_url: docs/runbooks/CoveyBackupBehind.md
+      - alert: CoveyBackupBacklogFilling
+        expr: covey_backup_backlog_bytes / (covey_backup_backlog_limit_bytes > 0) > 0.5
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: Changes will be deleted before they are archived
+          description: "The backlog on {{ $labels.instance }} is at {{ $value | humanizePercentage }} of its limit."
+          runbook_url: docs/runbooks/CoveyBackupBehind.md
+      - alert: CoveyBackupGap
+        expr: time() - max by (job, table) (covey_backup_gap_end_timestamp_seconds) < 3600
+        labels:
+          severity: warning
+        annotations:
+          summary: Point-in-time recovery of {{ $labels.table }} has a gap
+          description: "The table cannot be restored to a period that still lasts, or that ended in the last hour."
+          runbook_url: docs/runbooks/CoveyBackupGap.md
+      - alert: CoveyBackupFailed
+        expr: max by (job, kind) (covey_backup_jobs_failed{kind=~"backup|restore"}) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: A {{ $labels.kind }} has failed
+          description: "{{ $value }} of them failed in the last 24 hours."
+          runbook_url: docs/runbooks/CoveyBackupFailed.md
+      - alert: CoveyBackupDamaged
+        expr: max by (job) (covey_backup_damage_reports) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: A backup is damaged
+          description: "An object in the backup bucket is missing or was changed, so some backups cannot be restored."
+          runbook_url: docs/runbooks/CoveyBackupDamaged.md
   - name: covey-security
     rules:
       - alert: CoveyInsecure

@@ -5,6 +5,7 @@ import type { ChangeOutcome } from "../../cluster/changes/topology-change.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import { CoveyError } from "../../core/errors.js";
 import type { KeyRotation } from "../../database/jobs/key-rotation.js";
+import type { BackupAdmin } from "../composition/backup-admin.js";
 import type { DevMode } from "../composition/dev-mode.js";
 import type { ClusterMonitor } from "../monitor/cluster-monitor.js";
 import type { SecretLoader } from "../security/secret-loader.js";
@@ -43,6 +44,8 @@ export interface AdminServices {
   readonly secrets: Pick<SecretLoader, "report" | "rewrap"> | undefined;
   /** Returns undefined until the node belongs to a cluster. */
   readonly topology: () => TopologyAdmin | undefined;
+  /** Returns undefined until the node belongs to a cluster. */
+  readonly backups: () => BackupAdmin | undefined;
   /** Returns undefined until the node belongs to a cluster. */
   readonly keys: () => Pick<KeyRotation, "rotate" | "reseal"> | undefined;
   /** Returns undefined until the node belongs to a cluster. */
@@ -107,6 +110,8 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
       return plan;
     },
     commitRecovery: async ({ lost, ...plan }) => epochOf(await topology().commitRecovery(lost, plan)),
+    backupStatus: () => requireCluster(services.backups()).status(),
+    adoptStore: () => requireCluster(services.backups()).adoptStore(),
     secret: () => secrets().report(),
     rewrap: async () => ({ rewrapped: await secrets().rewrap() }),
     rotateKey: ({ table }) => keys().rotate(table),

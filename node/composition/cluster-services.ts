@@ -190,6 +190,10 @@ export class ClusterServices {
     return this.#database!.backup;
   }
 
+  get backupStatus(): DatabaseWithJobs["backupStatus"] {
+    return this.#database!.backupStatus;
+  }
+
   get inspector(): DatabaseWithJobs["inspector"] {
     return this.#database!.inspector;
   }

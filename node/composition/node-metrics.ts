@@ -1,7 +1,9 @@
 /** Registers a node's metrics, some at startup and the rest once it belongs to a cluster. */
 import type { Registry } from "prom-client";
+import type { Clock } from "../../core/clock.js";
 import type { ClusterServices } from "./cluster-services.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
+import { registerBackupMetrics } from "../metrics/backup-metrics.js";
 import { registerFeedMetrics } from "../metrics/feed-metrics.js";
 import { metricsOf } from "../metrics/collectors.js";
 import { registerJobMetrics } from "../metrics/job-metrics.js";
@@ -9,6 +11,11 @@ import { registerLeaderMetrics } from "../metrics/leader-metrics.js";
 import { registerReplicationMetrics } from "../metrics/replication-metrics.js";
 import { registerStorageMetrics, type StorageParts } from "../metrics/storage-metrics.js";
 import { registerTopologyMetrics } from "../metrics/topology-metrics.js";
+import { STORE_CHECK_MS } from "../monitor/cluster-monitor.js";
+import { sharedResult } from "../monitor/shared-result.js";
+
+/** However often the metrics are read, they check the object store at most this often. */
+const STORE_FRESH_MS = 5_000;
 
 export interface NodeMetricsParts extends StorageParts {
   readonly version: string;
@@ -31,6 +38,7 @@ export function registerClusterMetrics(
   registry: Registry,
   services: ClusterServices,
   transport: PeerTransport,
+  clock: Clock,
 ): void {
   const { replication, topology } = services;
   registerReplicationMetrics(registry, { replication, transport });
@@ -38,4 +46,10 @@ export function registerClusterMetrics(
   registerTopologyMetrics(registry, topology, () => services.unappliedSettings.length);
   registerJobMetrics(registry, services.jobs);
   registerFeedMetrics(registry, services.jobs, services.indexWaits);
+  const checkStore = () => services.backup.stores.problemWith(undefined, AbortSignal.timeout(STORE_CHECK_MS));
+  registerBackupMetrics(registry, {
+    status: services.backupStatus,
+    backlog: services.jobs.backlog.stats,
+    storeProblem: sharedResult(clock, checkStore, () => STORE_FRESH_MS),
+  });
 }

@@ -131,8 +131,14 @@ class OwnReport implements Own {
     });
   }
 
-  storeProblem(storeId: string | undefined): Promise<string> {
-    return this.#options.services.backup.stores.problemWith(storeId, AbortSignal.timeout(STORE_CHECK_MS));
+  async backup(storeId: string | undefined): ReturnType<Own["backup"]> {
+    const { backup, jobs } = this.#options.services;
+    const storeProblem = await backup.stores.problemWith(storeId, AbortSignal.timeout(STORE_CHECK_MS));
+    return {
+      storeProblem,
+      backlogBytes: jobs.backlog.stats.bytes,
+      backlogBytesMax: jobs.backlog.stats.bytesMax,
+    };
   }
 
   setDraining(draining: boolean): boolean {

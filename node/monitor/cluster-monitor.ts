@@ -47,7 +47,7 @@ export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "answers"> 
     usage(): Answer<"usage">;
     leading(): Answer<"leading">;
     /** Resolves within `STORE_CHECK_MS`. */
-    storeProblem(storeId: string | undefined): Promise<string>;
+    backup(storeId: string | undefined): Promise<Answer<"backup">>;
     /** Does not wait for the handover. */
     setDraining(draining: boolean): boolean;
   };
@@ -88,7 +88,7 @@ export class ClusterMonitor {
         reading: () => ({ ...own.reading(), accesses: this.#ownAccesses(), historyMs: this.#historyMs }),
         usage: () => own.usage(),
         leading: () => own.leading(),
-        storeProblem: (storeId) => own.storeProblem(storeId),
+        backup: (storeId) => own.backup(storeId),
         drain: () => own.setDraining(true),
         undrain: () => own.setDraining(false),
         hot: () => hotAnswerOf(inspector.traffic.report()),
@@ -289,14 +289,20 @@ export class ClusterMonitor {
     );
   }
 
-  /** Resolves to the members that do not see the object store with this id (B18). Leaves out those that are down. */
-  async membersWithoutStore(storeId: string): Promise<{ name: string; problem: string }[]> {
-    const timeoutMs = STORE_CHECK_MS + ANSWER_TIMEOUT_MS;
-    const problems = await this.#poll.ask("storeProblem", this.#memberIds(), timeoutMs, storeId);
+  /** Resolves to the state of backups on each member that responds. They need longer if they check the object store. */
+  async backupNodes(checksStore: boolean, storeId?: string): Promise<RouteOutput<"backupStatus">["nodes"]> {
+    const timeoutMs = ANSWER_TIMEOUT_MS + (checksStore ? STORE_CHECK_MS : 0);
+    const answers = await this.#poll.ask("backup", this.#memberIds(), timeoutMs, storeId);
     const { members } = this.#options.topology();
     return members.flatMap(({ nodeId, name }) =>
-      problems.get(nodeId) ? { name, problem: problems.get(nodeId)! } : [],
+      answers.has(nodeId) ? { name, ...answers.get(nodeId)! } : [],
     );
+  }
+
+  /** Resolves to the members that do not see the object store with this id (B18). Leaves out those that are down. */
+  async membersWithoutStore(storeId: string): Promise<{ name: string; problem: string }[]> {
+    const nodes = await this.backupNodes(true, storeId);
+    return nodes.flatMap(({ name, storeProblem: problem }) => (problem === "" ? [] : { name, problem }));
   }
 
   get #historyMs(): number {

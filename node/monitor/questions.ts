@@ -1,5 +1,6 @@
 /** What one node can ask another for the routes under `/cluster`, and the schema of each answer. */
 import { z } from "zod";
+import { backupNode } from "../admin/api/backup-status-schemas.js";
 import * as api from "../admin/api/cluster-schemas.js";
 
 const count = z.number().min(0);
@@ -46,8 +47,8 @@ export const ANSWERS = {
       traffic.extend({ tableId: count, indexId: count, partition: count, values: z.array(z.string()) }),
     ),
   }),
-  /** Why the node does not see the object store whose id the question names, or "" if it does (B18). */
-  storeProblem: z.string(),
+  /** The question can name the id of a store that the cluster has not recorded yet (B18). */
+  backup: backupNode,
   /** These two change the node. They answer whether it is draining now. */
   drain: z.boolean(),
   undrain: z.boolean(),

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { findingsOf } from "../../cli/inspect/findings.js";
 import { topLines, type Snapshot } from "../../cli/inspect/top-view.js";
 import { healthOf } from "../../node/admin/api/summary.js";
+import { backupStatus } from "../support/backup-status.js";
 import { nodeDetails } from "../support/node-details.js";
 
 type ClusterNode = Snapshot["nodes"][number];
@@ -82,7 +83,7 @@ describe("the doctor", () => {
     [cluster(security({ encryptsAtRest: false })), /^warning security/],
     [cluster(security({ usesTls: false, isExposed: false })), /^$/],
   ])("makes at most one finding of case %#", (nodes, expected) => {
-    const found = findingsOf(nodes, TOPOLOGY).filter(({ level }) => level !== "ok");
+    const found = findingsOf(nodes, TOPOLOGY, backupStatus()).filter(({ level }) => level !== "ok");
     const text = found
       .map(({ level, check, message, advice }) => `${level} ${check} ${message} ${advice}`)
       .join();

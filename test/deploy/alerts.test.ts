@@ -101,6 +101,26 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
     ...one(`covey_gossip_events_total{${node},event="recovered"}`, growing(2), always(3)),
   },
   CoveyClocksDiffer: one(`covey_clock_offset_seconds{${node},peer="b"}`, always(-9), always(0.2)),
+  CoveyBackupStoreUnusable: one(`covey_backup_store_unusable{${node}}`, always(1), always(0)),
+  CoveyBackupBehind: {
+    given: { [`covey_backup_lag_seconds{${other}}`]: growing(60) },
+    ...one(`covey_backup_lag_seconds{${node}}`, growing(60), always(65)),
+  },
+  CoveyBackupBacklogFilling: {
+    given: { [`covey_backup_backlog_limit_bytes{${node}}`]: always(1_000) },
+    ...one(`covey_backup_backlog_bytes{${node}}`, always(600), always(400)),
+  },
+  // The test's clock starts at 0, so the second gap ended more than an hour before the evaluation.
+  CoveyBackupGap: one(
+    `covey_backup_gap_end_timestamp_seconds{${node},table="orders"}`,
+    growing(60),
+    always(-60),
+  ),
+  CoveyBackupFailed: {
+    given: { [`covey_backup_jobs_failed{${node},kind="import"}`]: always(1) },
+    ...one(`covey_backup_jobs_failed{${node},kind="restore"}`, always(1), always(0)),
+  },
+  CoveyBackupDamaged: one(`covey_backup_damage_reports{${node}}`, always(1), always(0)),
   CoveyInsecure: one(`covey_insecure{${node}}`, always(1), always(0)),
   CoveyIndexBehind: one(`covey_outbox_age_seconds{${node},partition="3"}`, always(30), always(0.1)),
   CoveyJobFailing: one(`covey_job_failing_seconds{${node},name="expiry"}`, growing(60), always(30)),

@@ -52,8 +52,10 @@ export async function startS3Server(buckets: readonly string[], start = 1): Prom
   };
   const endpoint = `http://127.0.0.1:${ports[0]}`;
   const client = new AwsClient({ ...S3_CREDENTIALS, service: "s3", region: "us-east-1", retries: 0 });
+  // SeaweedFS accepts one write, and then delays all others until it has been running for 15 seconds.
   const isWritable = async (bucket: string): Promise<boolean> =>
     (await succeeds("PUT", bucket)) &&
+    (await succeeds("PUT", `${bucket}/ready`, "x")) &&
     (await succeeds("PUT", `${bucket}/ready`, "x")) &&
     (await succeeds("DELETE", `${bucket}/ready`));
   const succeeds = (method: string, path: string, body: string | null = null): Promise<boolean> =>

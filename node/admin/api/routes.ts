@@ -4,6 +4,7 @@
  * imports.
  */
 import { z } from "zod";
+import { adoptedStore, backupStatus } from "./backup-status-schemas.js";
 import * as cluster from "./cluster-schemas.js";
 import * as node from "./node-schemas.js";
 import * as topology from "./topology-schemas.js";
@@ -210,6 +211,14 @@ export const ADMIN_ROUTES = {
     output: z.object({ draining: z.boolean() }),
     audit: "body",
   },
+  backupStatus: {
+    method: "GET",
+    path: "/backups/status",
+    permission: "covey:Read",
+    description:
+      "Returns the state of the object store, each table's restorable times, and running and failed jobs.",
+    output: backupStatus,
+  },
   topology: {
     method: "GET",
     path: "/topology",
@@ -263,6 +272,17 @@ export const ADMIN_ROUTES = {
     input: topology.recoveryCommitInput,
     output: topology.committed,
     audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  adoptStore: {
+    method: "POST",
+    path: "/backups/adopt-store",
+    permission: "covey:Administer",
+    description:
+      "Switches to the new, empty object store that all nodes are set to, and forgets all backups (B18).",
+    input: z.strictObject({ forgetBackups: z.literal(true) }),
+    output: adoptedStore,
+    audit: "call",
     timeoutMs: COMMIT_TIMEOUT_MS,
   },
   secret: {

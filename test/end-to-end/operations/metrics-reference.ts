@@ -10,6 +10,7 @@ const SECTIONS: readonly (readonly [string, RegExp])[] = [
   ["Signatures and audit log", /^covey_(auth|audit)_/],
   ["Tables", /^covey_(table|consumed|items|stream)/],
   ["Global indexes", /^covey_(outbox|index)/],
+  ["Backups", /^covey_backup_/],
   ["Background jobs", /^covey_job_/],
   ["Leaders and logs", /^covey_(elections|leader|log|operations|quorum|clock|partitions_(leading|w))/],
   ["Replicas, hints and transfers", /^covey_(partitions|hints|stand_in|catch_up|transfer)/],

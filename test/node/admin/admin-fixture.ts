@@ -21,6 +21,7 @@ const SERVICES: AdminServices = {
   },
   secrets: undefined,
   topology: () => undefined,
+  backups: () => undefined,
   monitor: () => undefined,
   keys: () => undefined,
   verifiesSignatures: false,

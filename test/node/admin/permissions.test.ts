@@ -39,6 +39,8 @@ const EXPECTED: Record<RouteName, Expected> = {
   hot: { action: "Read" },
   heat: { action: "Read", input: {} },
   locate: { action: "Read", input: { table: "t", key: "k" } },
+  backupStatus: { action: "Read" },
+  adoptStore: { action: "Administer", input: { forgetBackups: true }, audit: "call" },
   topology: { action: "Read" },
   drain: { action: "ChangeTopology", input: {}, audit: "body" },
   undrain: { action: "ChangeTopology", input: {}, audit: "body" },

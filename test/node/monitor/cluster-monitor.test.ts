@@ -59,7 +59,7 @@ async function start() {
       isStarting: () => false,
       clockOffsets: () => new Map(),
       own: {
-        storeProblem: async () => "",
+        backup: async () => ({ storeProblem: "", backlogBytes: 0, backlogBytesMax: 0 }),
         setDraining: (draining) => draining,
         reading: () => ({
           ...{ run, uptimeMs: uptimeMs(), cpuMs: uptimeMs() / 2, mainThreadMs: 0 },

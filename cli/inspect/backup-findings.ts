@@ -1,0 +1,109 @@
+/** What `covey status` and `covey doctor` say about backups. The limits are those of the alerts in deploy/monitoring. */
+import type { RouteOutput } from "../../node/admin/api/routes.js";
+import { counted, formatBytes, formatDuration } from "../format.js";
+import { problem, runbook, warning, type Trouble } from "./trouble.js";
+
+export type BackupStatus = RouteOutput<"backupStatus">;
+
+const LAG_SECONDS_MAX = 300;
+const BACKLOG_SHARE_MAX = 0.5;
+/** Maximum number of tables named in one finding, and of findings about gaps or failed jobs. */
+const NAMED_MAX = 3;
+
+/** Returns one sentence, such as "2 of 3 tables have point-in-time recovery, 6 s behind; 4 backups in /mnt/covey". */
+export function summarizeBackups({ store, tables, lagSeconds, backups, running }: BackupStatus): string {
+  if (store === undefined) return "no object store is set";
+  const recovered = tables.filter(({ recoveryDays }) => recoveryDays !== undefined).length;
+  const lag =
+    recovered === 0 || lagSeconds === undefined ? "" : `, ${formatDuration(lagSeconds * 1_000)} behind`;
+  const jobs = running.length === 0 ? "" : `; ${counted(running.length, "job")} running`;
+  const place = `${store.location.replace(/\/$/, "")}/${store.bucket}`;
+  return `point-in-time recovery for ${recovered} of ${counted(tables.length, "table")}${lag}; ${counted(backups.available, "backup")} in ${place}${jobs}`;
+}
+
+/** Returns what has gone wrong with the backups that the cluster makes. */
+export function backupTroubles(status: BackupStatus): Trouble[] {
+  const { nodes, lagSeconds = 0 } = status;
+  const cutOff = nodes.filter(({ storeProblem }) => storeProblem !== "");
+  const troubles: Trouble[] = [];
+  if (cutOff.length > 0) {
+    const names = cutOff.map(({ name }) => name).join(", ");
+    troubles.push(
+      problem(
+        `${names} cannot use the object store: ${cutOff[0]!.storeProblem}.`,
+        runbook("BackupStoreUnusable"),
+      ),
+    );
+  }
+  if (lagSeconds > LAG_SECONDS_MAX)
+    troubles.push(
+      problem(
+        `The latest restorable time is ${formatDuration(lagSeconds * 1_000)} ago.`,
+        runbook("BackupBehind"),
+      ),
+    );
+  for (const { name, backlogBytes, backlogBytesMax } of nodes)
+    if (backlogBytes > backlogBytesMax * BACKLOG_SHARE_MAX)
+      troubles.push(
+        problem(
+          `${formatBytes(backlogBytes)} of changes on ${name} wait to be archived; beyond ${formatBytes(backlogBytesMax)}, they are deleted.`,
+          runbook("BackupBehind"),
+        ),
+      );
+  return [
+    ...troubles,
+    ...firstFew(gapTroubles(status), "gap"),
+    ...firstFew(failureTroubles(status), "failure"),
+  ];
+}
+
+/** Returns a warning if some tables could not be restored at all. */
+export function unprotectedTables({ store, tables }: BackupStatus): Trouble[] {
+  if (store === undefined)
+    return [warning("No object store is set, so nothing can be backed up.", "See docs/backup-store.md.")];
+  const names = tables
+    .filter(({ recoveryDays, lastBackupAtMs }) => recoveryDays === undefined && lastBackupAtMs === undefined)
+    .map(({ name }) => name);
+  if (names.length === 0) return [];
+  const more = names.length > NAMED_MAX ? ` and ${names.length - NAMED_MAX} more` : "";
+  return [
+    warning(
+      `There is no backup of ${names.slice(0, NAMED_MAX).join(", ")}${more}.`,
+      'Run "covey backup pitr TABLE on".',
+    ),
+  ];
+}
+
+/** Gaps that still last come first, and then the newest. */
+function gapTroubles({ tables, nowSecond }: BackupStatus): Trouble[] {
+  const time = (second: number): string => new Date(second * 1_000).toISOString().replace(".000", "");
+  return tables
+    .flatMap(({ name, gaps }) => gaps.map((gap) => ({ name, ...gap })))
+    .sort((a, b) => (b.to ?? nowSecond + 1) - (a.to ?? nowSecond + 1))
+    .map(({ name, from, to }) =>
+      to === undefined
+        ? problem(`${name} cannot be restored to any time since ${time(from)}.`, runbook("BackupGap"))
+        : warning(
+            `${name} cannot be restored to the time from ${time(from)} to ${time(to)}.`,
+            runbook("BackupGap"),
+          ),
+    );
+}
+
+/** Imports and exports usually fail because of their input, and report that to whoever started them. */
+function failureTroubles({ failures, nowSecond }: BackupStatus): Trouble[] {
+  return failures
+    .filter(({ kind, isDamage }) => isDamage || kind === "backup" || kind === "restore")
+    .sort((a, b) => Number(b.isDamage) - Number(a.isDamage))
+    .map(({ kind, table, endedAtMs, message, isDamage }) => {
+      const ago = formatDuration(Math.max(0, nowSecond * 1_000 - endedAtMs));
+      const text = `The ${kind} of ${table} failed ${ago} ago: ${message}.`;
+      return isDamage ? problem(text, runbook("BackupDamaged")) : warning(text, runbook("BackupFailed"));
+    });
+}
+
+function firstFew(troubles: readonly Trouble[], noun: string): Trouble[] {
+  const rest = troubles.length - NAMED_MAX;
+  const more = warning(`Not shown: ${counted(rest, `more ${noun}`)}.`, 'Run "covey admin /backups/status".');
+  return [...troubles.slice(0, NAMED_MAX), ...(rest > 0 ? [more] : [])];
+}

@@ -1,0 +1,142 @@
+/** Summarizes the cluster's backups for operators, from this node's copy of the system group. Times are Unix seconds. */
+import type { Clock } from "../../core/clock.js";
+import type { TableCatalog } from "../tables/table-catalog.js";
+import type { BackupServices } from "./backup-services.js";
+import type { Span } from "./records/archive-record.js";
+import type { Gap } from "./records/archives.js";
+import { createdAtMsOf, type BackupRecord } from "./records/backup-record.js";
+import type { BulkJob } from "./records/bulk-jobs.js";
+import { CANCELLED } from "./records/load-jobs.js";
+
+export const JOB_KINDS = ["backup", "restore", "import", "export", "verification"] as const;
+/** A failure is reported for this long. */
+const FAILURE_MS = 24 * 3_600_000;
+
+interface JobSummary {
+  readonly kind: (typeof JOB_KINDS)[number];
+  readonly id: string;
+  readonly table: string;
+  readonly startedAtMs: number;
+}
+
+export interface RunningJob extends JobSummary {
+  readonly fraction?: number;
+  readonly itemCount?: number;
+}
+
+export interface FailedJob extends JobSummary {
+  readonly endedAtMs: number;
+  readonly message: string;
+  /** Whether an object in the store is missing or damaged. */
+  readonly isDamage: boolean;
+}
+
+export interface TableStatus {
+  readonly name: string;
+  readonly recoveryDays: number | undefined;
+  readonly window: Span[];
+  readonly gaps: Gap[];
+  readonly lastBackupAtMs: number | undefined;
+}
+
+export class BackupStatus {
+  readonly #backup: BackupServices;
+  readonly #tables: Pick<TableCatalog, "all">;
+  readonly #clock: Clock;
+  /** Decoding all job records is slow, so this is kept until one of them changes. */
+  #jobs: { readonly running: RunningJob[]; readonly failed: FailedJob[] } | undefined;
+
+  /** Tracks changes to the system group for the group's lifetime. */
+  constructor(backup: BackupServices, tables: Pick<TableCatalog, "all">, clock: Clock) {
+    this.#backup = backup;
+    this.#tables = tables;
+    this.#clock = clock;
+    backup.group.onChange((keys) => {
+      if (keys.some((key) => key.startsWith("bulk-job"))) this.#jobs = undefined;
+    });
+  }
+
+  get nowSecond(): number {
+    // Cluster time is 0 until this node has heard from a majority.
+    return Math.floor((this.#backup.changes.clusterMs() || this.#clock.wallMs()) / 1_000);
+  }
+
+  /** The age of the oldest change that may not be in the store yet. Undefined if no table is being archived. */
+  get lagSeconds(): number | undefined {
+    const { archives } = this.#backup;
+    const first = archives.open().reduce((lowest, { start = Infinity }) => Math.min(lowest, start), Infinity);
+    return first === Infinity ? undefined : Math.max(0, this.nowSecond - Math.max(first, archives.end));
+  }
+
+  /** Returns all tables that are not being deleted, by name. */
+  tables(): TableStatus[] {
+    const { archives } = this.#backup;
+    const lastBackups = new Map(
+      this.#backupsThatAre("available").map((one) => [one.tableUuid, createdAtMsOf(one)]),
+    );
+    return this.#tables
+      .all()
+      .filter(({ deletedAtMs }) => deletedAtMs === undefined)
+      .map((table) => ({
+        name: table.name,
+        recoveryDays: table.recovery?.days,
+        window: table.recovery ? archives.windowOf(table).map(({ from, to }) => ({ from, to })) : [],
+        gaps: archives.gapsOf(table),
+        lastBackupAtMs: lastBackups.get(table.uuid),
+      }))
+      .sort((a, b) => (a.name < b.name ? -1 : 1));
+  }
+
+  /** `bytes` is the size of the backups' bases before compression. Backups can share a base. */
+  totals(): { available: number; bytes: number } {
+    const available = this.#backupsThatAre("available");
+    return { available: available.length, bytes: available.reduce((sum, { bytes }) => sum + bytes, 0) };
+  }
+
+  /** Returns the running jobs, oldest first. */
+  running(): RunningJob[] {
+    const backups = this.#backupsThatAre("creating").map(jobOfBackup);
+    return [...backups, ...this.#bulkJobs().running].sort((a, b) => a.startedAtMs - b.startedAtMs);
+  }
+
+  /** Returns the jobs that failed in the last 24 hours, newest first. */
+  failures(): FailedJob[] {
+    const backups = this.#backupsThatAre("failed").map((backup) => {
+      const { atMs: endedAtMs, reason: message } = backup.failure!;
+      return { ...jobOfBackup(backup), endedAtMs, message, isDamage: false };
+    });
+    const sinceMs = this.nowSecond * 1_000 - FAILURE_MS;
+    return [...backups, ...this.#bulkJobs().failed]
+      .filter(({ endedAtMs }) => endedAtMs > sinceMs)
+      .sort((a, b) => b.endedAtMs - a.endedAtMs);
+  }
+
+  #backupsThatAre(state: BackupRecord["state"]): BackupRecord[] {
+    return this.#backup.backups.all().flatMap(({ backup }) => (backup.state === state ? backup : []));
+  }
+
+  #bulkJobs(): { readonly running: RunningJob[]; readonly failed: FailedJob[] } {
+    if (this.#jobs !== undefined) return this.#jobs;
+    const { restores, imports } = this.#backup;
+    const jobs = { running: [] as RunningJob[], failed: [] as FailedJob[] };
+    const add = (kind: JobSummary["kind"], table: string, job: BulkJob): void => {
+      const { id, startedAtMs, endedAtMs, fraction, itemCount, failure } = job;
+      const summary = { kind, id, table, startedAtMs };
+      if (endedAtMs === undefined) jobs.running.push({ ...summary, fraction, itemCount });
+      else if (failure !== undefined && failure.code !== CANCELLED)
+        jobs.failed.push({
+          ...summary,
+          endedAtMs,
+          message: failure.message,
+          isDamage: failure.code === "DamagedObject",
+        });
+    };
+    for (const job of restores.list()) add("restore", job.state.tableName, job);
+    for (const job of imports.list()) add("import", job.state.tableName, job);
+    return (this.#jobs = jobs);
+  }
+}
+
+function jobOfBackup(backup: BackupRecord): JobSummary {
+  return { kind: "backup", id: backup.id, table: backup.tableName, startedAtMs: createdAtMsOf(backup) };
+}

@@ -1,0 +1,45 @@
+/** Serves the admin routes that report on backups and change the object store. */
+import { adoptStore } from "../../database/backup/adopt-store.js";
+import type { RouteOutput } from "../admin/api/routes.js";
+import type { NodeConfig } from "../config/settings.js";
+import type { ClusterMonitor } from "../monitor/cluster-monitor.js";
+import type { ClusterServices } from "./cluster-services.js";
+import { storeLocationOf } from "./object-store.js";
+
+const FAILURES_MAX = 100;
+const ADOPT_TIMEOUT_MS = 50_000;
+
+export class BackupAdmin {
+  readonly #config: NodeConfig;
+  readonly #services: ClusterServices;
+  readonly #monitor: ClusterMonitor;
+
+  constructor(config: NodeConfig, services: ClusterServices, monitor: ClusterMonitor) {
+    this.#config = config;
+    this.#services = services;
+    this.#monitor = monitor;
+  }
+
+  async status(): Promise<RouteOutput<"backupStatus">> {
+    const { backup, backupStatus: status } = this.#services;
+    const location = storeLocationOf(this.#config);
+    const { isUsed } = backup.stores;
+    const nodes = await this.#monitor.backupNodes(isUsed);
+    return {
+      nowSecond: status.nowSecond,
+      store: location === undefined ? undefined : { location, bucket: backup.backupBucket, isUsed },
+      lagSeconds: status.lagSeconds,
+      nodes,
+      tables: status.tables(),
+      backups: status.totals(),
+      running: status.running(),
+      failures: status.failures().slice(0, FAILURES_MAX),
+    };
+  }
+
+  async adoptStore(): Promise<RouteOutput<"adoptStore">> {
+    return {
+      backupsForgotten: await adoptStore(this.#services.backup, AbortSignal.timeout(ADOPT_TIMEOUT_MS)),
+    };
+  }
+}
