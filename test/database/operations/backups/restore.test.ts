@@ -146,14 +146,52 @@ describe("a restore to a point in time", () => {
   });
 });
 
+describe("a restore from a backup", () => {
+  async function backUp(node: LoadingNode): Promise<string> {
+    const { BackupDetails } = await node.call("CreateBackup", { TableName: "Source", BackupName: "first" });
+    await runUntil(node.clock, () => node.database.backup.backups.unfinished().length === 0);
+    return BackupDetails.BackupArn;
+  }
+
+  it("keeps the backup from being deleted until it has ended", async () => {
+    const node = await withSource();
+    const BackupArn = await backUp(node);
+    await node.run("PutItem", { TableName: "Source", Item: item("later") });
+    const release = holdReads(node);
+    const request = { BackupArn, TargetTableName: "Copy" };
+    const { TableDescription } = await node.call("RestoreTableFromBackup", request);
+    expect(TableDescription.RestoreSummary).toMatchObject({ SourceBackupArn: BackupArn });
+    await expect(node.call("RestoreTableFromBackup", request)).rejects.toMatchObject({
+      code: "TableInUseException",
+    });
+    await expect(node.call("DeleteBackup", { BackupArn })).rejects.toMatchObject({
+      code: "BackupInUseException",
+    });
+    release();
+    await node.untilJobsEnd();
+    expect(await node.itemsOf("Copy")).toEqual(ITEMS);
+    await node.call("DeleteBackup", { BackupArn });
+    await expect(
+      node.call("RestoreTableFromBackup", { BackupArn, TargetTableName: "Late" }),
+    ).rejects.toMatchObject({
+      code: "BackupNotFoundException",
+    });
+  });
+});
+
 describe("a table that is being restored", () => {
-  it("refuses requests while the store is away, and is completed even if its source was deleted", async () => {
+  it("refuses requests while the store is away, and is completed although its source was deleted", async () => {
     const node = await withSource();
     const release = holdReads(node);
     const { TableDescription: table } = await node.call("RestoreTableToPointInTime", LATEST);
     expect(table).toMatchObject({ TableStatus: "CREATING", RestoreSummary: { RestoreInProgress: true } });
+    // Without a system backup, only the restore's pin keeps the objects.
+    await node.database.backup.archiver.setRecovery("Source", undefined, {});
     await node.call("DeleteTable", { TableName: "Source" });
     await runFor(node.clock, 60_000);
+    const collect = () =>
+      runThrough(node.clock, node.database.backup.garbage.collect(new AbortController().signal));
+    await collect();
     const TableName = "Copy";
     const cases: [string, object, string][] = [
       ["PutItem", { TableName, Item: item("a") }, "ResourceNotFoundException"],
@@ -171,6 +209,10 @@ describe("a table that is being restored", () => {
     release();
     await node.untilJobsEnd();
     expect(await node.itemsOf("Copy")).toEqual(ITEMS);
+    await collect();
+    expect(
+      [...node.objects.objectsIn("covey-backups").keys()].filter((name) => name.includes("/base/")),
+    ).toEqual([]);
   });
 
   it("stays CREATING until its global index has every row", async () => {
@@ -257,7 +299,7 @@ describe("loads", () => {
     ).toEqual([]);
   });
 
-  it("continue from the cursor after a failure, and keep no key in the system group", async () => {
+  it("continue from a sealed cursor after a failure", async () => {
     const items = Array.from({ length: 30 }, (_, i) =>
       item(`key${10 + i}`, { v: { S: "v".repeat(40_000) } }),
     );
