@@ -393,6 +393,7 @@ export class SingleNode {
       readonly meter?: TableMeter;
       readonly indexes?: IndexMode;
       readonly cacheBytes?: number;
+      readonly newUuid?: () => string;
       readonly lastRecovery?: () => number;
       /** By default, the node has the store `objects` to itself. */
       readonly backup?: Partial<BackupDependencies>;
@@ -449,7 +450,7 @@ export class SingleNode {
       ...this.jobContext,
       local: partitions,
       lastRecovery: () => this.lastRecovery,
-      newUuid: randomUUID,
+      newUuid: options.newUuid ?? randomUUID,
       coordinator: { nodeId: "single", startId: "7fffffff", bootCount: 1 },
       account: () => this.account,
       ...(options.config && { config: options.config }),

@@ -2,6 +2,7 @@
 import { CoveyError } from "../../../core/errors.js";
 import { runThrough, runUntil } from "../../support/run-clock.js";
 import { SingleNode } from "../../support/single-node.js";
+import { importSamples, restoreSamples } from "./load-samples.js";
 import { createTable, globalIndex, tableRequest } from "../../support/tables.js";
 
 export type Json = Record<string, unknown>;
@@ -18,11 +19,14 @@ const policy = (Action: string, Resource: string) =>
 const PROVISIONED = { ReadCapacityUnits: 5, WriteCapacityUnits: 6 };
 const ON_DEMAND = { MaxReadRequestUnits: 7, MaxWriteRequestUnits: 8 };
 const WARM = { ReadUnitsPerSecond: 13_000, WriteUnitsPerSecond: 5_000 };
+const IMPORT = { S3BucketSource: { S3Bucket: "data" }, InputFormat: "CSV" };
 const STREAM = { StreamEnabled: true, StreamViewType: "NEW_IMAGE" };
 
 /** Returns a new node with a fixed set of tables and items. */
 async function prepared(): Promise<SingleNode> {
-  const node = new SingleNode({ partitionCount: 2, config: { acceptKmsKeys: true } });
+  let count = 0;
+  const newUuid = (): string => `00000000-0000-4000-8000-${String(++count).padStart(12, "0")}`;
+  const node = new SingleNode({ partitionCount: 2, config: { acceptKmsKeys: true }, newUuid });
   const request = { StreamSpecification: STREAM, Tags: [{ Key: "team", Value: "a" }] };
   const indexes = { localIndexes: ["local l:N ALL"], globalIndexes: ["global g:N - ALL"] };
   await createTable(node, TableName, "p:S s:N", { ...indexes, request });
@@ -46,6 +50,24 @@ async function preparedWithBackups(): Promise<SingleNode> {
   return node;
 }
 
+/** Like `prepared`, but with running jobs and point-in-time recovery. */
+async function preparedWithRecovery(): Promise<SingleNode> {
+  const node = await prepared();
+  node.database.start();
+  const { archiver, archives } = node.database.backup;
+  await archiver.setRecovery(TableName, 35, {});
+  await runUntil(node.clock, () => archives.windowOf(node.tables.usable(TableName)).length > 0);
+  return node;
+}
+
+/** Like `prepared`, but with two imports that never begin. */
+async function preparedWithImports(): Promise<SingleNode> {
+  const node = await prepared();
+  for (const name of ["First", "Second"])
+    await node.run("ImportTable", { ...IMPORT, TableCreationParameters: tableRequest(name, "p:S") });
+  return node;
+}
+
 function provisioned(name: string): Json {
   const index = { ...globalIndex("global g:N - ALL").index, ProvisionedThroughput: PROVISIONED };
   const request = { BillingMode: "PROVISIONED", ProvisionedThroughput: PROVISIONED };
@@ -60,10 +82,18 @@ export interface Outcome {
   readonly observed: string;
 }
 
+function nodeFor(operation: string): Promise<SingleNode> {
+  if (operation.includes("PointInTime")) return preparedWithRecovery();
+  if (operation.includes("Import")) return preparedWithImports();
+  return operation.includes("Backup") ? preparedWithBackups() : prepared();
+}
+
 /** Runs the request on a new node. It is sent twice, so that idempotency parameters have a visible effect. */
 export async function outcomeOf([operation, request]: Sample): Promise<Outcome> {
-  const usesBackups = operation.includes("Backup");
-  const node = await (usesBackups ? preparedWithBackups() : prepared());
+  const usesBackups = /Backup|PointInTime/.test(operation);
+  const node = await nodeFor(operation);
+  // Restores never begin, so what a client sees does not depend on how far they get.
+  node.database.backup.restores.onOwnStart = undefined;
   const needs: string[] = [];
   const send = (name: string, input: object, context = {}): Promise<Json | CoveyError> => {
     const response = node.run(name, input, context);
@@ -105,6 +135,8 @@ export async function samples(): Promise<readonly Sample[]> {
     ...(await tableSamples(node, TableArn)),
     ...(await streamSamples(node, LatestStreamArn)),
     ...(await backupSamples()),
+    ...(await restoreSamples(await preparedWithBackups(), await preparedWithRecovery(), TableArn)),
+    ...(await importSamples(await preparedWithImports(), IMPORT)),
   ];
 }
 

@@ -6,7 +6,7 @@ import type { RequestContext } from "../../../../database/database.js";
 import { TABLES } from "../../../support/policies.js";
 import { runThrough, runUntil } from "../../../support/run-clock.js";
 import { SingleNode } from "../../../support/single-node.js";
-import { createTable } from "../../../support/tables.js";
+import { createTable, tableRequest } from "../../../support/tables.js";
 
 export type Call = readonly [operation: string, input: object];
 
@@ -70,12 +70,20 @@ export function itemCalls(player: string): Call[] {
   ];
 }
 
+export const importRequest = (name: string) => ({
+  S3BucketSource: { S3Bucket: "bucket", S3KeyPrefix: "prefix" },
+  InputFormat: "CSV",
+  TableCreationParameters: tableRequest(name, "pk:S"),
+});
+
 export class Game extends SingleNode {
   streamArn = "";
   shard = {};
   iterator = "";
   /** Names no backup until `backUp` is called. */
   backupArn = `${TABLES}${TableName}/backup/01700000000000-00000000`;
+  /** Names no import until `prepareLoads` is called. */
+  importArn = `${TABLES}New0/import/01700000000000-00000000`;
 
   static async start(): Promise<Game> {
     const game = new Game();
@@ -114,6 +122,14 @@ export class Game extends SingleNode {
     );
     this.backupArn = created.BackupDetails.BackupArn;
     await runUntil(this.clock, () => this.database.backup.backups.unfinished().length === 0);
+  }
+
+  /** Turns on point-in-time recovery, and starts an import. Call `backUp` first. */
+  async prepareLoads(): Promise<void> {
+    const { archiver, archives } = this.database.backup;
+    await archiver.setRecovery(TableName, 35, {});
+    await runUntil(this.clock, () => archives.windowOf(this.tables.usable(TableName)).length > 0);
+    this.importArn = (await this.run("ImportTable", importRequest("New0"))).ImportTableDescription.ImportArn;
   }
 
   async allows(context: RequestContext, ...calls: Call[]): Promise<void> {

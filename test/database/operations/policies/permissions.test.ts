@@ -4,10 +4,21 @@ import { describe, expect, it, vi } from "vitest";
 import type { Permission } from "../../../../access/permission.js";
 import { OPERATIONS } from "../../../../database/operations/index.js";
 import { allow, asAlice, policy, TABLES } from "../../../support/policies.js";
-import { runThrough } from "../../../support/run-clock.js";
+import { runThrough, runUntil } from "../../../support/run-clock.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { tableRequest } from "../../../support/tables.js";
-import { Game, itemCalls, keyed, query, scan, sql, TableName, where, type Call } from "./game.js";
+import {
+  Game,
+  importRequest,
+  itemCalls,
+  keyed,
+  query,
+  scan,
+  sql,
+  TableName,
+  where,
+  type Call,
+} from "./game.js";
 
 const ALWAYS_NOT_FOUND = [
   "DescribeGlobalTable",
@@ -15,7 +26,7 @@ const ALWAYS_NOT_FOUND = [
   "DescribeTableReplicaAutoScaling",
 ];
 
-function everyCall({ streamArn, shard, iterator, backupArn: BackupArn }: Game): Call[] {
+function everyCall({ streamArn, shard, iterator, backupArn: BackupArn, importArn }: Game): Call[] {
   const ResourceArn = TABLES + TableName;
   const Tags = [{ Key: "a", Value: "b" }];
   const Policy = policy({ ...allow("*"), Principal: "*" });
@@ -41,6 +52,14 @@ function everyCall({ streamArn, shard, iterator, backupArn: BackupArn }: Game): 
     ["CreateTable", tableRequest("Other", "pk:S", { request: { Tags, ResourcePolicy: Policy } })],
     ["UpdateTable", { TableName, DeletionProtectionEnabled: false }],
     ["UpdateTimeToLive", { TableName, TimeToLiveSpecification: { Enabled: true, AttributeName: "ends" } }],
+    ["RestoreTableFromBackup", { BackupArn, TargetTableName: "New1" }],
+    [
+      "RestoreTableToPointInTime",
+      { SourceTableName: TableName, TargetTableName: "New2", UseLatestRestorableTime: true },
+    ],
+    ["ImportTable", importRequest("New3")],
+    ...each("DescribeImport ListImports", { ImportArn: importArn }),
+    ["ListImports", { TableArn: `${TABLES}New0` }],
     [
       "UpdateContinuousBackups",
       { TableName, PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: false } },
@@ -53,14 +72,17 @@ function everyCall({ streamArn, shard, iterator, backupArn: BackupArn }: Game): 
 
 function documented(): string[] {
   const page = readFileSync(new URL("../../../../docs/security/policies.md", import.meta.url), "utf8");
-  const rows = page.replaceAll("`", "").matchAll(/^\| ([A-Z]\w+) \| (.+) \| (table.+) \|(.*)\|$/gm);
+  const rows = page.replaceAll("`", "").matchAll(/^\| ([A-Z]\w+) \| (.+) \| ((?:table|arn).+) \|(.*)\|$/gm);
   return [...rows].flatMap(([, operation, actions, resources, keys]) =>
     actions!
       .split(", ")
       .flatMap((action) =>
         resources!
           .split(", ")
-          .map((resource) => `${operation} dynamodb:${action} ${resource} ${keys!.trim().toLowerCase()}`),
+          .map(
+            (resource) =>
+              `${operation} ${action.replace(/^\w+$/, "dynamodb:$&")} ${resource} ${keys!.trim().toLowerCase()}`,
+          ),
       ),
   );
 }
@@ -73,6 +95,7 @@ function rowOf(operation: string, { action, resource, values = {}, requestTags }
   const form = resource
     .replace(TABLES, "table/")
     .replace(/Scores|Other/, "T")
+    .replace(/New\d/, "N")
     .replace(/By\w+$/, "I")
     .replace(/\d{14}-.*/, "B")
     .replace(/\d{4}-.*/, "L");
@@ -83,8 +106,10 @@ describe("every operation", () => {
   it("needs what the documentation says", async () => {
     const game = await Game.start();
     await game.backUp();
+    await game.prepareLoads();
     const rows = new Set<string>();
     for (const [name, input] of everyCall(game)) {
+      await runUntil(game.clock, () => game.database.backup.restores.running().length === 0);
       const response = runThrough(
         game.clock,
         game.run(name, input, {
