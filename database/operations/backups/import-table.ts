@@ -1,5 +1,5 @@
 import { validationError } from "../../../core/errors.js";
-import { ObjectStoreError, type ListedObject } from "../../../core/object-store.js";
+import { checkObjectName, ObjectStoreError, type ListedObject } from "../../../core/object-store.js";
 import { digestOfFiles, listImportFiles } from "../../backup/formats/import-files.js";
 import type { ImportRequest } from "../../backup/records/load-jobs.js";
 import type { RequestContext } from "../../database.js";
@@ -129,7 +129,11 @@ async function allowedFiles(
       listImportFiles(bucket, prefix, signal),
     );
     for (const file of files)
-      await services.slice.run(() => context.authorize?.(objectPermission("s3:GetObject", name, file.name)));
+      await services.slice.run(() => {
+        context.authorize?.(objectPermission("s3:GetObject", name, file.name));
+        // S3 allows names that the job could not open, such as "a//b".
+        checkObjectName(file.name);
+      });
     return files;
   } catch (error) {
     if (error instanceof ObjectStoreError && error.reason !== "unreachable") return [];

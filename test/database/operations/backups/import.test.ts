@@ -289,7 +289,9 @@ describe("the job", () => {
 describe("the requests", () => {
   it("are refused for the backup bucket, a path outside the bucket, or a table that exists", async () => {
     const node = nodeWith({});
+    node.objects.objectsIn("odd").set("a//b", Buffer.from(line("a")));
     for (const more of [
+      { S3BucketSource: { S3Bucket: "odd" } },
       { S3BucketSource: { S3Bucket: "Covey-Backups" } },
       { S3BucketSource: { S3Bucket: ".." } },
       { S3BucketSource: { S3Bucket: "data", S3KeyPrefix: "../covey-backups/" } },

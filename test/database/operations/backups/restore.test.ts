@@ -230,6 +230,24 @@ describe("a table that is being restored", () => {
     expect(await node.itemsOf("Copy", "global")).toEqual(ITEMS);
   });
 
+  it("is completed after its node has stopped in the middle of reading, and started again", async () => {
+    const node = await withSource();
+    const { clock, database } = node;
+    let stopped: Promise<void> | undefined;
+    const atTurnEnd = clock.atTurnEnd.bind(clock);
+    clock.atTurnEnd = (callback) => {
+      if (database.backup.restores.running().length > 0) stopped ??= database.stop();
+      atTurnEnd(callback);
+    };
+    await node.call("RestoreTableToPointInTime", LATEST);
+    await runUntil(clock, () => stopped !== undefined);
+    await stopped;
+    expect(await node.statusOf("Copy")).toBe("CREATING");
+    database.start();
+    await node.untilJobsEnd();
+    expect(await node.itemsOf("Copy")).toEqual(ITEMS);
+  });
+
   it("can be deleted, which cancels the job and releases the pin", async () => {
     const node = await withSource();
     holdReads(node);
