@@ -52,6 +52,8 @@ const TRAITS: Readonly<Record<string, Traits>> = {
   DescribeContinuousBackups: { effect: "read" },
   DescribeEndpoints: { effect: "read" },
   DescribeLimits: { effect: "read" },
+  DescribeExport: { effect: "read" },
+  ListExports: { effect: "read" },
   DescribeImport: { effect: "read" },
   ListImports: { effect: "read" },
   ListTables: { effect: "read" },

@@ -238,6 +238,7 @@ export class Endpoints {
       },
       monitor: this.#options.monitor,
       keys: () => services()?.keys,
+      verifications: () => services()?.backup.verifications,
       dev: this.#dev,
       verifiesSignatures: isVerified,
     });

@@ -16,7 +16,9 @@ import { PartitionChanges } from "./partition-changes.js";
 import { Archives } from "./records/archives.js";
 import { Backups } from "./records/backups.js";
 import { BulkJobs } from "./records/bulk-jobs.js";
+import { EXPORTS, type ExportState } from "./records/exports.js";
 import { IMPORTS, RESTORES, type ImportState, type RestoreState } from "./records/load-jobs.js";
+import { Verifications } from "./records/verifications.js";
 import type { Compression } from "./store/backup-store.js";
 import { BackupStores, type BackupStoresOptions } from "./store/backup-stores.js";
 
@@ -55,6 +57,8 @@ export interface BackupServices extends BackupDependencies {
   readonly archiver: Archiver;
   readonly garbage: Garbage;
   readonly backups: Backups;
+  readonly exports: BulkJobs<ExportState>;
+  readonly verifications: Verifications;
   readonly restores: BulkJobs<RestoreState>;
   readonly imports: BulkJobs<ImportState>;
 }
@@ -81,6 +85,7 @@ export function createBackupServices(dependencies: BackupDependencies, parts: Da
   };
   const context = { ...parts, ...shared, group };
   const archiver = new Archiver(context);
+  const backups = new Backups(group, stores);
   return {
     ...dependencies,
     ...shared,
@@ -88,6 +93,8 @@ export function createBackupServices(dependencies: BackupDependencies, parts: Da
     restores: new BulkJobs(RESTORES, context),
     imports: new BulkJobs(IMPORTS, context),
     garbage: new Garbage(context, archiver.rounds),
-    backups: new Backups(group, stores),
+    backups,
+    exports: new BulkJobs(EXPORTS, context),
+    verifications: new Verifications({ ...context, backups }),
   };
 }

@@ -8,12 +8,15 @@ import { ArchiveKeeper } from "./archive/archive-keeper.js";
 import { ArchiveRounds } from "./archive/archive-rounds.js";
 import { BacklogBound, type BacklogBoundOptions } from "./archive/backlog-bound.js";
 import { BulkJobDriver } from "./backup/bulk-job-driver.js";
+import { exportWork } from "./backup/export.js";
 import { importWork } from "./backup/import.js";
 import { restoreWork } from "./backup/restore.js";
+import { BackupCheck } from "./backup/backup-check.js";
 import { BackupExpirer } from "./backup/backup-expirer.js";
 import { BackupFinisher } from "./backup/backup-finisher.js";
 import { BackupRecovery } from "./backup/backup-recovery.js";
 import { BackupScheduler } from "./backup/backup-scheduler.js";
+import { verificationWork } from "./backup/verification.js";
 import { Expirer, type ExpirerOptions } from "./expirer.js";
 import { FeedDriver, type FeedDriverOptions } from "./feed/feed-driver.js";
 import { IndexRepair, type IndexRepairOptions } from "./indexes/index-repair.js";
@@ -76,6 +79,9 @@ export class Jobs {
       this.runnerOf(this.tableSweeper).runNow(this.tableSweeper.taskFor(table));
     this.#add(new BulkJobDriver(restoreWork({ ...options, sweepTable }), options));
     this.#add(new BulkJobDriver(importWork({ ...options, sweepTable }), options));
+    this.#add(new BulkJobDriver(exportWork(options), options));
+    this.#add(new BulkJobDriver(verificationWork(options), options));
+    this.#add(new BackupCheck(options));
     this.keyRotation = new KeyRotation(options, this.#addOnDemand("key-rotation"));
   }
 

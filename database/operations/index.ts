@@ -12,6 +12,7 @@ import { deleteTable } from "./tables/delete-table.js";
 import { describeBackup } from "./backups/describe-backup.js";
 import { describeContinuousBackups } from "./backups/describe-continuous-backups.js";
 import { describeEndpoints } from "./tables/describe-endpoints.js";
+import { describeExport } from "./backups/describe-export.js";
 import { describeImport } from "./backups/describe-import.js";
 import { describeLimits } from "./tables/describe-limits.js";
 import { describeStream } from "./streams/describe-stream.js";
@@ -19,11 +20,13 @@ import { describeTable } from "./tables/describe-table.js";
 import { describeTimeToLive } from "./tables/describe-time-to-live.js";
 import { executeTransaction } from "./statements/execute-transaction.js";
 import { executeStatement } from "./statements/execute-statement.js";
+import { exportTableToPointInTime } from "./backups/export-table-to-point-in-time.js";
 import { getItem } from "./items/get-item.js";
 import { getRecords } from "./streams/get-records.js";
 import { getResourcePolicy } from "./policies/get-resource-policy.js";
 import { getShardIterator } from "./streams/get-shard-iterator.js";
 import { importTable } from "./backups/import-table.js";
+import { listExports } from "./backups/list-exports.js";
 import { listImports } from "./backups/list-imports.js";
 import { listBackups } from "./backups/list-backups.js";
 import { listStreams } from "./streams/list-streams.js";
@@ -59,6 +62,7 @@ export const OPERATIONS: readonly Operation[] = [
   describeBackup,
   describeContinuousBackups,
   describeEndpoints,
+  describeExport,
   describeImport,
   describeLimits,
   describeStream,
@@ -66,11 +70,13 @@ export const OPERATIONS: readonly Operation[] = [
   describeTimeToLive,
   executeStatement,
   executeTransaction,
+  exportTableToPointInTime,
   getItem,
   getRecords,
   getResourcePolicy,
   getShardIterator,
   importTable,
+  listExports,
   listImports,
   listBackups,
   listStreams,

@@ -4,6 +4,7 @@ import type { Refused } from "../../cluster/changes/refusal.js";
 import type { ChangeOutcome } from "../../cluster/changes/topology-change.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import { CoveyError } from "../../core/errors.js";
+import type { Verifications } from "../../database/backup/records/verifications.js";
 import type { KeyRotation } from "../../database/jobs/key-rotation.js";
 import type { BackupAdmin } from "../composition/backup-admin.js";
 import type { DevMode } from "../composition/dev-mode.js";
@@ -13,6 +14,7 @@ import { HttpError } from "./admin-errors.js";
 import { LIVE, type ParsedInput, type RouteName, type RouteOutput } from "./api/routes.js";
 
 const RESEAL_STEP_MS = 1_000;
+const STORE_WAIT_MS = 30_000;
 
 /** A handler's return type. The metrics handler returns an encoded buffer, which concurrent scrapes can share. */
 type Result<Name extends RouteName> = Name extends "metrics" ? Buffer : RouteOutput<Name>;
@@ -50,6 +52,8 @@ export interface AdminServices {
   readonly keys: () => Pick<KeyRotation, "rotate" | "reseal"> | undefined;
   /** Returns undefined until the node belongs to a cluster. */
   readonly monitor: () => ClusterMonitor | undefined;
+  /** Returns undefined until the node belongs to a cluster. */
+  readonly verifications: () => Pick<Verifications, "start" | "report"> | undefined;
   readonly verifiesSignatures: boolean;
   /** Present only in `covey dev`. */
   readonly dev?: Pick<DevMode, "reset" | "advanceTime"> | undefined;
@@ -124,6 +128,9 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
       const after = next?.after && Buffer.from(next.after).toString("base64");
       return { ...step, next: next && { ...next, after } };
     },
+    verifyBackup: (target) =>
+      requireCluster(services.verifications()).start(target, AbortSignal.timeout(STORE_WAIT_MS)),
+    verification: ({ id }) => requireCluster(services.verifications()).report(id),
     reset: async () => ({ tablesDeleted: await dev().reset() }),
     advanceTime: async ({ milliseconds }) => ({ aheadMs: await dev().advanceTime(milliseconds) }),
   };

@@ -24,6 +24,17 @@ export interface Findings {
 
 export const NO_FINDINGS: Findings = { objects: 0, bytes: 0, problems: [], problemCount: 0 };
 
+/** A problem that both name counts once, because several bases and backups may need the same object. */
+export function mergeFindings(a: Findings, b: Findings): Findings {
+  const added = b.problems.filter((problem) => !a.problems.includes(problem));
+  return {
+    objects: a.objects + b.objects,
+    bytes: a.bytes + b.bytes,
+    problems: [...a.problems, ...added].slice(0, PROBLEMS_MAX),
+    problemCount: a.problemCount + b.problemCount - (b.problems.length - added.length),
+  };
+}
+
 /** The generators yield how much of their work is done, from 0 to 1. */
 export class Inspection {
   readonly #store: BackupStore;
@@ -138,8 +149,7 @@ export class Inspection {
   async open(name: string, sha256?: string): Promise<Uint8Array | undefined> {
     try {
       const content = await this.#store.get(name, this.#options.signal, sha256);
-      const { objects, bytes } = this.#findings;
-      this.#findings = { ...this.#findings, objects: objects + 1, bytes: bytes + content.length };
+      this.#findings = mergeFindings(this.#findings, { ...NO_FINDINGS, objects: 1, bytes: content.length });
       return content;
     } catch (error) {
       this.report(error);
@@ -150,14 +160,11 @@ export class Inspection {
   /** Records a DamagedObjectError, and rethrows any other error. */
   report(error: unknown): void {
     if (!(error instanceof DamagedObjectError)) throw error;
-    const { problems, problemCount } = this.#findings;
-    // Two bases may need the same segment.
-    if (problems.includes(error.message)) return;
-    this.#findings = {
-      ...this.#findings,
-      problems: [...problems, error.message].slice(0, PROBLEMS_MAX),
-      problemCount: problemCount + 1,
-    };
+    this.#findings = mergeFindings(this.#findings, {
+      ...NO_FINDINGS,
+      problems: [error.message],
+      problemCount: 1,
+    });
   }
 
   async #partsOf(segment: string) {

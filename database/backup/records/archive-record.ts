@@ -105,3 +105,12 @@ export function pointIn(spans: readonly ArchiveSpan[], { from, to }: Span): Poin
   const base = span && baseFor(span.bases, from);
   return base && { archiveId: span.archiveId, base, second: to, logEnd: span.logEnd };
 }
+
+/**
+ * Returns one point for each base from that of `last` on. Together they need every object that a restore of any second up
+ * to `last` can need.
+ */
+export function pointsCovering(bases: readonly Base[], last: Point): Point[] {
+  const used = bases.filter(({ start, validFrom }) => start >= last.base.start && validFrom <= last.second);
+  return used.map((base, i) => ({ ...last, base, second: used[i + 1]?.validFrom ?? last.second }));
+}

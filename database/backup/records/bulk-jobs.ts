@@ -1,5 +1,5 @@
 /**
- * The records of bulk jobs: restores, imports and exports. Each job has one record in the system group, which holds its
+ * The records of bulk jobs: restores, imports, exports and verifications. Each job has one record in the system group, which holds its
  * request, its cursor and, for 90 days after it has ended, its result. One more record lists the running jobs of all
  * kinds. Every start and end changes it, which makes the limit and the client tokens exact.
  */
@@ -58,7 +58,7 @@ export type JobUpdate<State> = Partial<Pick<BulkJob<State>, "fraction" | "itemCo
 export type Commit = (changes: readonly SystemChange[]) => Promise<boolean>;
 
 export interface JobKind<State> {
-  readonly name: "restore" | "import" | "export";
+  readonly name: "restore" | "import" | "export" | "verification";
   readonly state: z.ZodType<State>;
   /** The error for a token that was already used with other parameters. */
   readonly conflict: ErrorCode;
@@ -268,7 +268,7 @@ function encodeJson(value: unknown): Uint8Array {
 function tooManyJobs(): CoveyError {
   return new CoveyError(
     "LimitExceededException",
-    `Subscriber limit exceeded: only ${RUNNING_JOBS_MAX} restores, imports and exports can run at the same time`,
+    `Subscriber limit exceeded: only ${RUNNING_JOBS_MAX} restores, imports, exports and verifications can run at the same time`,
   );
 }
 

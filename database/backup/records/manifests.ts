@@ -26,17 +26,19 @@ export interface Manifest {
 
 const manifestSchema = z.object({ summary: summarySchema, definition: tableSchema, point: pointSchema });
 
+export const manifestName = (id: string): string => MANIFESTS + id;
+
 export async function writeManifest(
   store: BackupStore,
   manifest: Manifest,
   signal: AbortSignal,
 ): Promise<void> {
-  await store.put(MANIFESTS + manifest.summary.id, Buffer.from(JSON.stringify(manifest), "utf8"), signal);
+  await store.put(manifestName(manifest.summary.id), Buffer.from(JSON.stringify(manifest), "utf8"), signal);
 }
 
 /** Reads a manifest, even one with a tombstone. Throws DamagedObjectError if it is missing or damaged. */
 export async function readManifest(store: BackupStore, id: string, signal: AbortSignal): Promise<Manifest> {
-  return parseDocument(manifestSchema, await store.get(MANIFESTS + id, signal), Infinity);
+  return parseDocument(manifestSchema, await store.get(manifestName(id), signal), Infinity);
 }
 
 /** Returns the ids of the backups that have a manifest, oldest first, and of those that were recently deleted. */
@@ -60,13 +62,13 @@ export async function deleteManifest(
 ): Promise<void> {
   const time = String(Math.floor(nowMs)).padStart(14, "0");
   await store.put(`${TOMBSTONES}${time}.${id}`, new Uint8Array(), signal);
-  await store.delete(MANIFESTS + id, signal);
+  await store.delete(manifestName(id), signal);
 
   let removed = 0;
   for await (const { name } of store.list(TOMBSTONES, {}, signal)) {
     const old = parseTombstone(name);
     if (nowMs - old.deletedAtMs < TOMBSTONE_MS || removed++ === TOMBSTONES_REMOVED_MAX) break;
-    await store.delete(MANIFESTS + old.id, signal);
+    await store.delete(manifestName(old.id), signal);
     await store.delete(name, signal);
   }
 }

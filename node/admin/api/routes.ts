@@ -5,6 +5,7 @@
  */
 import { z } from "zod";
 import { adoptedStore, backupStatus } from "./backup-status-schemas.js";
+import * as backup from "./backup-schemas.js";
 import * as cluster from "./cluster-schemas.js";
 import * as node from "./node-schemas.js";
 import * as topology from "./topology-schemas.js";
@@ -322,6 +323,26 @@ export const ADMIN_ROUTES = {
     output: node.resealStep,
     audit: "body",
     timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  verifyBackup: {
+    method: "POST",
+    path: "/backups/verify",
+    permission: "covey:Administer",
+    description:
+      "Starts to open every object of a backup or of a table's window, unless that is already running.",
+    input: backup.verifyInput,
+    output: backup.verification,
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  verification: {
+    method: "POST",
+    path: "/backups/verification",
+    permission: "covey:Read",
+    description: "Returns the progress or the result of a verification, on whichever node it runs.",
+    input: backup.verificationInput,
+    output: backup.verification,
+    audit: "nothing",
   },
   reset: {
     method: "POST",

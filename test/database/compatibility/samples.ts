@@ -2,6 +2,7 @@
 import { CoveyError } from "../../../core/errors.js";
 import { runThrough, runUntil } from "../../support/run-clock.js";
 import { SingleNode } from "../../support/single-node.js";
+import { exportSamples, startExports } from "./export-samples.js";
 import { importSamples, restoreSamples } from "./load-samples.js";
 import { createTable, globalIndex, tableRequest } from "../../support/tables.js";
 
@@ -83,6 +84,8 @@ export interface Outcome {
 }
 
 function nodeFor(operation: string): Promise<SingleNode> {
+  if (operation.includes("Export"))
+    return preparedWithRecovery().then((node) => startExports(node, TableName));
   if (operation.includes("PointInTime")) return preparedWithRecovery();
   if (operation.includes("Import")) return preparedWithImports();
   return operation.includes("Backup") ? preparedWithBackups() : prepared();
@@ -90,7 +93,7 @@ function nodeFor(operation: string): Promise<SingleNode> {
 
 /** Runs the request on a new node. It is sent twice, so that idempotency parameters have a visible effect. */
 export async function outcomeOf([operation, request]: Sample): Promise<Outcome> {
-  const usesBackups = /Backup|PointInTime/.test(operation);
+  const usesBackups = /Backup|PointInTime|Export/.test(operation);
   const node = await nodeFor(operation);
   // Restores never begin, so what a client sees does not depend on how far they get.
   node.database.backup.restores.onOwnStart = undefined;
@@ -135,6 +138,7 @@ export async function samples(): Promise<readonly Sample[]> {
     ...(await tableSamples(node, TableArn)),
     ...(await streamSamples(node, LatestStreamArn)),
     ...(await backupSamples()),
+    ...(await exportSamples(await nodeFor("ListExports"), TableArn)),
     ...(await restoreSamples(await preparedWithBackups(), await preparedWithRecovery(), TableArn)),
     ...(await importSamples(await preparedWithImports(), IMPORT)),
   ];

@@ -24,6 +24,7 @@ const SERVICES: AdminServices = {
   backups: () => undefined,
   monitor: () => undefined,
   keys: () => undefined,
+  verifications: () => undefined,
   verifiesSignatures: false,
 };
 

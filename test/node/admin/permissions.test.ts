@@ -58,6 +58,8 @@ const EXPECTED: Record<RouteName, Expected> = {
   rewrap: { action: "ManageKeys", input: {}, audit: "call" },
   rotateKey: { action: "ManageKeys", input: { table: "t" }, audit: "body" },
   reseal: { action: "ManageKeys", input: { table: "t" }, audit: "body" },
+  verifyBackup: { action: "Administer", input: { table: "t" }, audit: "body" },
+  verification: { action: "Read", input: { id: "1" } },
   reset: { action: "Administer", input: {}, audit: "call" },
   advanceTime: { action: "Administer", input: { milliseconds: 1 }, audit: "body" },
 };

@@ -76,6 +76,8 @@ export const importRequest = (name: string) => ({
   TableCreationParameters: tableRequest(name, "pk:S"),
 });
 
+export const EXPORT_REQUEST = { TableArn: TABLES + TableName, S3Bucket: "exports", S3Prefix: "prefix" };
+
 export class Game extends SingleNode {
   streamArn = "";
   shard = {};
@@ -84,6 +86,8 @@ export class Game extends SingleNode {
   backupArn = `${TABLES}${TableName}/backup/01700000000000-00000000`;
   /** Names no import until `prepareLoads` is called. */
   importArn = `${TABLES}New0/import/01700000000000-00000000`;
+  /** Names no export until `prepareLoads` is called. */
+  exportArn = `${TABLES}${TableName}/export/01700000000000-00000000`;
 
   static async start(): Promise<Game> {
     const game = new Game();
@@ -124,12 +128,14 @@ export class Game extends SingleNode {
     await runUntil(this.clock, () => this.database.backup.backups.unfinished().length === 0);
   }
 
-  /** Turns on point-in-time recovery, and starts an import. Call `backUp` first. */
+  /** Turns on point-in-time recovery, and starts an import and an export. Call `backUp` first. */
   async prepareLoads(): Promise<void> {
     const { archiver, archives } = this.database.backup;
     await archiver.setRecovery(TableName, 35, {});
     await runUntil(this.clock, () => archives.windowOf(this.tables.usable(TableName)).length > 0);
     this.importArn = (await this.run("ImportTable", importRequest("New0"))).ImportTableDescription.ImportArn;
+    const exported = await runThrough(this.clock, this.run("ExportTableToPointInTime", EXPORT_REQUEST));
+    this.exportArn = exported.ExportDescription.ExportArn;
   }
 
   async allows(context: RequestContext, ...calls: Call[]): Promise<void> {

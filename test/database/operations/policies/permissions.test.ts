@@ -8,6 +8,7 @@ import { runThrough, runUntil } from "../../../support/run-clock.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { tableRequest } from "../../../support/tables.js";
 import {
+  EXPORT_REQUEST,
   Game,
   importRequest,
   itemCalls,
@@ -26,7 +27,7 @@ const ALWAYS_NOT_FOUND = [
   "DescribeTableReplicaAutoScaling",
 ];
 
-function everyCall({ streamArn, shard, iterator, backupArn: BackupArn, importArn }: Game): Call[] {
+function everyCall({ streamArn, shard, iterator, backupArn: BackupArn, importArn, exportArn }: Game): Call[] {
   const ResourceArn = TABLES + TableName;
   const Tags = [{ Key: "a", Value: "b" }];
   const Policy = policy({ ...allow("*"), Principal: "*" });
@@ -57,6 +58,8 @@ function everyCall({ streamArn, shard, iterator, backupArn: BackupArn, importArn
       "RestoreTableToPointInTime",
       { SourceTableName: TableName, TargetTableName: "New2", UseLatestRestorableTime: true },
     ],
+    ["ExportTableToPointInTime", EXPORT_REQUEST],
+    ...each("DescribeExport ListExports", { ExportArn: exportArn }),
     ["ImportTable", importRequest("New3")],
     ...each("DescribeImport ListImports", { ImportArn: importArn }),
     ["ListImports", { TableArn: `${TABLES}New0` }],

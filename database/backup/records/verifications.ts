@@ -1,0 +1,167 @@
+/** The records of verifications, which an operator starts, and the result of the daily check for missing objects. */
+import { z } from "zod";
+import { CoveyError } from "../../../core/errors.js";
+import type { SystemChange, SystemGroup } from "../../../replication/system-group/system-group.js";
+import type { TableCatalog } from "../../tables/table-catalog.js";
+import { NO_FINDINGS } from "../objects/inspection.js";
+import type { Point } from "../objects/point.js";
+import { pointIn } from "./archive-record.js";
+import type { Archives } from "./archives.js";
+import type { Backups } from "./backups.js";
+import { BulkJobs, type BulkJob, type BulkJobsOptions } from "./bulk-jobs.js";
+import { commitPlan, RecordMap } from "./record-map.js";
+
+const findingsSchema = z.object({
+  objects: z.number(),
+  bytes: z.number(),
+  problems: z.array(z.string()).readonly(),
+  problemCount: z.number(),
+});
+
+const stateSchema = z.object({
+  target: z.union([z.object({ backupArn: z.string() }), z.object({ table: z.string() })]),
+  /** A table has one pin for each part of its window. */
+  pinCount: z.number(),
+  /** How many steps are done. `findings` covers those, and `shown` also the step under way. */
+  step: z.number(),
+  findings: findingsSchema,
+  shown: findingsSchema,
+  /** The second at which two bases were compared. */
+  comparedAt: z.number().optional(),
+  isFinished: z.boolean(),
+});
+
+const checkSchema = findingsSchema.pick({ problems: true, problemCount: true }).extend({ atMs: z.number() });
+
+export type VerificationState = z.infer<typeof stateSchema>;
+export type VerificationTarget = VerificationState["target"];
+export type Check = z.infer<typeof checkSchema>;
+
+export interface VerificationReport {
+  readonly id: string;
+  readonly state: "running" | "passed" | "failed";
+  readonly fraction: number;
+  readonly objects: number;
+  readonly bytes: number;
+  readonly comparedAt: number | undefined;
+  readonly problems: readonly string[];
+  readonly problemCount: number;
+}
+
+interface Options extends BulkJobsOptions {
+  readonly group: SystemGroup;
+  readonly tables: Pick<TableCatalog, "byName">;
+  readonly archives: Archives;
+  readonly backups: Backups;
+}
+
+/** Names the verification as a backup's reader, or one of its pins. */
+const nameOf = (id: string, index = 0): string => `verification/${id}/${index}`;
+
+/** Methods reject with CoveyError. */
+export class Verifications {
+  readonly jobs: BulkJobs<VerificationState>;
+  readonly #options: Options;
+  readonly #check: RecordMap<Check>;
+
+  constructor(options: Options) {
+    this.#options = options;
+    this.jobs = new BulkJobs(
+      { name: "verification", state: stateSchema, conflict: "ValidationException" },
+      options,
+    );
+    this.#check = new RecordMap(options.group, "backup-check", checkSchema);
+  }
+
+  /** The result of the last daily check, on whichever node it ran. */
+  get lastCheck(): Check | undefined {
+    return this.#check.values.get("");
+  }
+
+  async recordCheck(check: Check): Promise<void> {
+    await commitPlan(this.#options.group, () => [this.#check.change("", check)]);
+  }
+
+  /** Starts a verification, unless one of the same target is running. What it reads stays until it has ended (B13). */
+  async start(target: VerificationTarget, signal: AbortSignal): Promise<VerificationReport> {
+    await this.jobs.refresh();
+    const running = this.jobs
+      .running()
+      .find(({ state }) => JSON.stringify(state.target) === JSON.stringify(target));
+    if (running !== undefined) return reportOf(running);
+    const prepare = async (id: string) => {
+      const { changes, pinCount } =
+        "table" in target
+          ? this.#pinWindow(id, target.table)
+          : await this.#hold(id, target.backupArn, signal);
+      return {
+        state: { target, pinCount, step: 0, findings: NO_FINDINGS, shown: NO_FINDINGS, isFinished: false },
+        commit: async (own: readonly SystemChange[]) =>
+          (await this.#options.group.compareAndSet([...own, ...changes])) !== undefined,
+      };
+    };
+    return reportOf(await this.jobs.start({ token: undefined, parameters: target, prepare }));
+  }
+
+  async report(id: string): Promise<VerificationReport> {
+    await this.jobs.refresh();
+    const job = this.jobs.get(id);
+    if (job === undefined)
+      throw new CoveyError("ResourceNotFoundException", `there is no verification ${id}`);
+    return reportOf(job);
+  }
+
+  /** Returns the end of each pinned part of a table's window, read from that part's oldest base. */
+  pinnedPoints({ id, state }: BulkJob<VerificationState>): Point[] {
+    const points = Array.from({ length: state.pinCount }, (_, i) =>
+      this.#options.archives.pointOf(nameOf(id, i)),
+    );
+    return points.filter((point) => typeof point === "object");
+  }
+
+  /** Gives up the verification's pins, or its hold on a backup. */
+  async release({ id, state: { target, pinCount } }: BulkJob<VerificationState>): Promise<void> {
+    const { group, archives, backups } = this.#options;
+    for (let i = 0; i < pinCount; i++) await archives.unpin(nameOf(id, i));
+    if ("backupArn" in target) await commitPlan(group, () => backups.release(target.backupArn, nameOf(id)));
+  }
+
+  #pinWindow(id: string, name: string): { changes: SystemChange[]; pinCount: number } {
+    const { tables, archives } = this.#options;
+    const table = tables.byName(name)?.table;
+    if (table === undefined) throw new CoveyError("TableNotFoundException", `Table not found: ${name}`);
+    const window = archives.windowOf(table);
+    if (window.length === 0) {
+      const why =
+        table.recovery === undefined ? "does not have point-in-time recovery" : "has no restorable time yet";
+      throw new CoveyError("PointInTimeRecoveryUnavailableException", `table ${name} ${why}`);
+    }
+    const changes = window.flatMap((span, i) => {
+      const at = { baseStart: pointIn([span], span)!.base.start, second: span.to };
+      return archives.pinChanges(nameOf(id, i), archives.byId(span.archiveId)!, at);
+    });
+    return { changes, pinCount: window.length };
+  }
+
+  async #hold(
+    id: string,
+    arn: string,
+    signal: AbortSignal,
+  ): Promise<{ changes: SystemChange[]; pinCount: number }> {
+    const { backups } = this.#options;
+    // The job reads the manifest of one of this cluster's backups, so that it can report a damaged one.
+    if (backups.byArn(arn) !== undefined) return { changes: [backups.hold(arn, nameOf(id))], pinCount: 0 };
+    await backups.find(arn, signal);
+    return { changes: [], pinCount: 0 };
+  }
+}
+
+function reportOf({
+  id,
+  endedAtMs,
+  fraction,
+  state: { shown, comparedAt },
+}: BulkJob<VerificationState>): VerificationReport {
+  const result = shown.problemCount === 0 ? "passed" : "failed";
+  return { id, state: endedAtMs === undefined ? "running" : result, fraction, comparedAt, ...shown };
+}

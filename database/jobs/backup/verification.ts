@@ -1,0 +1,126 @@
+/**
+ * Verifies a backup or a table's window: it opens every object that a restore could need, and checks that the segments
+ * cover every second (B14). For a window, it also reads one second from each of the two newest bases and compares the
+ * items, which would show a change that the log has missed.
+ */
+import { CoveyError } from "../../../core/errors.js";
+import type { BackupServices } from "../../backup/backup-services.js";
+import { Inspection } from "../../backup/objects/inspection.js";
+import type { Point } from "../../backup/objects/point.js";
+import { pointsCovering } from "../../backup/records/archive-record.js";
+import { readHead } from "../../backup/records/head.js";
+import type { VerificationState } from "../../backup/records/verifications.js";
+import { DamagedObjectError, type BackupStore } from "../../backup/store/backup-store.js";
+import type { JobContext } from "../runner/job.js";
+import type { BulkRun, BulkWork } from "./bulk-job-driver.js";
+
+const SAVE_MS = 1_000;
+
+type Options = Pick<JobContext, "clock" | "logger"> & { readonly backup: BackupServices };
+
+/** A step yields how much of it is done. After a takeover, the step that was under way starts again. */
+type Step = (inspection: Inspection) => AsyncIterable<number>;
+
+interface Plan {
+  readonly store: BackupStore;
+  readonly steps: readonly Step[];
+  readonly comparedAt?: number | undefined;
+}
+
+export function verificationWork(options: Options): BulkWork<VerificationState> {
+  const { backup, logger } = options;
+  return {
+    name: "verification",
+    jobs: backup.verifications.jobs,
+    async perform(run) {
+      if (!run.job.state.isFinished) await verify(options, run);
+      await backup.verifications.release(run.job);
+      const { target, shown } = run.job.state;
+      const [message] = shown.problems;
+      await run.end(
+        message === undefined ? {} : { failure: { code: "DamagedObject", message }, fraction: 1 },
+      );
+      if (message !== undefined)
+        logger.error({ ...target, problems: shown.problems }, "a verification has failed");
+    },
+  };
+}
+
+async function verify({ backup, clock }: Options, run: BulkRun<VerificationState>): Promise<void> {
+  const { signal } = run;
+  const { target, findings } = run.job.state;
+  const save = (update: Partial<VerificationState>, fraction = run.job.fraction) =>
+    run.save({ fraction, state: { ...run.job.state, ...update } });
+  let plan: Plan;
+  try {
+    plan =
+      "table" in target
+        ? await planForWindow(backup, run)
+        : await planForBackup(backup, target.backupArn, signal);
+  } catch (error) {
+    // The manifest is damaged, or another cluster has deleted its backup.
+    const isGone = error instanceof CoveyError && error.code === "BackupNotFoundException";
+    if (!isGone && !(error instanceof DamagedObjectError)) throw error;
+    return await save({
+      shown: { ...findings, problems: [error.message], problemCount: 1 },
+      isFinished: true,
+    });
+  }
+
+  const { store, steps, comparedAt } = plan;
+  const inspection = new Inspection(store, { scratch: backup.scratch, clock, signal }, findings);
+  let savedAtMs = clock.monotonicMs();
+  for (let { step } = run.job.state; step < steps.length; step++) {
+    const before = inspection.findings;
+    for await (const fraction of steps[step]!(inspection)) {
+      if (clock.monotonicMs() - savedAtMs < SAVE_MS) continue;
+      savedAtMs = clock.monotonicMs();
+      await save({ step, findings: before, shown: inspection.findings }, (step + fraction) / steps.length);
+    }
+  }
+  await save({ shown: inspection.findings, comparedAt, isFinished: true });
+}
+
+async function planForBackup({ backups }: BackupServices, arn: string, signal: AbortSignal): Promise<Plan> {
+  const { store, point } = await backups.find(arn, signal);
+  return { store, steps: stepsFor(point) };
+}
+
+async function planForWindow(
+  { stores, archives, verifications }: BackupServices,
+  { job, signal }: BulkRun<VerificationState>,
+): Promise<Plan> {
+  const store = await stores.own(signal);
+  const points = verifications
+    .pinnedPoints(job)
+    .flatMap((last) => pointsCovering(archives.byId(last.archiveId)!.bases, last));
+  const steps = points.flatMap(stepsFor);
+  steps.push(async function* (inspection) {
+    await inspectHead(store, inspection, signal);
+    yield 1;
+  });
+  const [older, newest] = points.slice(-2);
+  if (newest === undefined || older!.archiveId !== newest.archiveId) return { store, steps };
+  const second = newest.base.validFrom;
+  steps.push((inspection) => inspection.compare({ ...older!, second }, { ...newest, second }));
+  return { store, steps, comparedAt: second };
+}
+
+function stepsFor(point: Point): Step[] {
+  return [(inspection) => inspection.openBase(point), (inspection) => inspection.openLog(point)];
+}
+
+/** Opens the newest head and its catalog, which a new cluster needs in order to find the windows. */
+export async function inspectHead(
+  store: BackupStore,
+  inspection: Inspection,
+  signal: AbortSignal,
+): Promise<void> {
+  try {
+    const head = await readHead(store, signal);
+    if (head === undefined) throw new DamagedObjectError("head/", "is missing");
+    for (const name of [...head.damaged, head.catalog]) await inspection.open(name);
+  } catch (error) {
+    inspection.report(error);
+  }
+}

@@ -1,0 +1,174 @@
+import { CoveyError, validationError } from "../../../core/errors.js";
+import { checkObjectName } from "../../../core/object-store.js";
+import type { ExportFormat } from "../../backup/formats/export-lines.js";
+import type { Span } from "../../backup/records/archive-record.js";
+import type { Commit } from "../../backup/records/bulk-jobs.js";
+import {
+  dataFileName,
+  exportPinName,
+  exportsFolder,
+  type ExportState,
+} from "../../backup/records/exports.js";
+import type { RequestContext } from "../../database.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
+import { keyNames, type TableDefinition } from "../../tables/table-definition.js";
+import { tableArn } from "../../tables/table-description.js";
+import { structure } from "../../validation/shape.js";
+import { tableNameOf } from "../../validation/table-name.js";
+import type { Operation, Services } from "../operation.js";
+import { permissionOn, targetOf } from "../permissions/table-permissions.js";
+import { checkArnScope } from "../resource-arn.js";
+import { activeTable } from "./backup-members.js";
+import {
+  CLIENT_TOKEN,
+  clientBucket,
+  jobToken,
+  objectPermission,
+  S3_BUCKET,
+  S3_BUCKET_OWNER,
+  S3_PREFIX,
+} from "./bucket-members.js";
+import { beforeDeadline } from "./deadline.js";
+import { exportDescription } from "./export-description.js";
+
+interface ExportRequest {
+  readonly TableArn: string;
+  readonly ExportTime?: number;
+  readonly ClientToken?: string;
+  readonly S3Bucket: string;
+  readonly S3BucketOwner?: string;
+  readonly S3Prefix?: string;
+  readonly S3SseAlgorithm?: "AES256" | "KMS";
+  readonly ExportFormat?: ExportFormat;
+  readonly ExportType?: "FULL_EXPORT" | "INCREMENTAL_EXPORT";
+  readonly IncrementalExportSpecification?: {
+    readonly ExportFromTime?: number;
+    readonly ExportToTime?: number;
+    readonly ExportViewType?: "NEW_IMAGE" | "NEW_AND_OLD_IMAGES";
+  };
+}
+
+export const exportTableToPointInTime: Operation<ExportRequest> = {
+  name: "ExportTableToPointInTime",
+  api: "DynamoDB",
+  effect: "definition",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
+  shape: structure("ExportTableToPointInTimeInput", {
+    TableArn: { kind: "string", required: true, lengthMin: 1, lengthMax: 1024 },
+    ExportTime: { kind: "timestamp" },
+    ClientToken: CLIENT_TOKEN,
+    S3Bucket: S3_BUCKET,
+    S3BucketOwner: S3_BUCKET_OWNER,
+    S3Prefix: S3_PREFIX,
+    S3SseAlgorithm: { kind: "string", values: ["AES256", "KMS"] },
+    S3SseKmsKeyId: { kind: "unsupported", feature: "KMS keys for exports" },
+    ExportFormat: { kind: "string", values: ["DYNAMODB_JSON", "ION"] },
+    ExportType: { kind: "string", values: ["FULL_EXPORT", "INCREMENTAL_EXPORT"] },
+    IncrementalExportSpecification: structure("IncrementalExportSpecification", {
+      ExportFromTime: { kind: "timestamp" },
+      ExportToTime: { kind: "timestamp" },
+      ExportViewType: { kind: "string", values: ["NEW_IMAGE", "NEW_AND_OLD_IMAGES"] },
+    }),
+    FilterSpecification: { kind: "unsupported", feature: "Filtered exports" },
+  }),
+  permissions: ({ TableArn, S3Bucket, S3Prefix }, services) => [
+    permissionOn("dynamodb:ExportTableToPointInTime", targetOf(services, TableArn)),
+    objectPermission("s3:PutObject", S3Bucket, `${exportsFolder(S3Prefix)}*`),
+  ],
+
+  async run(request, context, services) {
+    checkArnScope(request.TableArn, this.name, services);
+    checkTarget(request, services);
+    const job = await services.backup.exports.start({
+      token: jobToken(request.ClientToken, context),
+      parameters: request,
+      prepare: (id) => prepare(id, request, context, services),
+    });
+    return jsonResponse({ ExportDescription: exportDescription(job, services) });
+  },
+};
+
+function checkTarget(request: ExportRequest, services: Services): void {
+  clientBucket(request.S3Bucket, exportsFolder(request.S3Prefix), services);
+  if (request.S3SseAlgorithm === "KMS")
+    throw validationError(
+      "Exports cannot choose a KMS key: make it the default encryption of the bucket instead",
+    );
+}
+
+function incrementalOf({
+  ExportType,
+  ExportTime,
+  IncrementalExportSpecification: given,
+}: ExportRequest): ExportState["incremental"] {
+  if (ExportType !== "INCREMENTAL_EXPORT") {
+    if (given === undefined) return undefined;
+    throw validationError("IncrementalExportSpecification requires the ExportType INCREMENTAL_EXPORT");
+  }
+  if (given?.ExportFromTime === undefined)
+    throw validationError(
+      "An incremental export requires IncrementalExportSpecification with ExportFromTime",
+    );
+  if (ExportTime !== undefined)
+    throw validationError("An incremental export takes ExportToTime instead of ExportTime");
+  return { from: Math.floor(given.ExportFromTime), view: given.ExportViewType ?? "NEW_AND_OLD_IMAGES" };
+}
+
+async function prepare(
+  id: string,
+  request: ExportRequest,
+  context: RequestContext,
+  services: Services,
+): Promise<{ state: ExportState; commit: Commit }> {
+  const { backup, config } = services;
+  const incremental = incrementalOf(request);
+  const table = activeTable(tableNameOf(request.TableArn), services);
+  if (table.recovery === undefined)
+    throw new CoveyError(
+      "PointInTimeRecoveryUnavailableException",
+      `Point in time recovery is not enabled for table '${table.name}'`,
+    );
+  const state: ExportState = {
+    tableArn: tableArn(config, table.name),
+    tableUuid: table.uuid,
+    keyNames: [...keyNames(table.key)],
+    clientToken: request.ClientToken,
+    bucket: request.S3Bucket,
+    bucketOwner: request.S3BucketOwner,
+    prefix: request.S3Prefix,
+    format: request.ExportFormat ?? "DYNAMODB_JSON",
+    incremental,
+    fileCount: 0,
+    bytes: 0,
+  };
+  checkObjectName(dataFileName({ id, state }, 0));
+  await beforeDeadline(context, services, (signal) => backup.stores.requireEverywhere(signal));
+
+  const pin = exportPinName(id);
+  const time = request.ExportTime ?? request.IncrementalExportSpecification?.ExportToTime;
+  // Like a backup, this export has every acknowledged write, and it may begin before the table's first base is complete.
+  if (time === undefined && incremental === undefined)
+    return {
+      state,
+      commit: async (changes) => (await backup.archiver.pinNow(pin, table, changes)) !== undefined,
+    };
+
+  const to = time === undefined ? await backup.archiver.rounds.nextSecond() : Math.floor(time);
+  const span = { from: incremental?.from ?? to, to };
+  if (span.from > to)
+    throw new CoveyError("InvalidExportTimeException", "ExportFromTime must not be after ExportToTime");
+  // A time that has passed may be later than the last round.
+  const hasPassed = time === undefined || to * 1000 <= backup.changes.clusterMs();
+  if (hasPassed && backup.archives.openFor(table.id) !== undefined)
+    await backup.archiver.rounds.untilPassed(to);
+  return { state: { ...state, second: to }, commit: pinning(pin, table, span, services) };
+}
+
+function pinning(name: string, table: TableDefinition, span: Span, { backup }: Services): Commit {
+  return (changes) =>
+    backup.archives.pin(name, table, span, changes).catch((error: unknown) => {
+      const isOutside = error instanceof CoveyError && error.code === "InvalidRestoreTimeException";
+      throw isOutside ? new CoveyError("InvalidExportTimeException", error.message) : error;
+    });
+}
