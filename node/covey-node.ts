@@ -31,6 +31,7 @@ import { createMonitor } from "./composition/node-monitor.js";
 import { NodeStore } from "./composition/node-store.js";
 import { NodeStatus } from "./composition/node-status.js";
 import { openDirectory } from "./composition/open-directory.js";
+import { membersWithoutStore } from "./composition/backup-admin.js";
 import { ClusterServices } from "./composition/cluster-services.js";
 import { PeerLinks, storePeersOf } from "./composition/peer-links.js";
 import { checkReachable } from "./config/reachability.js";
@@ -441,7 +442,7 @@ class CoveyNode implements RunningNode {
       distrusted: () => this.#nodeStore.distrusted,
       meter: this.#metrics.tables,
       endpoint: this.#status.status().node.httpAddress,
-      membersWithoutStore: (storeId) => this.#monitor!.membersWithoutStore(storeId),
+      membersWithoutStore: (storeId) => membersWithoutStore(this.#monitor!, storeId),
       onTopology: (newer, before) => this.#onTopology(newer, before),
       fail: (error) => this.#crash(error),
     });

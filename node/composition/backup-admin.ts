@@ -1,4 +1,4 @@
-/** Serves the admin routes that report on backups and change the object store. */
+/** The parts of backups that involve all members: the status, and checking or changing the object store. */
 import { adoptStore } from "../../database/backup/adopt-store.js";
 import type { RouteOutput } from "../admin/api/routes.js";
 import type { NodeConfig } from "../config/settings.js";
@@ -8,6 +8,15 @@ import { storeLocationOf } from "./object-store.js";
 
 const FAILURES_MAX = 100;
 const ADOPT_TIMEOUT_MS = 50_000;
+
+/** Resolves to the members that do not see the object store with this id (B18). Leaves out those that are down. */
+export async function membersWithoutStore(
+  monitor: ClusterMonitor,
+  storeId: string,
+): Promise<{ name: string; problem: string }[]> {
+  const nodes = await monitor.backupNodes(true, storeId);
+  return nodes.flatMap(({ name, storeProblem: problem }) => (problem === "" ? [] : { name, problem }));
+}
 
 export class BackupAdmin {
   readonly #config: NodeConfig;

@@ -18,7 +18,6 @@ import type { TableMeter } from "../../database/tables/table-meter.js";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
 import { isLive } from "../../gossip/wire/member.js";
 import { ReplicationDriver } from "../../replication/replication-driver.js";
-import { DEFAULT_REPLICATION_SETTINGS, type ReplicationSettings } from "../../replication/settings.js";
 import type { RingView } from "../../replication/catch-up/stand-ins.js";
 import { SystemGroupFollower } from "../../replication/system-group/follower.js";
 import { SystemMachine } from "../../replication/system-group/system-machine.js";
@@ -26,10 +25,10 @@ import { votersOf } from "../../ring/configuration.js";
 import { RingOrder } from "../../ring/stand-ins.js";
 import { lastRecoveryOf, type Topology } from "../../ring/topology.js";
 import type { CachedStore } from "../../storage/cache/cached-store.js";
-import type { NodeConfig } from "../config/settings.js";
 import { MajorityWatch } from "./majority-watch.js";
 import { backupDependenciesOf } from "./node-backup.js";
 import type { ProcessContext } from "./process-context.js";
+import { replicationSettingsOf } from "./replication-settings.js";
 import { StartupCatchUp } from "./startup-catch-up.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
 import { ignoredSettings, refoundingWarnings } from "./bootstrap-settings.js";
@@ -61,23 +60,6 @@ export interface ClusterServicesOptions extends ProcessContext {
   /** Called when a newer topology takes effect on this node. */
   readonly onTopology: (topology: Topology, before: Topology) => void;
   readonly fail: (error: unknown) => void;
-}
-
-/** Returns the default replication settings, with the operator-configurable ones taken from `config`. */
-function replicationSettingsOf(config: NodeConfig): ReplicationSettings {
-  const { requestTimeoutMs, scrubIntervalMs, scrubBytesPerSecond } = config;
-  const { quorumReadAfterMs, standInAfterMs, hintWindowMs, hintBytesMax, catchUpBytesPerSecond } = config;
-  return {
-    ...DEFAULT_REPLICATION_SETTINGS,
-    requestTimeoutMs,
-    scrubIntervalMs,
-    scrubBytesPerSecond,
-    quorumReadAfterMs,
-    standInAfterMs,
-    hintWindowMs,
-    hintBytesMax,
-    catchUpBytesPerSecond,
-  };
 }
 
 export class ClusterServices {

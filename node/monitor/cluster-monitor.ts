@@ -299,12 +299,6 @@ export class ClusterMonitor {
     );
   }
 
-  /** Resolves to the members that do not see the object store with this id (B18). Leaves out those that are down. */
-  async membersWithoutStore(storeId: string): Promise<{ name: string; problem: string }[]> {
-    const nodes = await this.backupNodes(true, storeId);
-    return nodes.flatMap(({ name, storeProblem: problem }) => (problem === "" ? [] : { name, problem }));
-  }
-
   get #historyMs(): number {
     return Math.round(this.#options.clock.monotonicMs() - this.#sinceMs);
   }

@@ -217,7 +217,7 @@ export class FolderBucket implements Bucket {
     if ((await orAbsent(stat(this.#path)))?.isDirectory() !== true)
       throw new ObjectStoreError(
         "no-bucket",
-        `the bucket does not exist: create the folder ${this.#path}, or mount its volume`,
+        `the bucket does not exist: mount its volume, or create the folder ${this.#path}`,
       );
   }
 
