@@ -7,6 +7,7 @@ import { SystemClock } from "../core/system.js";
 import { DEFAULT_LISTENERS, localAddressOf } from "../node/config/exposure.js";
 import type { StartNode } from "../node/node-process.js";
 import { VERSION } from "../node/version.js";
+import { addBackupCommands } from "./backup/commands.js";
 import { addClusterCommands, report } from "./commands.js";
 import type { ConnectionOptions } from "./connection.js";
 import { addDataCommands } from "./data/commands.js";
@@ -45,6 +46,7 @@ export function createProgram(startNode: StartNode): Command {
     note: (line: string) => void process.stderr.write(`${line}\n`),
   };
   addDataCommands(program, { ...shared, ...streams }, report);
+  addBackupCommands(program, { ...shared, ...streams }, report);
   addClusterCommands(program, { ...shared, print });
   program.hook("preAction", async (_, command) => {
     if (command.getOptionValue("admin") !== shared.adminAddress || !isUnconfigured(command, process.env))

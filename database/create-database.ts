@@ -20,6 +20,7 @@ import {
   type BackupServices,
 } from "./backup/backup-services.js";
 import { BackupStatus } from "./backup/backup-status.js";
+import { ClusterRestore } from "./cluster-restore/cluster-restore.js";
 import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import type { Database, RequestContext } from "./database.js";
 import { Inspector } from "./inspector.js";
@@ -81,6 +82,7 @@ export interface DatabaseWithJobs extends Database {
   readonly backup: BackupServices;
   readonly backupStatus: BackupStatus;
   readonly inspector: Inspector;
+  readonly clusterRestore: ClusterRestore;
   readonly indexWaits: Readonly<IndexWaitCounters>;
 }
 
@@ -93,6 +95,7 @@ class Coordinator implements DatabaseWithJobs {
   readonly backup: BackupServices;
   readonly backupStatus: BackupStatus;
   readonly inspector: Inspector;
+  readonly clusterRestore: ClusterRestore;
   readonly operations: ReadonlySet<string> = new Set(OPERATIONS.map(({ name }) => name));
   readonly #services: Services;
   readonly #freshness: Freshness;
@@ -138,6 +141,7 @@ class Coordinator implements DatabaseWithJobs {
       account,
       config: { ...DEFAULT_CONFIG, ...config },
     };
+    this.clusterRestore = new ClusterRestore(this.#services, tables, this);
     this.inspector = new Inspector(this.#services, tables);
   }
 

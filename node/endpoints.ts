@@ -239,6 +239,8 @@ export class Endpoints {
       monitor: this.#options.monitor,
       keys: () => services()?.keys,
       verifications: () => services()?.backup.verifications,
+      restore: () => services()?.restore,
+      identities: this.#options.identities,
       dev: this.#dev,
       verifiesSignatures: isVerified,
     });

@@ -19,6 +19,7 @@ import { BulkJobs } from "./records/bulk-jobs.js";
 import { EXPORTS, type ExportState } from "./records/exports.js";
 import { IMPORTS, RESTORES, type ImportState, type RestoreState } from "./records/load-jobs.js";
 import { Verifications } from "./records/verifications.js";
+import { OtherClusters } from "./records/other-clusters.js";
 import type { Compression } from "./store/backup-store.js";
 import { BackupStores, type BackupStoresOptions } from "./store/backup-stores.js";
 
@@ -61,6 +62,7 @@ export interface BackupServices extends BackupDependencies {
   readonly verifications: Verifications;
   readonly restores: BulkJobs<RestoreState>;
   readonly imports: BulkJobs<ImportState>;
+  readonly others: OtherClusters;
 }
 
 /** The parts of the database that the backup services use. */
@@ -84,8 +86,9 @@ export function createBackupServices(dependencies: BackupDependencies, parts: Da
     archives: new Archives(group, tables, lastRecovery),
   };
   const context = { ...parts, ...shared, group };
+  const others = new OtherClusters({ ...parts, stores, hasStore: dependencies.objects !== undefined });
   const archiver = new Archiver(context);
-  const backups = new Backups(group, stores);
+  const backups = new Backups(group, stores, others);
   return {
     ...dependencies,
     ...shared,
@@ -96,5 +99,6 @@ export function createBackupServices(dependencies: BackupDependencies, parts: Da
     backups,
     exports: new BulkJobs(EXPORTS, context),
     verifications: new Verifications({ ...context, backups }),
+    others,
   };
 }

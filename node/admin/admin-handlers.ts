@@ -1,10 +1,12 @@
 /** Handlers for the admin routes. The server has already checked the permission and validated the input. */
+import type { Identities } from "../../access/identities/identities.js";
 import type { Caller } from "../../access/principal.js";
 import type { Refused } from "../../cluster/changes/refusal.js";
 import type { ChangeOutcome } from "../../cluster/changes/topology-change.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import { CoveyError } from "../../core/errors.js";
 import type { Verifications } from "../../database/backup/records/verifications.js";
+import type { ClusterRestore } from "../../database/cluster-restore/cluster-restore.js";
 import type { KeyRotation } from "../../database/jobs/key-rotation.js";
 import type { BackupAdmin } from "../composition/backup-admin.js";
 import type { DevMode } from "../composition/dev-mode.js";
@@ -54,6 +56,10 @@ export interface AdminServices {
   readonly monitor: () => ClusterMonitor | undefined;
   /** Returns undefined until the node belongs to a cluster. */
   readonly verifications: () => Pick<Verifications, "start" | "report"> | undefined;
+  /** Returns undefined until the node belongs to a cluster. */
+  readonly restore: () => ClusterRestore | undefined;
+  /** Undefined if the node has no cluster secret. */
+  readonly identities: Identities | undefined;
   readonly verifiesSignatures: boolean;
   /** Present only in `covey dev`. */
   readonly dev?: Pick<DevMode, "reset" | "advanceTime"> | undefined;
@@ -63,9 +69,17 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
   const topology = () => requireCluster(services.topology());
   const keys = () => requireCluster(services.keys());
   const monitor = () => requireCluster(services.monitor());
+  const restore = () => requireCluster(services.restore());
+  // These steps create tables, policies and identities without the checks that a user's own requests would pass.
+  const restoreAs = (caller: Caller | undefined) => {
+    if (caller === undefined || caller.principal.kind === "administrator") return restore();
+    throw new CoveyError(
+      "AccessDeniedException",
+      "only the administrator can restore a cluster: pass the cluster secret",
+    );
+  };
   const secrets = () => {
-    if (services.secrets === undefined)
-      throw new CoveyError("ResourceNotFoundException", "this node has no cluster secret");
+    if (services.secrets === undefined) throw noSecret();
     // Fail until the node has joined a cluster. Before then it has not read the stored keys, so it would wrongly report
     // that no secret is in use.
     requireCluster(services.topology());
@@ -131,6 +145,19 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     verifyBackup: (target) =>
       requireCluster(services.verifications()).start(target, AbortSignal.timeout(STORE_WAIT_MS)),
     verification: ({ id }) => requireCluster(services.verifications()).report(id),
+    planRestore: (input) => restore().plan(input),
+    restoreItems: async ({ table, backupArn }, caller) => {
+      await restoreAs(caller).items(table, backupArn);
+      return {};
+    },
+    restoreProgress: ({ table }) => restore().progress(table),
+    restoreSettings: async ({ cluster, table, settings }, caller) => ({
+      restored: await restoreAs(caller).settings(cluster, table, settings),
+    }),
+    restoreIdentities: async ({ cluster }, caller) => {
+      if (services.identities === undefined) throw noSecret();
+      return { restored: await restoreAs(caller).identities(cluster, services.identities) };
+    },
     reset: async () => ({ tablesDeleted: await dev().reset() }),
     advanceTime: async ({ milliseconds }) => ({ aheadMs: await dev().advanceTime(milliseconds) }),
   };
@@ -144,6 +171,10 @@ function readinessOf(...problems: readonly string[]): RouteOutput<"readiness"> {
 function requireCluster<Service>(service: Service | undefined): Service {
   if (service !== undefined) return service;
   throw new CoveyError("ServiceUnavailable", "this node does not belong to a cluster yet");
+}
+
+function noSecret(): CoveyError {
+  return new CoveyError("ResourceNotFoundException", "this node has no cluster secret");
 }
 
 function epochOf(outcome: ChangeOutcome): { epoch: number } {

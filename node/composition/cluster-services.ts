@@ -6,6 +6,7 @@ import { randomUUID } from "node:crypto";
 import { randomTableKey } from "../../access/sealing/table-keyring.js";
 import { ANY_REGION, type NodeId, type PartitionId } from "../../core/ids.js";
 import type { BackupDependencies, BackupServices } from "../../database/backup/backup-services.js";
+import type { ClusterRestore } from "../../database/cluster-restore/cluster-restore.js";
 import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
 import type { Database } from "../../database/database.js";
 import type { Jobs } from "../../database/jobs/jobs.js";
@@ -187,6 +188,11 @@ export class ClusterServices {
 
   get indexWaits(): DatabaseWithJobs["indexWaits"] {
     return this.#database!.indexWaits;
+  }
+
+  /** Available after `start`. */
+  get restore(): ClusterRestore {
+    return this.#database!.clusterRestore;
   }
 
   /** Available after `start`. */

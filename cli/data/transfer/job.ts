@@ -1,15 +1,14 @@
-/** What import, export, tail and migrate share: they stop on Ctrl-C, outlast the restart of a node, and show their progress. */
-import { SingleBar } from "cli-progress";
+/** What the long-running commands share: they stop on Ctrl-C, outlast the restart of a node, and show their progress. */
 import { ApiError, type DynamoApi } from "../../../client/dynamodb/api.js";
 import { CommandError, EXIT_TIMEOUT } from "../../command-context.js";
 import { counted, escapeControls, formatDuration } from "../../format.js";
+import { ProgressBar } from "../../progress-bar.js";
 import type { DataOptions } from "../context.js";
 import { explain, type Session } from "../session.js";
 
 /** As shells report a command that Ctrl-C ended. */
 const EXIT_INTERRUPTED = 130;
 const SIGNALS = ["SIGINT", "SIGTERM"] as const;
-const REDRAW_MS = 250;
 /** How often a note about something that lasts is repeated. */
 const NOTE_MS = 15_000;
 
@@ -21,6 +20,7 @@ export interface JobOptions extends DataOptions {
 export class Job {
   /** Its calls keep trying for `--timeout`. */
   readonly api: DynamoApi;
+  readonly bar: ProgressBar;
   readonly #session: Session;
   readonly #stopper = new AbortController();
   readonly #timeoutMs: number;
@@ -28,12 +28,11 @@ export class Job {
   readonly #origins = new WeakMap<object, Session>();
   #startedAtMs: number;
   #statusNotedAtMs = -Infinity;
-  #bar: SingleBar | undefined;
-  #drawnAtMs = -Infinity;
   #retryNotedAtMs = -Infinity;
 
   constructor(session: Session, { timeout }: JobOptions) {
     this.#session = session;
+    this.bar = new ProgressBar(session.clock);
     this.#timeoutMs = timeout;
     this.#startedAtMs = session.clock.monotonicMs();
     this.api = this.apiOf(session);
@@ -76,24 +75,24 @@ export class Job {
     } finally {
       for (const name of SIGNALS) process.off(name, interrupt);
       this.#stopper.abort();
-      this.#removeBar();
+      this.bar.clear();
     }
   }
 
   /** Prints one line on standard error. The bar comes back below it. */
   note(line: string): void {
-    this.#removeBar();
+    this.bar.clear();
     this.#session.note(escapeControls(line));
   }
 
   /** Shows how many items this run has moved, if standard error is a terminal. `share` is from 0 to 1, if known. */
   show(items: number, share: number | undefined): void {
-    if (this.#isDrawDue) this.#draw(`${counted(items, "item")}, ${this.#rate(items)}`, share);
+    if (this.#isDrawDue) this.bar.show(`${counted(items, "item")}, ${this.#rate(items)}`, share);
   }
 
   /** Shows a line that keeps changing. If standard error is not a terminal, it is printed every 15 seconds. */
   status(line: string): void {
-    if (this.#isDrawDue) this.#draw(line, undefined);
+    if (this.#isDrawDue) this.bar.show(line, undefined);
     if (process.stderr.isTTY || this.#elapsedMs - this.#statusNotedAtMs < NOTE_MS) return;
     this.#statusNotedAtMs = this.#elapsedMs;
     this.note(line);
@@ -103,7 +102,7 @@ export class Job {
   begin(line: string): void {
     this.note(line);
     this.#startedAtMs = this.#session.clock.monotonicMs();
-    [this.#drawnAtMs, this.#statusNotedAtMs] = [-Infinity, 0];
+    this.#statusNotedAtMs = 0;
   }
 
   /** Returns, for example, "in 3 s, 12,000 per second". */
@@ -112,33 +111,7 @@ export class Job {
   }
 
   get #isDrawDue(): boolean {
-    return process.stderr.isTTY && !this.signal.aborted && this.#elapsedMs - this.#drawnAtMs >= REDRAW_MS;
-  }
-
-  #draw(items: string, share: number | undefined): void {
-    this.#drawnAtMs = this.#elapsedMs;
-    const payload = { items };
-    if (this.#bar === undefined) {
-      this.#bar = new SingleBar({
-        format: share === undefined ? "{items}" : "{bar} {percentage}%  {items}, {eta_formatted} left",
-        formatTime: (seconds) =>
-          Number.isFinite(seconds) && seconds > 0 ? formatDuration(seconds * 1_000) : "…",
-        barCompleteChar: "█",
-        barIncompleteChar: "░",
-        barsize: 24,
-        etaBuffer: 10_000 / REDRAW_MS,
-        clearOnComplete: true,
-        forceRedraw: true,
-        // Otherwise it turns off the terminal's line wrapping, which would stay off after a crash.
-        linewrap: true,
-      });
-      this.#bar.start(1, share ?? 0, payload);
-    } else this.#bar.update(share ?? 0, payload);
-  }
-
-  #removeBar(): void {
-    this.#bar?.stop();
-    this.#bar = undefined;
+    return this.bar.isDue && !this.signal.aborted;
   }
 
   get #elapsedMs(): number {

@@ -93,7 +93,10 @@ export class BaseScan {
         archives.change({ ...now, bases: [...now.bases, base], logBytesAtBase: archives.logOf(now).bytes }),
       ];
     };
-    return await commitPlan(group, plan, [removal]);
+    if (!(await commitPlan(group, plan, [removal]))) return false;
+    // A new cluster learns of the base only from a head, and the next round may be a minute away.
+    await this.#rounds.storeHead();
+    return true;
   }
 
   /** A later base starts at the end of the last round, so no transaction from before its start is unfinished (B9). */

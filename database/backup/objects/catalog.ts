@@ -7,9 +7,9 @@ import { createHash } from "node:crypto";
 import { z } from "zod";
 import type { Account } from "../../../access/identities/account.js";
 import { entitySchema } from "../../../access/identities/entity-record.js";
-import type { Entity } from "../../../access/identities/entity.js";
 import { unwrapKey } from "../../../access/identities/identities.js";
 import { identitiesVersion } from "../../../access/identities/identity-catalog.js";
+import type { SavedIdentities } from "../../../access/identities/restore-identities.js";
 import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import type { ArnScope } from "../../../core/ids.js";
 import { parseDocument } from "../../../core/json-document.js";
@@ -17,18 +17,15 @@ import type { SystemGroup } from "../../../replication/system-group/system-group
 import type { TableCatalog } from "../../tables/table-catalog.js";
 import { tableSchema, type StoredTable } from "../../tables/table-record.js";
 import { STORE_RECORD_KEY } from "../store/backup-stores.js";
+import type { BackupStore } from "../store/backup-store.js";
 
 export const CATALOG_PREFIX = "catalog/";
 
-export interface Catalog {
+export interface Catalog extends SavedIdentities {
   /** The region and account that the ARNs in its policies refer to. */
   readonly scope: ArnScope;
   /** Ordered by name, with their tags, TTL, streams and policies. Tables that are being deleted are left out. */
   readonly tables: readonly StoredTable[];
-  /** Each comes after those that it refers to. */
-  readonly identities: readonly Entity[];
-  /** By access key id. A key is missing if the node that wrote the object lacked the secret that wraps it. */
-  readonly secretAccessKeys: Readonly<Record<string, string>>;
 }
 
 const catalogSchema = z.object({
@@ -43,11 +40,6 @@ export interface CatalogSources {
   readonly tables: TableCatalog;
   readonly account: () => Account;
   readonly secrets: ClusterSecrets | undefined;
-}
-
-interface Store {
-  put(name: string, content: Uint8Array, signal: AbortSignal): Promise<unknown>;
-  get(name: string, signal: AbortSignal): Promise<Uint8Array>;
 }
 
 export class CatalogWriter {
@@ -69,7 +61,7 @@ export class CatalogWriter {
    * since the last call. A name never comes back once the catalog has changed, so an older object can be deleted while
    * another node writes. Rejects with the store's errors.
    */
-  async store(store: Store, signal: AbortSignal): Promise<string> {
+  async store(store: BackupStore, signal: AbortSignal): Promise<string> {
     const { group, tables, account, secrets } = this.#sources;
     // With the tables' revisions, these counters make the content differ even after a change is undone.
     const counters = [tables.lastId, identitiesVersion(group)];
@@ -102,6 +94,6 @@ export class CatalogWriter {
 }
 
 /** Rejects with the store's errors, or with FormatError. */
-export async function readCatalog(store: Store, name: string, signal: AbortSignal): Promise<Catalog> {
+export async function readCatalog(store: BackupStore, name: string, signal: AbortSignal): Promise<Catalog> {
   return parseDocument(catalogSchema, await store.get(name, signal), Infinity);
 }

@@ -24,8 +24,8 @@ export const summarySchema = z.looseObject({
   /** A hash of what asked for the backup. It is the record's key, so that one request makes only one backup. */
   request: z.string(),
   name: z.string(),
-  /** `deletedTable` is the SYSTEM backup of DeleteTable. The API shows the others as USER backups. */
-  origin: z.enum(["user", "schedule", "deletedTable"]),
+  /** `deletedTable` (from DeleteTable) and `lastPoint` (another cluster's window) are SYSTEM backups, the others USER backups. */
+  origin: z.enum(["user", "schedule", "deletedTable", "lastPoint"]),
   tableName: z.string(),
   tableUuid: z.string(),
   expiresAtMs: z.number().exactOptional(),

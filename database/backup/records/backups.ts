@@ -12,6 +12,7 @@ import {
   type BackupRecord,
 } from "./backup-record.js";
 import { readManifest, type Manifest } from "./manifests.js";
+import type { OtherClusters } from "./other-clusters.js";
 
 const PREFIX = "backup/";
 
@@ -46,15 +47,17 @@ export function removeBackup({ backup, version }: BackupEntry): SystemChange {
 export class Backups {
   readonly #group: SystemGroup;
   readonly #stores: BackupStores;
+  readonly #others: OtherClusters;
   readonly #byKey = new Map<string, BackupEntry>();
   readonly #byId = new Map<string, BackupEntry>();
   readonly #unfinished = new Map<string, BackupEntry>();
   #sorted: readonly BackupEntry[] | undefined;
 
   /** Tracks changes to `group` for the group's lifetime. */
-  constructor(group: SystemGroup, stores: BackupStores) {
+  constructor(group: SystemGroup, stores: BackupStores, others: OtherClusters) {
     this.#group = group;
     this.#stores = stores;
+    this.#others = others;
     for (const { key } of group.list(PREFIX)) this.#load(key);
     group.onChange((keys) => {
       for (const key of keys) if (key.startsWith(PREFIX)) this.#load(key);
@@ -87,11 +90,12 @@ export class Backups {
   }
 
   /**
-   * Returns an available backup with its manifest. Throws BackupNotFoundException, BackupInUseException while it is
+   * Returns an available backup of any cluster. Throws BackupNotFoundException, BackupInUseException while it is
    * being created, or the store's error. Nothing keeps the backup from being deleted until `hold` is committed.
    */
   async find(arn: string, signal: AbortSignal): Promise<FoundBackup> {
     await this.#group.refresh();
+    if (this.byArn(arn) === undefined) return await this.#others.find(arn, signal);
     const { id } = this.#available(arn).backup;
     const store = await this.#stores.own(signal);
     return { ...(await readManifest(store, id, signal)), store, clusterId: undefined };

@@ -22,11 +22,14 @@ const HEADER_BYTES = 1 + KEY_ID_BYTES;
 export const NO_SECRET = "00".repeat(FINGERPRINT_BYTES);
 
 export class ArchiveKeys {
+  /** Whether these keys were unwrapped with a cluster secret. */
+  readonly isSecret: boolean;
   readonly #clusterId: string;
   readonly #bytes: Buffer;
   readonly #keys: { readonly header: Buffer; readonly aead: Aead }[] = [];
 
-  private constructor(clusterId: string, bytes: Uint8Array) {
+  private constructor(clusterId: string, bytes: Uint8Array, isSecret = false) {
+    this.isSecret = isSecret;
     this.#clusterId = clusterId;
     this.#bytes = Buffer.from(bytes);
     for (let at = 0; at < bytes.length; at += KEY_BYTES) {
@@ -46,11 +49,13 @@ export class ArchiveKeys {
     wrapped: Uint8Array,
     secrets: ClusterSecrets | undefined,
   ): ArchiveKeys | undefined {
-    const bytes =
-      sealerOf(wrapped) === NO_SECRET
-        ? wrapped.subarray(FINGERPRINT_BYTES)
-        : secrets?.open("wrap", wrapped, ownerOf(clusterId));
-    return bytes?.length && bytes.length % KEY_BYTES === 0 ? new ArchiveKeys(clusterId, bytes) : undefined;
+    const isSecret = sealerOf(wrapped) !== NO_SECRET;
+    const bytes = isSecret
+      ? secrets?.open("wrap", wrapped, ownerOf(clusterId))
+      : wrapped.subarray(FINGERPRINT_BYTES);
+    return bytes?.length && bytes.length % KEY_BYTES === 0
+      ? new ArchiveKeys(clusterId, bytes, isSecret)
+      : undefined;
   }
 
   /** Wraps the keys with the first secret. */

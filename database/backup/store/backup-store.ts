@@ -15,6 +15,8 @@ export interface StoredObject {
  * one that holds this folder (B18). So an unmounted volume never looks like a missing object or an empty list.
  */
 export interface BackupStore extends Pick<Bucket, "list" | "delete"> {
+  /** False if its keys are stored in the clear. Anyone who can write to the store could then have made its objects. */
+  readonly isSealed: boolean;
   put(name: string, content: Uint8Array, signal: AbortSignal): Promise<StoredObject>;
   /** Rejects with DamagedObjectError if the object is missing or altered, or if its content has another `sha256`. */
   get(name: string, signal: AbortSignal, sha256?: string): Promise<Uint8Array>;

@@ -23,6 +23,10 @@ export class SealedFolder implements BackupStore {
     this.#path = `${options.clusterId}/`;
   }
 
+  get isSealed(): boolean {
+    return this.#options.keys().isSecret;
+  }
+
   async put(name: string, content: Uint8Array, signal: AbortSignal): Promise<StoredObject> {
     const { bucket, compression, keys } = this.#options;
     const sha256 = digestOf(content);

@@ -24,11 +24,17 @@ export const deleteBackup: Operation<{ readonly BackupArn: string }> = {
 
   async run({ BackupArn: arn }, context, services) {
     checkBackupArn(arn, this.name, services);
-    const { group, backups } = services.backup;
+    const { group, backups, others } = services.backup;
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       await group.refresh();
       const entry = backups.byArn(arn);
-      if (entry === undefined || entry.backup.state === "deleting") throw backupNotFound(arn);
+      if (entry === undefined) {
+        const { clusterId } = await beforeDeadline(context, services, (signal) => others.find(arn, signal));
+        throw validationError(
+          `The backup belongs to the cluster ${clusterId}, and is read-only here: ${arn}`,
+        );
+      }
+      if (entry.backup.state === "deleting") throw backupNotFound(arn);
       const { backup } = entry;
       refuseIfKept(backup, arn);
       const manifest =

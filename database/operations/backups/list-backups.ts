@@ -18,7 +18,7 @@ interface ListBackupsRequest {
 
 const LIMIT_MAX = 100;
 
-/** Lists backups oldest first. A page may start after a backup that has been deleted since. */
+/** Lists the backups of all clusters in the store, oldest first. A page may start after a backup that has been deleted since. */
 export const listBackups: Operation<ListBackupsRequest> = {
   name: "ListBackups",
   describesCatalog: true,
@@ -41,8 +41,11 @@ export const listBackups: Operation<ListBackupsRequest> = {
   async run(request, _context, { config, backup }) {
     const { Limit: limit = LIMIT_MAX, ExclusiveStartBackupArn: start } = request;
     const afterId = start === undefined ? "" : parseBackupArn(start).id;
-    const all = backup.backups.all().map((entry) => entry.backup);
-    const found = all.filter((one) => one.id > afterId && matches(one, request));
+    const others = (await backup.others.summaries()).map((one) => ({ ...one, state: "available" }) as const);
+    const all = [...backup.backups.all().map((entry) => entry.backup), ...others];
+    const found = all
+      .filter((one) => one.id > afterId && matches(one, request))
+      .sort((a, b) => (a.id < b.id ? -1 : 1));
     const page = found.slice(0, limit);
     return jsonResponse({
       BackupSummaries: page.map((one) => backupSummary(config, one)),

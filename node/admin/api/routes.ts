@@ -8,6 +8,7 @@ import { adoptedStore, backupStatus } from "./backup-status-schemas.js";
 import * as backup from "./backup-schemas.js";
 import * as cluster from "./cluster-schemas.js";
 import * as node from "./node-schemas.js";
+import * as restore from "./restore-schemas.js";
 import * as topology from "./topology-schemas.js";
 
 /** An action that a policy must allow on the resource `*`. */
@@ -343,6 +344,59 @@ export const ADMIN_ROUTES = {
     input: backup.verificationInput,
     output: backup.verification,
     audit: "nothing",
+  },
+  planRestore: {
+    method: "POST",
+    path: "/restore/plan",
+    permission: "covey:Administer",
+    description: "Compares a lost cluster's backups with this cluster. Changes nothing.",
+    input: restore.planInput,
+    output: restore.plan,
+    audit: "nothing",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  restoreItems: {
+    method: "POST",
+    path: "/restore/items",
+    permission: "covey:Administer",
+    description:
+      "Starts to restore a table of the plan, unless that has been done. Only for the administrator.",
+    input: restore.itemsInput,
+    output: restore.started,
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  restoreProgress: {
+    method: "POST",
+    path: "/restore/progress",
+    permission: "covey:Read",
+    description: "Describes the latest restore into a table.",
+    input: restore.progressInput,
+    output: restore.progress,
+    audit: "nothing",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  restoreSettings: {
+    method: "POST",
+    path: "/restore/settings",
+    permission: "covey:Administer",
+    description:
+      "Gives a restored table the settings that it had in the lost cluster. Only for the administrator.",
+    input: restore.settingsInput,
+    output: restore.restored,
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  restoreIdentities: {
+    method: "POST",
+    path: "/restore/identities",
+    permission: "covey:Administer",
+    description:
+      "Adds a lost cluster's identities, with their ids and access keys. Only for the administrator.",
+    input: restore.identitiesInput,
+    output: restore.restored,
+    audit: "body",
+    timeoutMs: 10 * COMMIT_TIMEOUT_MS,
   },
   reset: {
     method: "POST",

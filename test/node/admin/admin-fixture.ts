@@ -25,6 +25,8 @@ const SERVICES: AdminServices = {
   monitor: () => undefined,
   keys: () => undefined,
   verifications: () => undefined,
+  restore: () => undefined,
+  identities: undefined,
   verifiesSignatures: false,
 };
 

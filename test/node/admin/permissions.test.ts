@@ -60,6 +60,11 @@ const EXPECTED: Record<RouteName, Expected> = {
   reseal: { action: "ManageKeys", input: { table: "t" }, audit: "body" },
   verifyBackup: { action: "Administer", input: { table: "t" }, audit: "body" },
   verification: { action: "Read", input: { id: "1" } },
+  planRestore: { action: "Administer", input: {} },
+  restoreItems: { action: "Administer", input: { table: "t", backupArn: "a" }, audit: "body" },
+  restoreProgress: { action: "Read", input: { table: "t" } },
+  restoreSettings: { action: "Administer", input: { cluster: "c", table: "t", settings: [] }, audit: "body" },
+  restoreIdentities: { action: "Administer", input: { cluster: "c" }, audit: "body" },
   reset: { action: "Administer", input: {}, audit: "call" },
   advanceTime: { action: "Administer", input: { milliseconds: 1 }, audit: "body" },
 };

@@ -1,0 +1,145 @@
+/** `covey restore TABLE`: makes a new table from a backup or from a point in time. It uses only the DynamoDB API. */
+import { hasCode, type DynamoApi, type TableDescription } from "../../client/dynamodb/api.js";
+import { isSettled } from "../../client/dynamodb/tables.js";
+import { CommandError } from "../command-context.js";
+import type { Session } from "../data/session.js";
+import { Job } from "../data/transfer/job.js";
+import { findBackup, listBackups, poll } from "./backups.js";
+import type { AdminOptions } from "./patient-admin.js";
+import { formatTime, parseTime } from "./time.js";
+
+export interface RestoreOptions extends AdminOptions {
+  readonly time?: string;
+  readonly to?: string;
+  readonly backup?: string;
+  readonly cluster?: string;
+  readonly dryRun?: true;
+  /** False with --no-access. */
+  readonly access: boolean;
+}
+
+/** A backup, or a table at a Unix second, by default the latest. `items` is an estimate. */
+export type Source = { readonly items: number } & (
+  { readonly arn: string } | { readonly table: string; readonly second: number | undefined }
+);
+
+export async function restoreTable(session: Session, table: string, options: RestoreOptions): Promise<void> {
+  if (options.cluster !== undefined || options.dryRun || !options.access)
+    throw new CommandError(
+      "--cluster, --dry-run and --no-access are for a whole cluster; leave out the table",
+    );
+  const second = options.time === undefined ? undefined : parseTime(options.time, session.clock.wallMs());
+  const target = options.to ?? table;
+  if ((await findTable(session.api, target)) !== undefined)
+    throw new CommandError(`table "${target}" exists, and a restore makes a new table; name it with --to`);
+  const source = await sourceOf(session.api, table, options.backup, second);
+
+  const job = new Job(session, options);
+  let isRunning = false;
+  const work = async (): Promise<void> => {
+    const started = await startRestore(job, source, target);
+    isRunning = true;
+    const time = formatTime(started.RestoreSummary!.RestoreDateTime!);
+    job.note(`restoring table "${table}" as of ${time}`);
+    const isRestored = await untilRestored(session, job, started, source.items);
+    isRunning = false;
+    if (!isRestored)
+      throw new CommandError(
+        `the restore has failed, and table "${target}" is gone; "covey doctor" says why`,
+      );
+    job.note(`restored table "${target}"; it has no tags, policy, stream, TTL or point-in-time recovery yet`);
+  };
+  await job.run(work, () =>
+    isRunning ? `; the cluster continues, and "covey table describe ${target}" shows when it is active` : "",
+  );
+}
+
+/** Decides what to restore from. `backup` is a name, an id or an ARN. Throws CommandError if there is nothing. */
+export async function sourceOf(
+  api: DynamoApi,
+  table: string,
+  backup: string | undefined,
+  second?: number,
+): Promise<Source> {
+  if (backup === undefined) {
+    const existing = await findTable(api, table);
+    if (existing !== undefined) return { table, second, items: existing.ItemCount ?? 0 };
+  }
+  const BackupArn =
+    backup === undefined ? await newestBackup(api, table, second) : await findBackup(api, table, backup);
+  const { BackupDetails, SourceTableDetails } = (await api.call("DescribeBackup", { BackupArn }))
+    .BackupDescription!;
+  const items = SourceTableDetails?.ItemCount ?? 0;
+  if (second === undefined) return { arn: BackupArn, items };
+  // With an earlier time in its ARN, the last point of a lost cluster names that point.
+  if (isLastPoint(BackupDetails!))
+    return { arn: BackupArn.replace(/\d{14}(?=-\w+$)/, String(second * 1_000).padStart(14, "0")), items };
+  if (backup !== undefined)
+    throw new CommandError("a backup has only one time; leave out --time or --backup");
+  return { arn: BackupArn, items };
+}
+
+/** Resolves to the description of the new table. */
+export async function startRestore(
+  { api, signal }: Job,
+  source: Source,
+  TargetTableName: string,
+): Promise<TableDescription> {
+  const { TableDescription } =
+    "arn" in source
+      ? await api.call("RestoreTableFromBackup", { TargetTableName, BackupArn: source.arn }, signal)
+      : await api.call(
+          "RestoreTableToPointInTime",
+          {
+            TargetTableName,
+            SourceTableName: source.table,
+            ...(source.second === undefined
+              ? { UseLatestRestorableTime: true }
+              : { RestoreDateTime: source.second }),
+          },
+          signal,
+        );
+  return TableDescription!;
+}
+
+/** Shows the progress until the table is active. Resolves to false if it disappears, as it does when its restore fails. */
+export function untilRestored(
+  session: Session,
+  job: Job,
+  { TableName, TableId }: TableDescription,
+  items: number,
+): Promise<boolean> {
+  return poll(session, job.signal, async () => {
+    const table = await findTable(job.api, TableName!, job.signal);
+    if (table === undefined || table.TableId !== TableId || table.TableStatus === "DELETING") return false;
+    const count = table.ItemCount ?? 0;
+    job.show(count, items > 0 ? Math.min(count / items, 1) : undefined);
+    return isSettled(table) || undefined;
+  });
+}
+
+export function findTable(
+  api: DynamoApi,
+  TableName: string,
+  signal?: AbortSignal,
+): Promise<TableDescription | undefined> {
+  return api.call("DescribeTable", { TableName }, signal).then(
+    ({ Table }) => Table,
+    (error: Error) => (hasCode(error, "ResourceNotFoundException") ? undefined : Promise.reject(error)),
+  );
+}
+
+/** Returns the ARN of the newest backup that has the table as of `second`, or earlier. */
+async function newestBackup(api: DynamoApi, table: string, second = Infinity): Promise<string> {
+  const backups = (await listBackups(api, table)).filter(({ BackupStatus }) => BackupStatus === "AVAILABLE");
+  const newest = backups.findLast((one) => one.BackupCreationDateTime! < second + 1 || isLastPoint(one));
+  if (newest !== undefined) return newest.BackupArn!;
+  const what = backups.length === 0 ? "" : ` from ${formatTime(second)} or earlier`;
+  throw new CommandError(
+    `there is no table "${table}", and no backup of it${what}; "covey backup list" shows the backups`,
+  );
+}
+
+function isLastPoint({ BackupName }: { BackupName?: string | undefined }): boolean {
+  return BackupName!.endsWith("$LastPoint");
+}

@@ -1,0 +1,95 @@
+/** `covey backup verify`. A node reads and checks the objects. A drill then restores them, as an operator would. */
+import { randomBytes } from "node:crypto";
+import type { Item } from "../../client/dynamodb/api.js";
+import { forEachBounded } from "../../core/for-each-bounded.js";
+import { CommandError } from "../command-context.js";
+import { describeTable, type Session } from "../data/session.js";
+import { Job } from "../data/transfer/job.js";
+import { counted, formatBytes } from "../format.js";
+import { poll } from "./backups.js";
+import { PatientAdmin, type AdminOptions } from "./patient-admin.js";
+import { findTable, sourceOf, startRestore, untilRestored, type Source } from "./restore-table.js";
+import { formatTime } from "./time.js";
+
+const SCAN_SEGMENTS = 4;
+
+export interface VerifyOptions extends AdminOptions {
+  readonly drill?: true;
+}
+
+export async function verify(
+  session: Session,
+  table: string,
+  backup: string | undefined,
+  options: VerifyOptions,
+): Promise<void> {
+  if (backup === undefined) await describeTable(session, table);
+  const source = await sourceOf(session.api, table, backup);
+  const job = new Job(session, options);
+  const admin = new PatientAdmin({ clock: session.clock, note: (line) => job.note(line) }, options);
+  await job.run(async () => {
+    const { id } = await admin.call(
+      "verifyBackup",
+      "arn" in source ? { backupArn: source.arn } : { table },
+      job.signal,
+    );
+    const result = await poll(session, job.signal, async () => {
+      const now = await admin.call("verification", { id }, job.signal);
+      job.bar.show(counted(now.objects, "object"), now.fraction);
+      return now.state === "running" ? undefined : now;
+    });
+    for (const problem of result.problems) job.note(problem);
+    if (result.state === "failed")
+      throw new CommandError(`the verification has found ${counted(result.problemCount, "problem")}`);
+    job.note(
+      `${counted(result.objects, "object")} with ${formatBytes(result.bytes)} are complete and undamaged`,
+    );
+    if (result.comparedAt !== undefined)
+      job.note(`the two newest copies of the table agree at ${formatTime(result.comparedAt)}`);
+  });
+  if (options.drill) await drill(session, source, admin, new Job(session, options));
+}
+
+async function drill(session: Session, source: Source, admin: PatientAdmin, job: Job): Promise<void> {
+  const TableName = `covey-drill-${randomBytes(6).toString("hex")}`;
+  let isLeft = true;
+  const check = async (): Promise<void> => {
+    job.note(`restoring into the scratch table "${TableName}"`);
+    await untilRestored(session, job, await startRestore(job, source, TableName), source.items);
+    const { failure, items } = await admin.call("restoreProgress", { table: TableName }, job.signal);
+    if (failure !== undefined) throw new CommandError(`the drill has failed: ${failure}`);
+    const timing = job.timing(items);
+    const found = await countItems(job, TableName, items);
+    if (found !== items)
+      throw new CommandError(
+        `the drill has failed: the backup has ${counted(items, "item")}, but the table has ${found}`,
+      );
+    job.note(`restored ${counted(items, "item")} ${timing}, and read all of them back`);
+  };
+  // Without the job's signal, so that it also runs after Ctrl-C.
+  const cleanUp = async (): Promise<void> => {
+    if ((await findTable(session.api, TableName)) !== undefined)
+      await session.api.call("DeleteTable", { TableName });
+    isLeft = false;
+  };
+  await job.run(
+    () => check().finally(cleanUp),
+    () => (isLeft ? `; run "covey table delete ${TableName}"` : ""),
+  );
+}
+
+/** Reads every item of a table. */
+async function countItems(job: Job, TableName: string, expected: number): Promise<number> {
+  let count = 0;
+  await forEachBounded([...Array(SCAN_SEGMENTS).keys()], SCAN_SEGMENTS, async (Segment) => {
+    const scan = { TableName, ConsistentRead: true, Segment, TotalSegments: SCAN_SEGMENTS };
+    let ExclusiveStartKey: Item | undefined;
+    do {
+      const page = await job.api.call("Scan", { ...scan, ExclusiveStartKey }, job.signal);
+      count += page.Items!.length;
+      job.bar.show(`${counted(count, "item")} read back`, count / Math.max(expected, 1));
+      ExclusiveStartKey = page.LastEvaluatedKey;
+    } while (ExclusiveStartKey !== undefined);
+  });
+  return count;
+}

@@ -1,0 +1,416 @@
+/**
+ * `covey restore` and the backups of other clusters. Each cluster is one node in virtual time, all share one store in
+ * memory, and the command talks to a real admin port.
+ */
+import { Readable, Writable } from "node:stream";
+import { setImmediate } from "node:timers/promises";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { ClusterSecret } from "../../access/secret/cluster-secret.js";
+import { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
+import { restoreCluster } from "../../cli/backup/restore-cluster.js";
+import type { RestoreOptions } from "../../cli/backup/restore-table.js";
+import { formatTime, parseTime } from "../../cli/backup/time.js";
+import { CommandError } from "../../cli/command-context.js";
+import { DEFAULT_ARN_SCOPE } from "../../core/ids.js";
+import { createAdminHandlers } from "../../node/admin/admin-handlers.js";
+import { allow, ARN, IamNode, SECRET, trust } from "../access/iam/iam-node.js";
+import { startAdminServer } from "../node/admin/admin-fixture.js";
+import { MemoryObjectStore } from "../support/memory-objects.js";
+import { runFor, runThrough, runUntil } from "../support/run-clock.js";
+import { SingleNode } from "../support/single-node.js";
+
+const TABLES = "arn:aws:dynamodb:us-east-1:000000000000:table";
+
+interface ClusterOptions {
+  /** With null, the cluster has no secret. */
+  readonly secret?: ClusterSecret | null;
+  readonly accountId?: string;
+}
+
+function startCluster(objects: MemoryObjectStore, clusterId: string, options: ClusterOptions = {}) {
+  const { secret = SECRET, accountId = DEFAULT_ARN_SCOPE.accountId } = options;
+  const secrets = secret === null ? undefined : new ClusterSecrets([secret]);
+  const node = new SingleNode({
+    partitionCount: 2,
+    config: { accountId },
+    backup: { objects, clusterId, secrets },
+  });
+  const access = new IamNode(node.group, { ...DEFAULT_ARN_SCOPE, accountId });
+  if (secrets) access.secrets.replace(secrets.all);
+  Object.defineProperty(node, "account", { get: () => access.identities.catalog.account });
+  node.database.start();
+  onTestFinished(() => node.database.stop());
+  const { clock } = node;
+  const { archives, archiver } = node.database.backup;
+  const run = (operation: string, input: object) => runThrough(clock, node.run(operation, input));
+  const table = (name: string) => node.tables.described(name).table;
+  const put = (TableName: string, id: string) => run("PutItem", { TableName, Item: { id: { S: id } } });
+  return {
+    node,
+    access,
+    secrets,
+    run,
+    table,
+    put,
+    async create(TableName: string, { pitr = true, ...more }: Record<string, unknown> = {}) {
+      await run("CreateTable", {
+        TableName,
+        KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+        AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+        BillingMode: "PAY_PER_REQUEST",
+        ...more,
+      });
+      await put(TableName, "first");
+      if (!pitr) return;
+      await archiver.setRecovery(TableName, 7, {});
+      await runUntil(clock, () => archives.windowOf(table(TableName)).length > 0);
+    },
+    async backUp(TableName: string, BackupName: string): Promise<string> {
+      const { BackupArn } = (await run("CreateBackup", { TableName, BackupName })).BackupDetails;
+      await runUntil(
+        clock,
+        () => node.database.backup.backups.byArn(BackupArn)!.backup.state === "available",
+      );
+      return BackupArn;
+    },
+    /** Returns a second after all changes so far, once the store has it. */
+    async archived(): Promise<number> {
+      await runFor(clock, 2_000);
+      await runThrough(clock, archiver.advance());
+      return archives.end;
+    },
+    async ids(TableName: string): Promise<string[]> {
+      return (await run("Scan", { TableName })).Items.map(({ id }: { id: { S: string } }) => id.S).sort();
+    },
+    async backupNames(): Promise<string[]> {
+      const { BackupSummaries } = await run("ListBackups", { BackupType: "ALL" });
+      return BackupSummaries.map(({ BackupName }: { BackupName: string }) => BackupName).sort();
+    },
+    /** Runs `covey restore --yes`. `error` is the line that it fails with. */
+    async restore(flags: Partial<RestoreOptions> = {}, isConfirmed = true) {
+      const admin = await startAdminServer({
+        restore: () => node.database.clusterRestore,
+        identities: access.identities,
+      });
+      const result = { plan: "", notes: [] as string[], error: "" };
+      const stdout = new Writable({ write: (chunk, _, done) => done(void (result.plan += String(chunk))) });
+      const context = {
+        clock,
+        httpAddress: "",
+        confirm: () => Promise.resolve(isConfirmed),
+        stdin: () => Readable.from([]),
+        stdout: () => stdout,
+        note: (line: string) => void result.notes.push(line),
+      };
+      let isDone = false;
+      const done = restoreCluster(context, { admin: admin.base, timeout: 0, access: true, ...flags })
+        .catch((error: Error) =>
+          error instanceof CommandError ? (result.error = error.message) : Promise.reject(error),
+        )
+        .finally(() => (isDone = true));
+      // Without a limit on virtual time, because the requests take real time.
+      const tick = async (): Promise<void> => {
+        for (; !isDone; clock.advance(20)) await setImmediate();
+      };
+      await Promise.all([done, tick()]);
+      return result;
+    },
+  };
+}
+
+/** Returns a cluster, and a function that stops it and starts an empty one with the same store. */
+function twoClusters(options?: ClusterOptions) {
+  const objects = new MemoryObjectStore();
+  const old = startCluster(objects, "old", options);
+  const lose = async (next?: ClusterOptions) => {
+    await old.node.database.stop();
+    const fresh = startCluster(objects, "new", next);
+    fresh.node.clock.advance(old.node.clock.nowMs - fresh.node.clock.nowMs + 60_000);
+    return fresh;
+  };
+  return { objects, stored: objects.objectsIn("covey-backups"), old, lose };
+}
+
+describe("covey restore", () => {
+  it("brings back items, settings and identities with a rotated secret, and then has nothing to do", async () => {
+    const { old, lose } = twoClusters();
+    const { iam } = old.access;
+    const key = await old.access.createUser("shop");
+    const PolicyArn = await old.access.createPolicy("read");
+    await iam.createGroup({ GroupName: "readers" });
+    await iam.attachGroupPolicy({ GroupName: "readers", PolicyArn });
+    await iam.addUserToGroup({ GroupName: "readers", UserName: "shop" });
+    await iam.createRole({ RoleName: "reports", AssumeRolePolicyDocument: trust("user/shop") });
+    const Tags = [{ Key: "team", Value: "shop" }];
+    const StreamSpecification = { StreamEnabled: true, StreamViewType: "KEYS_ONLY" };
+    await old.create("orders", { Tags, StreamSpecification, DeletionProtectionEnabled: true });
+    const policyFor = (Resource: string) =>
+      allow("dynamodb:*", { Resource, Principal: { AWS: `${ARN}:user/shop` } });
+    const streamOf = async (cluster: typeof old): Promise<string> =>
+      (await cluster.run("DescribeTable", { TableName: "orders" })).Table.LatestStreamArn;
+    for (const ResourceArn of [`${TABLES}/orders`, await streamOf(old)])
+      await old.run("PutResourcePolicy", { ResourceArn, Policy: policyFor(ResourceArn) });
+    const TimeToLiveSpecification = { Enabled: true, AttributeName: "until" };
+    await old.run("UpdateTimeToLive", { TableName: "orders", TimeToLiveSpecification });
+    await old.put("orders", "second");
+    await old.archived();
+    const secret = new ClusterSecret();
+    for (const secrets of [old.secrets!, old.access.secrets]) secrets.replace([secret, SECRET]);
+    await old.node.database.backup.stores.rewrap();
+    const fresh = await lose({ secret });
+
+    expect((await fresh.restore({}, false)).error).toBe("canceled; nothing was changed");
+    expect(await fresh.restore({ dryRun: true })).toMatchObject({
+      plan: expect.stringMatching(/^orders +restore +PITR/m),
+      error: "",
+    });
+    expect(await fresh.node.tables.names()).toEqual([]);
+    expect((await fresh.restore()).notes).toEqual([
+      'restored table "orders", 2 items',
+      'restored tags, policy of table "orders"',
+      "restored 4 of 4 users, groups, roles and policies",
+      'restored deletion protection, stream, stream policy, PITR, TTL of table "orders"',
+      "done: 1 of 1 table restored",
+    ]);
+    expect(await fresh.ids("orders")).toEqual(["first", "second"]);
+    expect(fresh.table("orders")).toMatchObject({
+      tags: Tags,
+      deletionProtection: true,
+      recovery: { days: 7 },
+      derived: { expiry: { attribute: "until" }, streams: [{ view: "KEYS_ONLY" }] },
+    });
+    for (const ResourceArn of [`${TABLES}/orders`, await streamOf(fresh)])
+      expect((await fresh.run("GetResourcePolicy", { ResourceArn })).Policy).toBe(policyFor(ResourceArn));
+    expect(fresh.access.find(key)!.secretAccessKey).toBe(key.SecretAccessKey);
+    expect(fresh.access.permissions(key)).toEqual(["Get"]);
+    await fresh.access.stsAs(key).assumeRole({ RoleArn: `${ARN}:role/reports`, RoleSessionName: "again" });
+    expect((await fresh.restore({}, false)).notes).toEqual(["nothing to do: 1 of 1 table restored"]);
+  });
+
+  it("takes the newest backup of a cluster without point-in-time recovery, with its identities", async () => {
+    const { old, lose } = twoClusters();
+    await old.create("orders", { pitr: false });
+    await old.create("cache", { pitr: false });
+    await old.backUp("orders", "monday");
+    await old.put("orders", "second");
+    const key = await old.access.createUser("shop");
+    await old.backUp("orders", "tuesday");
+    await old.put("orders", "lost");
+    const fresh = await lose();
+    const { plan, notes, error } = await fresh.restore();
+    expect(plan).toMatch(/^cache +skip: it has no backup\norders +restore +backup tuesday /m);
+    expect([notes.at(-1), error]).toEqual(["done: 1 of 2 tables restored", ""]);
+    expect(await fresh.ids("orders")).toEqual(["first", "second"]);
+    expect(fresh.access.find(key)).toBeDefined();
+  });
+
+  it("restores more tables than can run at once, and continues an interrupted run at its point", async () => {
+    const { old, lose } = twoClusters();
+    const names = Array.from({ length: 11 }, (_, i) => `table-${i}`);
+    for (const name of names) await old.create(name);
+    const second = await old.archived();
+    for (const name of names) await old.put(name, "mistake");
+    await old.archived();
+    const fresh = await lose();
+    const { clusterRestore } = fresh.node.database;
+    const { name, backup } = (await clusterRestore.plan({ second })).plan!.tables[4]!;
+    await runThrough(
+      fresh.node.clock,
+      Promise.all([1, 2].map(() => clusterRestore.items(name, backup!.arn))),
+    );
+
+    expect((await fresh.restore({ time: formatTime(second + 1), dryRun: true })).plan).toMatch(
+      `${name}   skip: the name is taken`,
+    );
+    expect((await fresh.restore()).notes.at(-1)).toBe("done: 11 of 11 tables restored");
+    for (const name of names) expect(await fresh.ids(name)).toEqual(["first"]);
+  });
+
+  it("names what it cannot restore, overwrites nothing, and restores the rest", async () => {
+    const { old, lose, stored } = twoClusters();
+    for (const name of ["damaged", "intact", "taken"])
+      await old.create(name, { Tags: [{ Key: "a", Value: "b" }] });
+    const key = await old.access.createUser("shop");
+    await old.access.createUser("member");
+    await old.access.iam.createGroup({ GroupName: "limited" });
+    await old.access.iam.addUserToGroup({ GroupName: "limited", UserName: "member" });
+    await old.archived();
+    const { archiveId } = old.node.database.backup.archives.windowOf(old.table("damaged"))[0]!;
+    const object = [...stored.keys()].find((name) => name.includes(`${archiveId}/base/`))!;
+    const bytes = stored.get(object)!;
+    stored.delete(object);
+    const fresh = await lose();
+    await fresh.create("taken", { pitr: false });
+    await fresh.put("taken", "mine");
+    await fresh.access.iam.createGroup({ GroupName: "Limited" });
+
+    const { notes, error } = await fresh.restore();
+    expect(error).toBe("1 of 3 tables restored, with the 4 problems above");
+    expect(notes.slice(-4)).toEqual([
+      'table "taken" was not restored: this cluster has another of that name',
+      'the group "limited" cannot be restored: this cluster has another of that name',
+      'the user "member" cannot be restored: one of its groups is missing',
+      `table "damaged" was not restored: the backup object ${object.slice("old/".length)} is missing`,
+    ]);
+    expect([await fresh.ids("taken"), fresh.table("taken").tags]).toEqual([["first", "mine"], []]);
+    expect(fresh.access.find(key)).toBeDefined();
+    await expect(fresh.node.database.clusterRestore.settings("old", "taken", ["tags"])).rejects.toThrow(
+      "was not restored from",
+    );
+
+    stored.set(object, bytes);
+    await runUntil(fresh.node.clock, () => fresh.node.tables.byName("damaged") === undefined);
+    expect((await fresh.restore()).error).toMatch(/^2 of 3 tables restored/);
+    expect(await fresh.ids("damaged")).toEqual(["first"]);
+  });
+
+  it("asks which cluster after a second loss, and says which secret a folder needs", async () => {
+    const { old, lose, objects } = twoClusters();
+    await old.create("orders");
+    const fresh = await lose();
+    await fresh.restore();
+    await fresh.put("orders", "second");
+    await runUntil(
+      fresh.node.clock,
+      () => fresh.node.database.backup.archives.windowOf(fresh.table("orders")).length > 0,
+    );
+    await fresh.archived();
+
+    const stranger = await startCluster(objects, "stranger", { secret: new ClusterSecret() }).restore();
+    expect(stranger.plan).toContain(`need the cluster secret with the fingerprint ${SECRET.fingerprint}`);
+    expect(stranger.error).toBe("this cluster cannot read any of these backups");
+    const third = startCluster(objects, "third");
+    expect(await third.restore()).toMatchObject({
+      plan: expect.stringMatching(/^new .*\nold /m),
+      error: expect.stringContaining("choose one with --cluster"),
+    });
+    expect((await third.restore({ cluster: "typo" })).error).toContain("no backups of cluster typo");
+    expect((await third.restore({ cluster: "new" })).error).toBe("");
+    expect(await third.ids("orders")).toEqual(["first", "second"]);
+  });
+
+  it.each([
+    ["in another account", {}, { accountId: "111111111111" }, "the account 000000000000"],
+    ["that anyone could have put in the store", { secret: null }, {}, "not sealed with a cluster secret"],
+  ])("restores no identities %s", async (_, before: ClusterOptions, after: ClusterOptions, problem) => {
+    const { old, lose } = twoClusters(before);
+    await old.access.createUser("shop");
+    await old.create("orders");
+    const fresh = await lose(after);
+    expect((await fresh.restore()).error).toContain(problem);
+    await expect(
+      fresh.node.database.clusterRestore.identities("old", fresh.access.identities),
+    ).rejects.toThrow(problem);
+    expect((await fresh.restore({ access: false })).error).toBe("");
+    expect([await fresh.ids("orders"), fresh.node.account.all("User")]).toEqual([["first"], []]);
+  });
+
+  it("lets only the administrator change anything", async () => {
+    const { node, access } = twoClusters().old;
+    const caller = access.caller(await access.createUser("operator", allow("covey:*")));
+    const handlers = createAdminHandlers({
+      restore: () => node.database.clusterRestore,
+      identities: access.identities,
+    } as never);
+    for (const name of ["restoreItems", "restoreSettings", "restoreIdentities"] as const)
+      await expect(handlers[name]({} as never, caller)).rejects.toMatchObject({
+        code: "AccessDeniedException",
+      });
+  });
+});
+
+describe("the backups of another cluster", () => {
+  it("are listed, described and restored, but never changed", async () => {
+    const { old, lose, stored } = twoClusters();
+    await old.create("orders");
+    await old.create("carts");
+    const kept = await old.backUp("orders", "kept");
+    await old.run("DeleteBackup", { BackupArn: await old.backUp("orders", "deleted") });
+    const earlier = await old.archived();
+    await old.put("orders", "second");
+    const end = await old.archived();
+    const fresh = await lose();
+    const folder = () => [...stored].filter(([name]) => name.startsWith("old/"));
+    const before = folder();
+
+    expect(await fresh.backupNames()).toEqual(["carts$LastPoint", "kept", "orders$LastPoint"]);
+    const { BackupSummaries: points } = await fresh.run("ListBackups", { BackupType: "SYSTEM" });
+    expect(points).toMatchObject([{ BackupCreationDateTime: end }, { BackupCreationDateTime: end }]);
+    const last: string = points.find(
+      ({ TableName }: { TableName: string }) => TableName === "orders",
+    ).BackupArn;
+    const at = (second: number): string => last.replace(`${end}000-`, `${second}000-`);
+    for (const [i, [BackupArn, ids]] of (
+      [
+        [kept, ["first"]],
+        [last, ["first", "second"]],
+        [at(earlier), ["first"]],
+      ] as const
+    ).entries()) {
+      expect(
+        (await fresh.run("DescribeBackup", { BackupArn })).BackupDescription.BackupDetails,
+      ).toMatchObject({ BackupArn, BackupStatus: "AVAILABLE" });
+      await fresh.run("RestoreTableFromBackup", { BackupArn, TargetTableName: `copy-${i}` });
+      await runUntil(fresh.node.clock, () => !fresh.table(`copy-${i}`).isLoading);
+      expect(await fresh.ids(`copy-${i}`)).toEqual(ids);
+    }
+    for (const BackupArn of [at(end + 1), at(earlier - 1_000), kept.replace("orders", "carts")])
+      expect((await fresh.node.error("DescribeBackup", { BackupArn })).code).toBe("BackupNotFoundException");
+    expect((await fresh.node.error("DeleteBackup", { BackupArn: kept })).message).toContain(
+      "belongs to the cluster old",
+    );
+    expect(folder()).toEqual(before);
+  });
+
+  it("do not hide a cluster's own when they cannot be read", async () => {
+    const { old, lose, objects, stored } = twoClusters();
+    await old.create("orders");
+    await old.backUp("orders", "damaged");
+    await old.backUp("orders", "intact");
+    const stranger = startCluster(objects, "stranger", { secret: new ClusterSecret() });
+    await stranger.create("secret");
+    const fresh = await lose();
+    await fresh.create("mine", { pitr: false });
+    await fresh.backUp("mine", "own");
+    objects.isAway = true;
+    expect(await fresh.backupNames()).toEqual(["own"]);
+    objects.isAway = false;
+    stored.get([...stored.keys()].find((name) => name.startsWith("old/backups/"))!)![40]! ^= 1;
+    expect(await fresh.backupNames()).toEqual(["intact", "orders$LastPoint", "own"]);
+    expect(JSON.stringify(fresh.node.logged)).toMatch(/old\/backups\/\S+ is damaged/);
+
+    for (const name of stored.keys()) if (name.startsWith("old/")) stored.delete(name);
+    expect(await fresh.backupNames()).toEqual(["own"]);
+  });
+});
+
+it("writes the catalog object only after a change, and never under an earlier name", async () => {
+  const { old, objects } = twoClusters();
+  const { catalog, stores } = old.node.database.backup;
+  const { signal } = new AbortController();
+  const store = await stores.own(signal);
+  let puts = 0;
+  objects.before = (action) => void (puts += Number(action === "put"));
+  const names = [await catalog.store(store, signal), await catalog.store(store, signal)];
+  await old.access.iam.createUser({ UserName: "brief" });
+  await old.access.iam.deleteUser({ UserName: "brief" });
+  names.push(await catalog.store(store, signal));
+  await old.create("brief", { pitr: false });
+  await old.run("DeleteTable", { TableName: "brief" });
+  names.push(await catalog.store(store, signal));
+  expect([puts, new Set(names).size]).toEqual([3, 3]);
+});
+
+it("reads times with a zone, and refuses others", () => {
+  const second = Date.UTC(2030, 0, 31, 14, 5) / 1_000;
+  for (const text of ["2030-01-31T14:05:00.9Z", "2030-01-31 15:05+01:00", "10m ago"])
+    expect(parseTime(text, (second + 600) * 1_000), text).toBe(second);
+  for (const text of [
+    "2030-01-31T14:05:00",
+    "2030-02-30T00:00:00Z",
+    "2030-13-01T00:00:00Z",
+    "10m",
+    "yesterday",
+  ])
+    expect(() => parseTime(text, 0), text).toThrow("is not a time");
+});
