@@ -9,8 +9,11 @@ import { tmpdir } from "node:os";
 import { setTimeout as delay } from "node:timers/promises";
 import { DynamoDB } from "@aws-sdk/client-dynamodb";
 import { describe, expect, it, onTestFinished } from "vitest";
+import type { z } from "zod";
+import type { backupStatus } from "../../../node/admin/api/backup-status-schemas.js";
 import { createTable } from "../support/message-table.js";
 import { until } from "../support/patience.js";
+import { ask } from "../support/topology-admin.js";
 import { enableRecovery, itemsAt, untilRestorable, useBackupCluster } from "./harness.js";
 import { aroundSecond, WriteLog } from "./write-log.js";
 
@@ -49,6 +52,11 @@ function isLogged(text: string): boolean {
   return nodes.http.some((_, i) => nodes.log(i).includes(text));
 }
 
+async function gapsOf(tableName: string) {
+  const { tables } = await ask<z.infer<typeof backupStatus>>(cluster().nodes.admin[0]!, "/backups/status");
+  return tables.find(({ name }) => name === tableName)!.gaps;
+}
+
 const nowSecond = (): number => Math.floor(Date.now() / 1000);
 
 describe("an object store that is away", () => {
@@ -68,6 +76,7 @@ describe("an object store that is away", () => {
     const last = await untilRestorable(db, "short");
 
     expect(log.failures).toEqual([]);
+    expect(await gapsOf("short")).toEqual([]);
     for (let second = last; second >= first; second -= 5)
       log.expectIn(await itemsAt(db, "short", second), aroundSecond(second));
   });
@@ -96,6 +105,9 @@ describe("an object store that is away", () => {
     const after = await untilRestorable(db, "long");
 
     expect(log.failures).toEqual([]);
+    const gaps = await gapsOf("long");
+    expect(gaps).toEqual([{ from: expect.any(Number), to: expect.any(Number), reason: "backlog" }]);
+    expect([gaps[0]!.from <= inGap, inGap <= gaps[0]!.to!]).toEqual([true, true]);
     await expect(itemsAt(db, "long", inGap)).rejects.toMatchObject({ name: "InvalidRestoreTimeException" });
     for (const second of [before, after])
       log.expectIn(await itemsAt(db, "long", second), aroundSecond(second));
