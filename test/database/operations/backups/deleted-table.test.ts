@@ -38,7 +38,7 @@ it("a table with recovery stays DELETING until its system backup is stored", asy
   expect(await node.idsIn(backup!.BackupArn)).toEqual(["early", "late"]);
 });
 
-it("a system backup cannot be deleted, and expires after 35 days on a majority of clocks", async () => {
+it("a system backup cannot be deleted, and expires after 35 days, but not when the clock jumps", async () => {
   const node = await withRecovery();
   await node.run("DeleteTable", { TableName });
   await untilGone(node);
@@ -49,14 +49,11 @@ it("a system backup cannot be deleted, and expires after 35 days on a majority o
   await node.skip(34.9 * DAY_MS);
   expect(await node.idsIn(BackupArn)).toEqual(["early", "late"]);
 
-  const agreedMs = node.clock.nowMs;
-  const others = node.partitions
-    .localPartitions()
-    .map((one) => vi.spyOn(one, "agreedMs").mockReturnValue(agreedMs));
-  await node.skip(DAY_MS);
-  expect(await node.list()).toHaveLength(1);
-  for (const spy of others) spy.mockRestore();
+  const jump = vi.spyOn(node.clock, "wallMs").mockImplementation(() => node.clock.nowMs + 365 * DAY_MS);
   await node.skip(0);
+  expect(await node.list()).toHaveLength(1);
+  jump.mockRestore();
+  await node.skip(DAY_MS);
   expect(await node.list()).toEqual([]);
 });
 
