@@ -169,6 +169,10 @@ export class ClusterServices {
     return this.#database!.jobs;
   }
 
+  get tables(): TableCatalog {
+    return this.#tables!;
+  }
+
   get backup(): BackupServices {
     return this.#database!.backup;
   }

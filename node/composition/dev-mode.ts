@@ -61,9 +61,7 @@ export class DevMode implements Pick<Database, "operations" | "execute"> {
     services.expiryLeadMs = 0;
     this.#resetId = newId();
     const names = await this.#tableNames();
-    await forEachBounded(names, TABLE_CONCURRENCY, (name) =>
-      this.#deleteTable(name, services.backup, deadlineMs),
-    );
+    await forEachBounded(names, TABLE_CONCURRENCY, (name) => this.#deleteTable(name, services, deadlineMs));
     await this.#deleteBackups(services.backup);
     await this.#deleteIdentities();
     return names.length;
@@ -107,12 +105,12 @@ export class DevMode implements Pick<Database, "operations" | "execute"> {
   }
 
   /** Deletes the table, and resolves once it is not found any more. */
-  async #deleteTable(name: string, { archiver }: BackupServices, deadlineMs: number): Promise<void> {
+  async #deleteTable(name: string, { tables, backup }: ClusterServices, deadlineMs: number): Promise<void> {
     const { clock } = this.#options;
     for (let isProtected = false; ;) {
       try {
         // Otherwise DeleteTable would first make a system backup.
-        await archiver.setRecovery(name, undefined, {});
+        if (tables.byName(name)?.table.recovery) await backup.archiver.setRecovery(name, undefined, {});
         if (isProtected)
           await this.#call("UpdateTable", { TableName: name, DeletionProtectionEnabled: false });
         await this.#call("DeleteTable", { TableName: name });

@@ -13,6 +13,7 @@ import type { WriteOptions } from "../../../replication/partitions.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import { adoptEverywhere } from "../../tables/adopt-everywhere.js";
 import { derivedDataOf, withDerivedData } from "../../tables/derived-data.js";
+import type { TableCatalog } from "../../tables/table-catalog.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { baseFor, type Archive, type EndReason } from "../records/archive-record.js";
 import { commitPlan } from "../records/record-map.js";
@@ -51,14 +52,16 @@ export class Archiver {
 
   /**
    * Turns point-in-time recovery on for a period of `days`, or off. Turning it off ends the window for good, and a shorter
-   * period takes effect at once. Resolves to the changed table. Throws like `TableCatalog.change`.
+   * period takes effect at once. Resolves to the changed table. Throws like `TableCatalog.change`. A request passes its
+   * own `tables`, which authorize it again if the table has changed (P2).
    */
   async setRecovery(
     name: string,
     days: number | undefined,
     operation: WriteOptions,
+    tables: Pick<TableCatalog, "change"> = this.#context.tables,
   ): Promise<TableDefinition> {
-    const { tables, archives, tuning } = this.#context;
+    const { archives, tuning } = this.#context;
     const change = ({ table }: { table: TableDefinition }): TableDefinition => {
       const { recovery, ...without } = table;
       if (days === recovery?.days) return table;

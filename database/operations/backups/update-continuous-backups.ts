@@ -48,7 +48,7 @@ export const updateContinuousBackups: Operation<UpdateContinuousBackupsRequest> 
     }
     // Turning it off needs no store, so that it also works during an outage.
     if (isEnabled) await beforeDeadline(context, services, (signal) => stores.requireEverywhere(signal));
-    const table = await archiver.setRecovery(name, isEnabled ? days : undefined, context);
+    const table = await archiver.setRecovery(name, isEnabled ? days : undefined, context, services.tables);
     return continuousBackupsResponse(table, services);
   },
 };

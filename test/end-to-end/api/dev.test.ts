@@ -180,7 +180,7 @@ describe("startCovey", () => {
     expect(await ids()).toEqual(["kept", "written"]);
   });
 
-  it("backs up a deleted table without any setting, and resets backups and point-in-time recovery", async () => {
+  it("restores a deleted table without any setting, and resets backups and point-in-time recovery", async () => {
     const PointInTimeRecoverySpecification = { PointInTimeRecoveryEnabled: true };
     for (const TableName of ["deleted", "kept"]) {
       await client.createTable(table(TableName));
@@ -192,6 +192,13 @@ describe("startCovey", () => {
     await expect
       .poll(backups)
       .toMatchObject([{ BackupName: "deleted$DeletedTableBackup", BackupStatus: "AVAILABLE" }]);
+    await client.restoreTableFromBackup({
+      BackupArn: (await backups())[0]!.BackupArn,
+      TargetTableName: "restored",
+    });
+    const status = async () => (await client.describeTable({ TableName: "restored" })).Table!.TableStatus;
+    await expect.poll(status).toBe("ACTIVE");
+    expect((await client.scan({ TableName: "restored" })).Items).toEqual([{ id: { S: "a" } }]);
     await client.createBackup({ TableName: "kept", BackupName: "unfinished" });
 
     await db.reset();

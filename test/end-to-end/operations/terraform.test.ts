@@ -139,7 +139,9 @@ async function useRoles(config: SdkConfig): Promise<void> {
 
 describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
   it("creates, updates and destroys the example on a secured cluster", async () => {
-    const environment = { COVEY_REGION: REGION, COVEY_ACCEPT_KMS_KEYS: "true" };
+    const store = mkdtempSync(join(tmpdir(), "covey-store-"));
+    onTestFinished(() => rmSync(store, { recursive: true }));
+    const environment = { COVEY_REGION: REGION, COVEY_ACCEPT_KMS_KEYS: "true", COVEY_OBJECT_STORE: store };
     const nodes = await LocalNodes.start({ security: "full", environment });
     onTestFinished(() => nodes.remove());
     const config = nodes.sdkConfig(0);
