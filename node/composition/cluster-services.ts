@@ -340,7 +340,7 @@ export class ClusterServices {
       isLeaving: (nodeId) => this.#isLeaving(nodeId),
       onFailure: fail,
       onCommandBug: (partition, err) => logger.error({ partition, err }, "unhandled error in command"),
-      onSystemApplied: (index, keys) => this.#systemGroup.applied(index, keys),
+      onSystemApplied: (index, effects) => this.#systemGroup.applied(index, effects),
       onCorruption: (found) => {
         if (found.kind === "rowDiffers") logger.error(found, "row differs between replicas");
         else logger.error({ partition: found.partition, err: found.cause }, "replica quarantined");

@@ -20,10 +20,10 @@ import { isLockKey, Locks } from "../log/locks.js";
 import type { Turn } from "../context/turn.js";
 
 /**
- * Called when the effects up to `index` are readable from the store. `keys` lists the written keys, or is undefined if
- * anything may have changed.
+ * Called when the effects up to `index` are readable from the store. `effects` are those since the last call, in
+ * order, or undefined if anything may have changed.
  */
-export type OnApplied = (index: LogIndex, keys: readonly Uint8Array[] | undefined) => void;
+export type OnApplied = (index: LogIndex, effects: readonly Effect[] | undefined) => void;
 
 export interface AppliedStateOptions {
   readonly context: Pick<NodeContext, "store">;
@@ -33,9 +33,9 @@ export interface AppliedStateOptions {
   /** The initial applied index. */
   readonly index: LogIndex;
   readonly locks: Locks;
-  /** Called when applied effects become readable. The `keys` list is empty if `namesKeys` is false. */
+  /** Called when applied effects become readable. The list of effects is empty if `listsEffects` is false. */
   readonly onVisible: OnApplied;
-  readonly namesKeys: boolean;
+  readonly listsEffects: boolean;
   /** Called when outbox rows become readable. See `NodeContext.onOutbox`. */
   readonly onOutbox: (added?: readonly Row[]) => void;
   /** Called when a pause ends, since there may be entries to apply. */
@@ -130,9 +130,9 @@ export class AppliedState {
 
   /** Adds the effects of `entries`, which must not be empty, to the turn's writes. */
   apply(entries: readonly LogEntry[], commitIndex: LogIndex, turn: Turn): void {
-    const { family, locks, namesKeys } = this.#options;
+    const { family, locks, listsEffects } = this.#options;
     let next = this.#appliedIndex + 1;
-    const keys: Uint8Array[] = [];
+    const effects: Effect[] = [];
     const locked: Effect[] = [];
     const outbox: Row[] = [];
     for (const entry of entries) {
@@ -143,7 +143,7 @@ export class AppliedState {
       const decoded = decodeEntry(entry.bytes);
       if (decoded.kind !== "write") continue;
       for (const { key, value, end } of decoded.effects) {
-        if (namesKeys) keys.push(key);
+        if (listsEffects) effects.push({ key, value });
         if (key[0] === RecordKind.outbox && value !== undefined) outbox.push({ key, value });
         if (isLockKey(key)) locked.push({ key, value });
         turn.applied.push({
@@ -159,7 +159,7 @@ export class AppliedState {
     turn.applied.push({ family, key: APPLIED_KEY, value: encodeApplied(last) });
     turn.afterVisible.push(() => {
       for (const { key, value } of locked) locks.changed(key, value);
-      this.#becameVisible(last.index, keys, outbox);
+      this.#becameVisible(last.index, effects, outbox);
     });
   }
 
@@ -202,12 +202,12 @@ export class AppliedState {
     this.#options.onOutbox();
   }
 
-  #becameVisible(index: LogIndex, keys: readonly Uint8Array[] | undefined, outbox: readonly Row[]): void {
+  #becameVisible(index: LogIndex, effects: readonly Effect[] | undefined, outbox: readonly Row[]): void {
     this.#visibleIndex = Math.max(this.#visibleIndex, index);
     // Report outbox rows before serving the reads that wait for this index, which may ask about those rows (X17).
     if (outbox.length > 0) this.#options.onOutbox(outbox);
     this.#pause?.visible(this.#visibleIndex);
-    this.#options.onVisible(this.#visibleIndex, keys);
+    this.#options.onVisible(this.#visibleIndex, effects);
   }
 }
 

@@ -12,7 +12,7 @@ import { CurrentReads } from "./current-reads.js";
 import { Leadership } from "./leadership.js";
 import { LogWriter } from "./log-writer.js";
 import { LogRetention } from "../log/log-retention.js";
-import type { CachedView, PartitionMachine, PartitionView } from "../machine.js";
+import type { CachedView, Effect, PartitionMachine, PartitionView } from "../machine.js";
 import type { ReplicaMessage } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import { OperationTable } from "../log/operation-table.js";
@@ -79,8 +79,8 @@ export class PartitionReplica {
       locks: this.#locks,
       machine: options.machine,
       index: restored.applied.index,
-      namesKeys: options.onApplied !== undefined,
-      onVisible: (index, keys) => this.#becameVisible(index, keys),
+      listsEffects: options.onApplied !== undefined,
+      onVisible: (index, effects) => this.#becameVisible(index, effects),
       onOutbox: (added) => context.onOutbox(partition, added),
       wake: () => context.wake(this),
       readFailed: (error) => this.readFailed(error),
@@ -418,10 +418,10 @@ export class PartitionReplica {
     this.#reads.lost();
   }
 
-  #becameVisible(index: LogIndex, keys: readonly Uint8Array[] | undefined): void {
+  #becameVisible(index: LogIndex, effects: readonly Effect[] | undefined): void {
     this.consensus.releaseTail(index);
     this.#pipeline.visible(index);
-    this.#onApplied?.(index, keys);
+    this.#onApplied?.(index, effects);
     this.#reads.visible(index);
     this.#currentReads.visible();
     if (this.isWaitingForBallot) this.#context.wake(this);
@@ -448,8 +448,7 @@ export class PartitionReplica {
   changed(rows: readonly Row[]): void {
     for (const { key, value } of rows)
       if (isLockKey(key)) this.#locks.changed(key, value.length === 0 ? undefined : withoutVersion(value));
-    const keys = rows.map(({ key }) => key);
-    this.#onApplied?.(this.visibleIndex, keys);
+    this.#onApplied?.(this.visibleIndex, undefined);
   }
 
   /**

@@ -1,15 +1,15 @@
 /**
  * Keeps an in-memory copy of the system group up to date, and submits writes to it. Every node is a voter or a learner
- * of the group.
+ * of the group. The copy always shows the group as it was at one index, so a caller may combine several records.
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, unknownOutcome } from "../../core/errors.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
-import type { PartitionView } from "../machine.js";
+import type { Effect, PartitionView } from "../machine.js";
 import type { WriteOptions } from "../partitions.js";
 import type { ReplicationDriver } from "../replication-driver.js";
 import type { SystemChange, SystemGroup, SystemRecord } from "./system-group.js";
-import { decodeOutcome, encodeChanges, readAll, readRecord } from "./system-machine.js";
+import { decodeOutcome, encodeChanges, readAll, recordsIn } from "./system-machine.js";
 
 /** How long a caller waits for this node's copy to catch up. */
 const FOLLOW_MS = 10_000;
@@ -38,6 +38,9 @@ export class SystemGroupFollower implements SystemGroup {
   #version: LogIndex = 0;
   /** True if a transfer invalidated the last read. The version must not advance until everything has been reloaded. */
   #hasMissedChanges = false;
+  #unpublished: Changes = new Map();
+  /** A reload may have seen some of the entries up to this index, so nothing is published until all have been followed. */
+  #consistentAt: LogIndex = 0;
   /** Serializes reads from the store, so that changes are loaded in log order. */
   #work: Promise<void> = Promise.resolve();
 
@@ -50,11 +53,12 @@ export class SystemGroupFollower implements SystemGroup {
   async start(): Promise<void> {
     this.applied(this.#replication.replicaOf(this.#replication.systemPartition)!.visibleIndex, undefined);
     await this.#work;
+    await this.#reach(this.#consistentAt);
   }
 
   /** Call when the group's state has changed on this node (see `OnApplied`). */
-  applied(index: LogIndex, keys: readonly Uint8Array[] | undefined): void {
-    this.#work = this.#work.then(() => this.#follow(index, keys)).catch(this.#options.fail);
+  applied(index: LogIndex, effects: readonly Effect[] | undefined): void {
+    this.#work = this.#work.then(() => this.#follow(index, effects)).catch(this.#options.fail);
   }
 
   get version(): number {
@@ -112,14 +116,24 @@ export class SystemGroupFollower implements SystemGroup {
     return () => this.#listeners.delete(listener);
   }
 
-  async #follow(index: LogIndex, keys: readonly Uint8Array[] | undefined): Promise<void> {
-    const replica = this.#replication.replicaOf(this.#replication.systemPartition)!;
-    const changes = await replica.readIntact((view) =>
-      keys === undefined || this.#hasMissedChanges ? this.#reload(view) : this.#reread(view, keys),
-    );
-    this.#hasMissedChanges = changes === undefined;
-    // A transfer interrupted the read. This method is called again when the transfer finishes.
-    if (changes === undefined) return;
+  async #follow(index: LogIndex, effects: readonly Effect[] | undefined): Promise<void> {
+    if (effects === undefined || this.#hasMissedChanges) {
+      const replica = this.#replication.replicaOf(this.#replication.systemPartition)!;
+      const all = await replica.readIntact((view) => this.#reload(view));
+      this.#hasMissedChanges = all === undefined;
+      // A transfer interrupted the read. This method is called again when the transfer finishes.
+      if (all === undefined) return;
+      this.#unpublished = all;
+      this.#consistentAt = replica.appliedIndex;
+    } else {
+      for (const [key, record] of recordsIn(effects)) this.#unpublished.set(key, record);
+    }
+    if (index >= this.#consistentAt) this.#publish(index);
+  }
+
+  #publish(index: LogIndex): void {
+    const changes = this.#unpublished;
+    this.#unpublished = new Map();
     for (const [key, record] of changes) {
       if (record === undefined) this.#records.delete(key);
       else this.#records.set(key, record);
@@ -137,15 +151,6 @@ export class SystemGroupFollower implements SystemGroup {
     const changes: Changes = new Map();
     for (const key of this.#records.keys()) changes.set(key, undefined);
     for (const record of await readAll(view)) changes.set(record.key, record);
-    return changes;
-  }
-
-  async #reread(view: PartitionView, keys: readonly Uint8Array[]): Promise<Changes> {
-    const changes: Changes = new Map();
-    for (const key of keys) {
-      const found = await readRecord(view, key);
-      if (found !== undefined) changes.set(found.key, found.record);
-    }
     return changes;
   }
 

@@ -56,7 +56,7 @@ export function parseRecord<T>(schema: z.ZodType<T>, { key, value }: Pick<System
 }
 
 export interface SystemGroup {
-  /** The last log index that this node's copy reflects. */
+  /** The last log index that this node's copy reflects. It reflects no later change. */
   readonly version: number;
   get(key: string): SystemRecord | undefined;
   /** Returns the records whose keys start with `prefix`, in key order. */

@@ -77,15 +77,12 @@ export async function readAll(view: PartitionView): Promise<SystemRecord[]> {
   }
 }
 
-/** Reads the record at a storage key. Returns undefined for `LAST_CHANGE_KEY`. */
-export async function readRecord(
-  view: PartitionView,
-  key: Uint8Array,
-): Promise<{ key: string; record: SystemRecord | undefined } | undefined> {
-  if (key.length === 1) return undefined;
-  const value = await view.get(key);
-  const name = nameOf(key);
-  return { key: name, record: value === undefined ? undefined : decodeRecord(key, value) };
+/** Returns what effects do to records: the key with the new record, or with undefined for a deletion. */
+export function recordsIn(effects: readonly Effect[]): [string, SystemRecord | undefined][] {
+  // Copy the values, because they are views that would keep a larger buffer alive.
+  return effects
+    .filter(({ key }) => key.length > LAST_CHANGE_KEY.length)
+    .map(({ key, value }) => [nameOf(key), value && decodeRecord(key, Buffer.from(value))]);
 }
 
 function decodeChanges(command: Uint8Array): SystemChange[] {

@@ -46,8 +46,8 @@ export const SYNCHRONOUS_INDEX_MUTANTS: readonly Mutant[] = [
       { file: APPLIED, from: "    if (outbox.length > 0) this.#options.onOutbox(outbox);\n", to: "" },
       {
         file: APPLIED,
-        from: "this.#options.onVisible(this.#visibleIndex, keys);",
-        to: "this.#options.onVisible(this.#visibleIndex, keys); if (outbox.length > 0) this.#options.onOutbox(outbox);",
+        from: "this.#options.onVisible(this.#visibleIndex, effects);",
+        to: "this.#options.onVisible(this.#visibleIndex, effects); if (outbox.length > 0) this.#options.onOutbox(outbox);",
       },
     ],
   },

@@ -33,7 +33,7 @@ let cluster: SimulatedCluster;
 let n1: SimulatedNode, n2: SimulatedNode, n3: SimulatedNode;
 let groups: Map<SimulatedNode, SystemGroupFollower>;
 /** n1's store waits for these before it reads any rows or resolves a write. */
-let stalls: { reads?: Promise<void>; writes?: Promise<void> };
+let stalls: { reads?: Promise<void>; scans?: Promise<void>; writes?: Promise<void> };
 
 beforeEach(async () => {
   world = new World(1);
@@ -47,7 +47,7 @@ beforeEach(async () => {
     settings: SETTINGS,
     layer: (node, { clock }) => ({
       machine: new RegisterMachine(),
-      onSystemApplied: (index, keys) => groups.get(node)!.applied(index, keys),
+      onSystemApplied: (index, effects) => groups.get(node)!.applied(index, effects),
       start: (replication) => {
         const fail = (error: unknown) => world.fail(error);
         groups.set(node, new SystemGroupFollower({ replication, clock, peers: () => [], fail }));
@@ -75,6 +75,7 @@ function makeStallable({ disk }: SimulatedNode): void {
     const [store, real] = [open(clock), open(clock)];
     store.get = (...what) => Promise.resolve(stalls.reads).then(() => real.get(...what));
     store.getMany = (...what) => Promise.resolve(stalls.reads).then(() => real.getMany(...what));
+    store.scan = (...what) => Promise.resolve(stalls.scans).then(() => real.scan(...what));
     store.write = (...what) => real.write(...what).then(() => stalls.writes);
     return store;
   };
@@ -143,7 +144,11 @@ test.each(["during", "after"])(
   async (when) => {
     const group = groups.get(n1)!;
     const replica = n1.driver.replicaOf(SYSTEM)!;
-    const resume = stall("reads");
+    const resume = stall("scans");
+    // After a repair, the copy reads all records again. Only that read stalls.
+    replica.changed([]);
+    await pass(1);
+    stalls = {};
     const versions = { x: await setRecord("x"), y: await setRecord("y") };
     await until(() => replica.visibleIndex === versions.y);
     const missing: string[] = [];

@@ -49,7 +49,7 @@ import type {
 } from "../../replication/machine.js";
 import type { Partitions, ReadOptions, WriteOptions } from "../../replication/partitions.js";
 import type { SystemChange, SystemGroup, SystemRecord } from "../../replication/system-group/system-group.js";
-import { encodeChanges, readRecord, SystemMachine } from "../../replication/system-group/system-machine.js";
+import { encodeChanges, recordsIn, SystemMachine } from "../../replication/system-group/system-machine.js";
 import { CachedStore } from "../../storage/cache/cached-store.js";
 import { MISS, type RowCache } from "../../storage/cache/row-cache.js";
 import { ROOMY_CACHE_BYTES } from "./cache-budgets.js";
@@ -159,15 +159,13 @@ export class LocalSystemGroup implements SystemGroup {
       evaluation.effects.map((effect) => ({ family: 0, ...effect })),
       { sync: "none" },
     );
-    const view = new LocalView(this.#store, 0);
-    const found = await Promise.all(evaluation.effects.map(({ key }) => readRecord(view, key)));
-    const changed = found.filter((one) => one !== undefined);
+    const changed = recordsIn(evaluation.effects);
     this.version++;
-    for (const { key, record } of changed) {
+    for (const [key, record] of changed) {
       if (record === undefined) this.#records.delete(key);
       else this.#records.set(key, record);
     }
-    for (const listener of this.#listeners) listener(changed.map(({ key }) => key));
+    for (const listener of this.#listeners) listener(changed.map(([key]) => key));
     return this.version;
   }
 }

@@ -34,11 +34,14 @@ let world: World;
 let n1: SimulatedNode, n2: SimulatedNode;
 let parts: Map<SimulatedNode, { database: Database; tables: TableCatalog; identities: IdentityCatalog }>;
 let isTransferHeld: boolean;
+/** The changes that n1 has applied, but that its copy has not been told of. */
+let stalled: (() => void)[] | undefined;
 
 beforeEach(async () => {
   world = new World(1);
   parts = new Map();
   isTransferHeld = false;
+  stalled = undefined;
   const cluster = new SimulatedCluster(world, {
     nodeCount: 3,
     partitionCount: 1,
@@ -61,7 +64,11 @@ function layerOf(node: SimulatedNode): NodeLayer {
       clock,
       tables: { byId: (id) => tables.byId(id), hasIssued: (id) => tables.hasIssued(id) },
     }),
-    onSystemApplied: (index, keys) => group.applied(index, keys),
+    onSystemApplied: (index, effects) => {
+      const follow = (): void => group.applied(index, effects);
+      if (node === n1 && stalled !== undefined) stalled.push(follow);
+      else follow();
+    },
     start: async (replication) => {
       const { catchUp } = replication.replicaOf(SYSTEM)!;
       const receive = catchUp.receive.bind(catchUp);
@@ -115,15 +122,38 @@ const run = (...what: Parameters<typeof send>) => world.within(30_000, send(...w
 const getItem = (node: SimulatedNode) => run(node, "GetItem", { TableName, Key, ConsistentRead: true });
 const untilForgotten = () => until(() => parts.get(n2)!.tables.byName(TableName) === undefined);
 
-/** Stalls n1's reads of system group records. Returns a function that ends the stall. */
+/** Stalls n1's copy of the system group. Returns a function that ends the stall. */
 function stallCatalog(): () => void {
-  let end!: () => void;
-  const stall = new Promise<void>((resolve) => (end = resolve));
-  const { view } = n1.driver.replicaOf(SYSTEM)!;
-  const get = view.get.bind(view);
-  view.get = (key) => (key.length === 1 ? get(key) : stall.then(() => get(key)));
-  return end;
+  stalled = [];
+  return () => {
+    for (const follow of stalled!) follow();
+    stalled = undefined;
+  };
 }
+
+test("a late copy never shows a change without the earlier ones", async () => {
+  const tag = (Key: string) =>
+    run(n2, "TagResource", {
+      ResourceArn: `arn:aws:dynamodb:us-east-1:000000000000:table/${TableName}`,
+      Tags: [{ Key, Value: "" }],
+    });
+  await run(n2, "CreateTable", TABLE);
+  await pass(1_000);
+  stallCatalog();
+  await tag("before");
+  await run(n2, "CreateTable", { ...TABLE, TableName: "other" });
+  await tag("after");
+  await pass(1_000);
+  const { tables } = parts.get(n1)!;
+  const seen = new Set<string>();
+  for (const follow of stalled!) {
+    follow();
+    await pass(10);
+    seen.add(`${tables.usable(TableName).tags.length} tags, ${tables.all().length} tables`);
+  }
+  seen.delete("0 tags, 1 tables");
+  expect([...seen]).toEqual(["1 tags, 1 tables", "1 tags, 2 tables", "2 tags, 2 tables"]);
+});
 
 test("a slow DeleteTable spares a new table of the same name", async () => {
   await run(n2, "CreateTable", TABLE);

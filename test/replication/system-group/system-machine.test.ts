@@ -6,7 +6,7 @@ import {
   decodeOutcome,
   encodeChanges,
   readAll,
-  readRecord,
+  recordsIn,
   SystemMachine,
 } from "../../../replication/system-group/system-machine.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
@@ -117,16 +117,18 @@ describe("a change of the system group", () => {
 });
 
 describe("a copy of the system group", () => {
-  it("reads one changed record by its key, also when it is gone, and passes over the bookkeeping", async () => {
-    const group = new SystemGroupByHand();
-    await group.change(put("table/ä", 0));
-    const { keys } = group.machine.decodeWrite(encodeChanges([put("table/ä", 0), put("gone", 0)]));
-    expect(await readRecord(group.view, keys[0]!)).toMatchObject({
-      key: "table/ä",
-      record: { key: "table/ä", version: 1 },
+  it("takes changed and deleted records from an entry's effects, and passes over the bookkeeping", () => {
+    const changes = [put("table/ä", 0), { key: "gone", expectedVersion: 0 }];
+    const evaluation = new SystemMachine().decodeWrite(encodeChanges(changes)).evaluate({
+      values: [],
+      position: { recoveryEpoch: 0, index: 1 },
+      agreedMs: () => undefined,
+      lockOf: () => undefined,
     });
-    expect(await readRecord(group.view, keys[1]!)).toEqual({ key: "gone", record: undefined });
-    expect(await readRecord(group.view, Uint8Array.of(keys[0]![0]!))).toBeUndefined();
+    expect(evaluation.kind === "write" && recordsIn(evaluation.effects)).toEqual([
+      ["table/ä", { key: "table/ä", version: 1, value: changes[0]!.value }],
+      ["gone", undefined],
+    ]);
   });
 
   it("is read whole when it has more records than one scan takes", async () => {

@@ -110,11 +110,11 @@ export class DatabaseLayer implements NodeLayer {
   }
 
   /** Delays catalog updates on some nodes. */
-  readonly onSystemApplied: OnApplied = (index, keys) => {
+  readonly onSystemApplied: OnApplied = (index, effects) => {
     const { clock, catalogLagMs } = this.#options;
     const lagMs = Math.max(catalogLagMs, this.#lateUntilMs - clock.monotonicMs());
     // Queue the changes so that the follower receives them in log order, even if the timers fire out of order.
-    this.#lateChanges.push(() => this.#systemGroup?.applied(index, keys));
+    this.#lateChanges.push(() => this.#systemGroup?.applied(index, effects));
     clock.after(lagMs, () => this.#lateChanges.shift()!());
   };
 

@@ -191,7 +191,7 @@ export class TopologyNode {
       systemMachine: new SystemMachine(),
       configurations: configurationsOf(topology),
       onFailure: fail,
-      onSystemApplied: (index, keys) => systemGroup.applied(index, keys),
+      onSystemApplied: (index, effects) => systemGroup.applied(index, effects),
       onEpochMismatch: (peer, partition, epoch) => driver.onEpochMismatch(peer, partition, epoch),
     });
     const systemGroup: SystemGroupFollower = new SystemGroupFollower({
