@@ -97,7 +97,8 @@ function failureTroubles({ failures, nowSecond }: BackupStatus): Trouble[] {
     .sort((a, b) => Number(b.isDamage) - Number(a.isDamage))
     .map(({ kind, table, endedAtMs, message, isDamage }) => {
       const ago = formatDuration(Math.max(0, nowSecond * 1_000 - endedAtMs));
-      const text = `The ${kind} of ${table} failed ${ago} ago: ${message}.`;
+      const what = table === "" ? "daily check" : `${kind} of ${table}`;
+      const text = `The ${what} failed ${ago} ago: ${message}.`;
       return isDamage ? problem(text, runbook("BackupDamaged")) : warning(text, runbook("BackupFailed"));
     });
 }

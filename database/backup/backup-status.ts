@@ -1,10 +1,11 @@
 /** Summarizes the cluster's backups for operators, from this node's copy of the system group. Times are Unix seconds. */
 import type { Clock } from "../../core/clock.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
+import { tableNameOf } from "../validation/table-name.js";
 import type { BackupServices } from "./backup-services.js";
 import type { Span } from "./records/archive-record.js";
 import type { Gap } from "./records/archives.js";
-import { createdAtMsOf, type BackupRecord } from "./records/backup-record.js";
+import { createdAtMsOf, parseBackupArn, type BackupRecord } from "./records/backup-record.js";
 import type { BulkJob } from "./records/bulk-jobs.js";
 import { CANCELLED } from "./records/load-jobs.js";
 
@@ -106,9 +107,22 @@ export class BackupStatus {
       return { ...jobOfBackup(backup), endedAtMs, message, isDamage: false };
     });
     const sinceMs = this.nowSecond * 1_000 - FAILURE_MS;
-    return [...backups, ...this.#bulkJobs().failed]
+    return [...backups, ...this.#bulkJobs().failed, ...this.#failedCheck()]
       .filter(({ endedAtMs }) => endedAtMs > sinceMs)
       .sort((a, b) => b.endedAtMs - a.endedAtMs);
+  }
+
+  /** The daily check counts as a verification without a table. */
+  #failedCheck(): FailedJob[] {
+    const { atMs = 0, problems: [message] = [] } = this.#backup.verifications.lastCheck ?? {};
+    const check = {
+      kind: "verification",
+      id: "daily-check",
+      table: "",
+      startedAtMs: atMs,
+      endedAtMs: atMs,
+    } as const;
+    return message === undefined ? [] : [{ ...check, message, isDamage: true }];
   }
 
   #backupsThatAre(state: BackupRecord["state"]): BackupRecord[] {
@@ -117,7 +131,7 @@ export class BackupStatus {
 
   #bulkJobs(): { readonly running: RunningJob[]; readonly failed: FailedJob[] } {
     if (this.#jobs !== undefined) return this.#jobs;
-    const { restores, imports } = this.#backup;
+    const { restores, imports, exports, verifications } = this.#backup;
     const jobs = { running: [] as RunningJob[], failed: [] as FailedJob[] };
     const add = (kind: JobSummary["kind"], table: string, job: BulkJob): void => {
       const { id, startedAtMs, endedAtMs, fraction, itemCount, failure } = job;
@@ -133,6 +147,11 @@ export class BackupStatus {
     };
     for (const job of restores.list()) add("restore", job.state.tableName, job);
     for (const job of imports.list()) add("import", job.state.tableName, job);
+    for (const job of exports.list()) add("export", tableNameOf(job.state.tableArn), job);
+    for (const job of verifications.jobs.list()) {
+      const { target } = job.state;
+      add("verification", "table" in target ? target.table : parseBackupArn(target.backupArn).tableName, job);
+    }
     return (this.#jobs = jobs);
   }
 }

@@ -29,6 +29,10 @@ it.each<[Partial<BackupStatus>, RegExp]>([
   [{ tables: [{ ...TABLE, gaps: [gap(60, 70)] }] }, /^warning orders .*00:01:00Z to .*00:01:10Z/],
   [{ failures: [{ ...FAILURE, kind: "restore" }] }, /^warning The restore of copy failed .* ago: why\./],
   [{ failures: [{ ...FAILURE, kind: "export", isDamage: true }] }, /^problem The export .*BackupDamaged/],
+  [
+    { failures: [{ ...FAILURE, kind: "verification", table: "", isDamage: true }] },
+    /^problem The daily check/,
+  ],
   [{ failures: [{ ...FAILURE, kind: "import" }] }, /^$/],
 ])("makes at most one finding of case %#", (changes, expected) => {
   const status = backupStatus(changes);

@@ -30,7 +30,7 @@ const table = z.object({
 const job = z.object({
   kind: z.enum(["backup", "restore", "import", "export", "verification"]),
   id: z.string(),
-  table: z.string(),
+  table: z.string().describe("Empty for the daily check of all backups"),
   startedAtMs: count,
 });
 

@@ -56,7 +56,7 @@ describe("the backup status", () => {
     await expect.poll(metrics).toContain("covey_backup_store_unusable 0\n");
   });
 
-  it("reports a damaged object that a restore has found, for a day", async () => {
+  it("reports a damaged object that a restore, a verification or the daily check has found, for a day", async () => {
     const node = await BackupNode.start();
     const status = node.database.backupStatus;
     await node.put("a");
@@ -69,8 +69,13 @@ describe("the backup status", () => {
       { kind: "restore", table: "Copy", isDamage: true, message: expect.stringContaining("is missing") },
     ]);
     expect(await metricsOf(node)()).toContain("covey_backup_damage_reports 1\n");
-    node.clock.advance(DAY_MS + 1_000);
-    expect(status.failures().filter(({ kind }) => kind === "restore")).toEqual([]);
+    await node.database.backup.verifications.start({ backupArn: BackupArn });
+    await node.until(() => status.running().length === 0);
+    expect(status.failures()).toContainEqual(
+      expect.objectContaining({ kind: "verification", table: TableName }),
+    );
+    await node.skip(DAY_MS + 1_000);
+    expect(status.failures()).toMatchObject([{ id: "daily-check", isDamage: true }]);
   });
 });
 
