@@ -5,6 +5,7 @@ import { add, outputOption, wholeNumber, yesOption } from "../data/flags.js";
 import type { Session } from "../data/session.js";
 import { durationOption } from "../duration.js";
 import type { JobOptions } from "../data/transfer/job.js";
+import type { AdoptOptions } from "./adopt-store.js";
 import type { PitrOptions } from "./backups.js";
 import type * as handlers from "./handlers.js";
 import type { RestoreOptions } from "./restore-table.js";
@@ -44,6 +45,14 @@ export function addBackupCommands(
   program.commandsGroup("Back up and restore:");
   const backup = program.command("backup").description("create, list, describe, verify and delete backups");
   addBackupSubcommands(backup, run, adminOption);
+  add(backup, "adopt-store", "forget all backups, and continue with a new, empty object store", [
+    "covey backup adopt-store --yes",
+  ])
+    .addOption(yesOption())
+    .addOption(adminOption())
+    .action((options: AdoptOptions) =>
+      report(import("./handlers.js").then(({ adoptStore }) => adoptStore(context, options))),
+    );
 
   add(program, "restore [table]", "restore one table, or everything of a lost cluster", [
     "covey restore orders --to orders-before --time '10m ago'",

@@ -1,5 +1,6 @@
 /** What `commands.ts` loads when a backup command runs. */
 export { withSession } from "../data/session.js";
+export { adoptStore } from "./adopt-store.js";
 export * as backups from "./backups.js";
 export { restoreCluster } from "./restore-cluster.js";
 export { restoreTable } from "./restore-table.js";

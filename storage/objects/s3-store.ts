@@ -99,7 +99,9 @@ export class S3Store implements ObjectStore {
     const { defaultProvider } = await import("@aws-sdk/credential-provider-node");
     // All requests wait for one call to STS, so that call must not hang.
     const requestHandler = { requestTimeout: TIMEOUT_MS, throwOnRequestTimeout: true };
-    return defaultProvider({ clientConfig: { requestHandler } });
+    const provider = defaultProvider({ clientConfig: { requestHandler } });
+    // As with an SDK client, STS is called in the store's region.
+    return () => provider({ callerClientConfig: { region: () => Promise.resolve(this.#options.region) } });
   }
 
   async *#stream(bucket: string, name: string, signal: AbortSignal): AsyncIterable<Uint8Array> {

@@ -69,7 +69,7 @@ describe("the backup status", () => {
       { kind: "restore", table: "Copy", isDamage: true, message: expect.stringContaining("is missing") },
     ]);
     expect(await metricsOf(node)()).toContain("covey_backup_damage_reports 1\n");
-    await node.database.backup.verifications.start({ backupArn: BackupArn });
+    await node.database.backup.verifications.start({ backupArn: BackupArn }, signal);
     await node.until(() => status.running().length === 0);
     expect(status.failures()).toContainEqual(
       expect.objectContaining({ kind: "verification", table: TableName }),

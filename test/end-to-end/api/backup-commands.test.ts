@@ -48,7 +48,7 @@ async function covey(node: DevNode, line: string, nowMs?: number): Promise<strin
   for (const add of [addDataCommands, addBackupCommands]) add(program, context, (done) => done);
   const words = [...line.matchAll(/(['"])(.*?)\1|\S+/g)].map(([word, , quoted]) => quoted ?? word);
   // The flag keeps the AWS settings of this machine from redirecting the test.
-  const endpoint = /^restore --/.test(line) ? [] : ["--endpoint", node.endpoint];
+  const endpoint = /^(restore --|backup adopt-store)/.test(line) ? [] : ["--endpoint", node.endpoint];
   await program
     .parseAsync([...words, ...endpoint], { from: "user" })
     .catch(({ message }: Error) => print(`error: ${message}\n`));
@@ -77,7 +77,9 @@ it("brings back a deleted table, and names the missing object of a damaged backu
 });
 
 it("runs every example in the help of backup and restore", async () => {
-  const names = ["pitr", "create", "list", "describe", "verify", "delete"].map((name) => `backup ${name}`);
+  const names = ["pitr", "create", "list", "describe", "verify", "delete", "adopt-store"].map(
+    (name) => `backup ${name}`,
+  );
   const helps = await Promise.all([...names, "restore"].map((name) => covey(old, `${name} --help`)));
   const examples = new Set(helps.flatMap((help) => help.match(/(?<=^ {2}covey ).*/gm)!));
   const example = (line: string, node = old, nowMs?: number): Promise<string> => {
@@ -137,6 +139,11 @@ it("runs every example in the help of backup and restore", async () => {
   expect(await covey(old, "backup delete orders before-upgrade")).toContain("error: canceled");
   await example("backup delete orders before-upgrade --yes");
   expect(await covey(old, "backup list")).not.toContain("before-upgrade");
+
+  rmSync(join(store, "covey-backups"), { recursive: true });
+  expect(await covey(old, "backup adopt-store")).toContain("error: canceled");
+  expect(await example("backup adopt-store --yes")).toContain("the cluster now uses");
+  expect(await covey(old, "backup list")).not.toContain("AVAILABLE");
   expect([...examples]).toEqual([]);
 });
 
@@ -144,6 +151,7 @@ it.each([
   ["backup describe orders nothing", 'table "orders" has no backup "nothing"'],
   ["backup create nothing", 'there is no table "nothing"'],
   ["backup pitr orders --days 3", '--days needs "on"'],
+  ["backup adopt-store --endpoint http://other", "only the admin port"],
   ["restore nothing", 'there is no table "nothing", and no backup of it'],
   ["restore orders --dry-run", "are for a whole cluster"],
   ["restore --to copy", "--to is for one table"],
