@@ -1,3 +1,4 @@
+import { BackupClient } from "./backups/backup-client.js";
 import { batchGetAll, type BatchGetAllInput, type KeyAndItem } from "./bulk/batch-get.js";
 import {
   BatchWriter,
@@ -13,7 +14,6 @@ import {
   type SegmentPage,
 } from "./bulk/parallel-scan.js";
 import type { NativeValue } from "./marshalling.js";
-import { OperationsClient } from "./operations-client.js";
 import { statementOf } from "./request-shape.js";
 import type * as requests from "./requests.js";
 import { Table, type KeyOf, type Storable } from "./tables/table.js";
@@ -31,7 +31,7 @@ import { indexActive, tableStatus, waitFor, type WaiterOptions } from "./tables/
  *     await using client = new CoveyClient({ endpoints: ["127.0.0.1:7000"] });
  *     await client.putItem({ tableName: "chat", item: { chat: "garden", number: 1, text: "hello" } });
  */
-export class CoveyClient extends OperationsClient {
+export class CoveyClient extends BackupClient {
   /**
    * Returns a typed view of a table, without sending a request. `Item` is the type of its items, and `KeyName` names
    * its key attributes. Without `KeyName`, any subset of the attributes passes for a key. Items are not checked against

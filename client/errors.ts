@@ -129,12 +129,24 @@ export class BatchWriteError extends Error {
 /** A waiter's time ran out. The change that it waited for may still complete. */
 export class WaiterTimeoutError extends Error {
   override readonly name = "WaiterTimeoutError";
-  /** The last description seen. Undefined if the table did not exist or the cluster did not respond. */
+  /** The last description seen. Undefined if the waiter saw no table. */
   readonly table: TableDescription | undefined;
 
   constructor(message: string, table: TableDescription | undefined) {
     super(message);
     this.table = table;
+  }
+}
+
+/** The backup, restore, export or import that a waiter waited for has failed or was canceled. */
+export class WaiterFailedError extends Error {
+  override readonly name = "WaiterFailedError";
+  /** Of an export or import, such as "ItemValidationError". */
+  readonly failureCode: string | undefined;
+
+  constructor(message: string, failureCode: string | undefined) {
+    super(message);
+    this.failureCode = failureCode;
   }
 }
 

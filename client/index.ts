@@ -1,6 +1,7 @@
 /** The client library's public API. */
 export { CoveyError, type ErrorCode, type Outcome } from "../core/errors.js";
 export type { Credentials } from "../core/signature.js";
+export type * from "./backups/backup-requests.js";
 export type { CoveyClientOptions } from "./base-client.js";
 export type { BatchGetAllInput, KeyAndItem } from "./bulk/batch-get.js";
 export type { BatchWriteAllInput, BatchWriteAllOptions, BatchWriteAllOutput } from "./bulk/batch-write.js";
@@ -15,6 +16,7 @@ export {
   ScanSegmentError,
   TransactionCanceledError,
   UnknownOutcomeError,
+  WaiterFailedError,
   WaiterTimeoutError,
   type ActionFailure,
   type IndexedWrite,

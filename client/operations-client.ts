@@ -1,6 +1,6 @@
 /** The part of `CoveyClient` that has one method per DynamoDB operation. Each method makes one request. */
 import { BaseClient } from "./base-client.js";
-import { fromWire, toWire } from "./request-shape.js";
+import { fromWire, toWire, withBillingMode } from "./request-shape.js";
 import type * as requests from "./requests.js";
 import type * as streams from "./streams/stream-requests.js";
 
@@ -21,8 +21,7 @@ export class OperationsClient extends BaseClient {
     input: requests.CreateTableInput,
     options?: requests.CallOptions,
   ): Promise<requests.TableOutput> {
-    const billingMode = input.provisionedThroughput ? "PROVISIONED" : "PAY_PER_REQUEST";
-    return this.#run("CreateTable", { billingMode, ...input }, options);
+    return this.#run("CreateTable", withBillingMode(input), options);
   }
 
   /**

@@ -48,6 +48,11 @@ export function statementOf(
   return { statement: texts.join("?"), ...(parameters.length > 0 && { parameters }) };
 }
 
+/** Makes a new table on-demand by default. DynamoDB's default would need a throughput. */
+export function withBillingMode(table: { readonly provisionedThroughput?: object }): object {
+  return { billingMode: table.provisionedThroughput ? "PROVISIONED" : "PAY_PER_REQUEST", ...table };
+}
+
 /** Converts a request to DynamoDB JSON. Throws TypeError for values that cannot be stored. */
 export function toWire(input: object): Json {
   const wire: Json = {};
@@ -92,7 +97,7 @@ export function fromWire(wire: Json): Json {
 function memberFromWire(wireName: string, value: unknown): unknown {
   if (wireName === "ExpressionAttributeNames") return value;
   if (ITEMS.has(wireName)) return itemsFromWire(value);
-  if (wireName.endsWith("DateTime")) return new Date((value as number) * 1000);
+  if (wireName.endsWith("Time")) return new Date((value as number) * 1000);
   // BatchGetItem returns bare items keyed by table, whereas TransactGetItems returns a list of `{ Item }`.
   if (wireName === "Responses" && isObject(value)) return mapValues(value, itemsFromWire);
   if (BY_NAME.has(wireName) && isObject(value)) return mapValues(value, valueFromWire);

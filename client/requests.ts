@@ -138,6 +138,13 @@ export interface TableDescription {
   readonly itemCount?: number;
   readonly tableSizeBytes?: number;
   readonly warmThroughput?: WarmThroughput;
+  /** Present if the table was made by a restore. */
+  readonly restoreSummary?: {
+    readonly sourceBackupArn?: string;
+    readonly sourceTableArn?: string;
+    readonly restoreDateTime: Date;
+    readonly restoreInProgress: boolean;
+  };
 }
 
 export interface TableOutput {

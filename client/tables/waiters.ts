@@ -1,14 +1,16 @@
-/** Polls DescribeTable until a table or an index has the wanted status. */
+/** Polls until a table, an index or a job such as an export has the wanted status. */
 import { TIMER_MS_MAX, type Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
 import { untilAborted } from "../bulk/until-aborted.js";
-import { WaiterTimeoutError } from "../errors.js";
+import { WaiterFailedError, WaiterTimeoutError } from "../errors.js";
 import type { OperationsClient } from "../operations-client.js";
 import type { TableDescription } from "../requests.js";
 
 const POLL_MS_MIN = 25;
 const POLL_MS_MAX = 1_000;
+const JOB_SUCCESSES = /^(AVAILABLE|ACTIVE|UPDATING|COMPLETED)$/;
+const JOB_FAILURES = /^(DELETING|DELETED|FAILED|CANCELLED)$/;
 
 export interface WaiterOptions {
   /** How long to wait in total. Default 60,000. Use `Infinity` for no limit. */
@@ -46,23 +48,75 @@ export async function waitFor(
   client: Pick<OperationsClient, "describeTable">,
   clock: Clock,
   { tableName, subject, statusOf, statuses }: Wanted,
-  { timeoutMs = 60_000, signal: callerSignal }: WaiterOptions = {},
+  options?: WaiterOptions,
 ): Promise<TableDescription | undefined> {
-  if (!(timeoutMs > 0)) throw new RangeError(`timeoutMs must be positive, not ${timeoutMs}`);
   let table: TableDescription | undefined;
-  let state = "the cluster did not respond";
+  const check = async (signal: AbortSignal): Promise<string | undefined> => {
+    table = await client
+      .describeTable({ tableName }, { signal })
+      .then((response) => response.table, undefinedIfMissing);
+    const status = table && statusOf(table);
+    if (statuses.includes(status)) return undefined;
+    return status === undefined ? "it does not exist" : `it is ${status}`;
+  };
+  await poll(clock, { subject, check, table: () => table }, options);
+  return table;
+}
+
+interface Job<Output> {
+  readonly subject: string;
+  readonly describe: (signal: AbortSignal) => Promise<Output>;
+  readonly stateOf: (output: Output) => {
+    readonly status: string;
+    readonly failureCode?: string;
+    readonly failureMessage?: string;
+  };
+}
+
+/** Resolves to the description of a backup, restore, export or import once it has succeeded. */
+export async function waitForJob<Output>(
+  clock: Clock,
+  options: WaiterOptions | undefined,
+  { subject, describe, stateOf }: Job<Output>,
+): Promise<Output> {
+  let output!: Output;
+  const check = async (signal: AbortSignal): Promise<string | undefined> => {
+    output = await describe(signal);
+    const { status, failureCode, failureMessage } = stateOf(output);
+    if (JOB_FAILURES.test(status))
+      throw new WaiterFailedError(
+        `${subject} is ${status}${failureMessage ? `: ${failureMessage}` : ""}`,
+        failureCode,
+      );
+    return JOB_SUCCESSES.test(status) ? undefined : `it is ${status}`;
+  };
+  await poll(clock, { subject, check }, options);
+  return output;
+}
+
+interface Poll {
+  readonly subject: string;
+  /** Resolves to the subject's state in words, or to undefined if the wait is over. */
+  readonly check: (signal: AbortSignal) => Promise<string | undefined>;
+  readonly table?: () => TableDescription | undefined;
+}
+
+async function poll(
+  clock: Clock,
+  { subject, check, table }: Poll,
+  { timeoutMs = 60_000, signal: callerSignal }: WaiterOptions = {},
+): Promise<void> {
+  if (!(timeoutMs > 0)) throw new RangeError(`timeoutMs must be positive, not ${timeoutMs}`);
+  let state: string | undefined = "the cluster did not respond";
   const timeout = new AbortController();
   const expire = (): void =>
-    timeout.abort(new WaiterTimeoutError(`waited ${timeoutMs} ms for ${subject}: ${state}`, table));
+    timeout.abort(new WaiterTimeoutError(`waited ${timeoutMs} ms for ${subject}: ${state}`, table?.()));
   const cancel = timeoutMs > TIMER_MS_MAX ? undefined : clock.after(timeoutMs, expire);
   const signal = AbortSignal.any([timeout.signal, ...(callerSignal ? [callerSignal] : [])]);
   try {
     for (let pollMs = POLL_MS_MIN; ; pollMs = Math.min(2 * pollMs, POLL_MS_MAX)) {
-      const described = untilAborted(client.describeTable({ tableName }, { signal }), signal);
-      table = await described.then((response) => response.table, undefinedIfMissing);
-      const status = table && statusOf(table);
-      if (statuses.includes(status)) return table;
-      state = status === undefined ? "it does not exist" : `it is ${status}`;
+      state = await untilAborted(check(signal), signal);
+      if (state === undefined) return;
       await pause(clock, pollMs, signal);
     }
   } finally {

@@ -546,6 +546,5829 @@ export namespace covey {
             };
         }
 
+        /** BackupStatus enum. */
+        enum BackupStatus {
+
+            /** BACKUP_STATUS_UNSPECIFIED value */
+            BACKUP_STATUS_UNSPECIFIED = 0,
+
+            /** BACKUP_STATUS_CREATING value */
+            BACKUP_STATUS_CREATING = 1,
+
+            /** BACKUP_STATUS_AVAILABLE value */
+            BACKUP_STATUS_AVAILABLE = 2,
+
+            /** Also the status of a backup that could not be completed. */
+            BACKUP_STATUS_DELETED = 3
+        }
+
+        /** BackupType enum. */
+        enum BackupType {
+
+            /** BACKUP_TYPE_UNSPECIFIED value */
+            BACKUP_TYPE_UNSPECIFIED = 0,
+
+            /** BACKUP_TYPE_USER value */
+            BACKUP_TYPE_USER = 1,
+
+            /** Made by the cluster, as when a table with point-in-time recovery is deleted. */
+            BACKUP_TYPE_SYSTEM = 2,
+
+            /** BACKUP_TYPE_AWS_BACKUP value */
+            BACKUP_TYPE_AWS_BACKUP = 3,
+
+            /** Only in ListBackupsRequest. */
+            BACKUP_TYPE_ALL = 4
+        }
+
+        /**
+         * Properties of a BackupDetails.
+         * @deprecated Use covey.v1.BackupDetails.$Properties instead.
+         */
+        interface IBackupDetails extends covey.v1.BackupDetails.$Properties {
+        }
+
+        /** Represents a BackupDetails. */
+        class BackupDetails {
+
+            /**
+             * Constructs a new BackupDetails.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.BackupDetails.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** BackupDetails backupArn. */
+            backupArn: string;
+
+            /** BackupDetails backupName. */
+            backupName: string;
+
+            /** BackupDetails backupSizeBytes. */
+            backupSizeBytes?: (number|null);
+
+            /** BackupDetails backupStatus. */
+            backupStatus: covey.v1.BackupStatus;
+
+            /** BackupDetails backupType. */
+            backupType: covey.v1.BackupType;
+
+            /** BackupDetails backupCreationDateTime. */
+            backupCreationDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** Absent if the backup is kept until it is deleted. */
+            backupExpiryDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /**
+             * Creates a new BackupDetails instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns BackupDetails instance
+             */
+            static create(properties: covey.v1.BackupDetails.$Shape): covey.v1.BackupDetails & covey.v1.BackupDetails.$Shape;
+            static create(properties?: covey.v1.BackupDetails.$Properties): covey.v1.BackupDetails;
+
+            /**
+             * Encodes the specified BackupDetails message. Does not implicitly {@link covey.v1.BackupDetails.verify|verify} messages.
+             * @param message BackupDetails message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.BackupDetails.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a BackupDetails message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.BackupDetails & covey.v1.BackupDetails.$Shape} BackupDetails
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.BackupDetails & covey.v1.BackupDetails.$Shape;
+        }
+
+        namespace BackupDetails {
+
+            /** Properties of a BackupDetails. */
+            interface $Properties {
+
+                /** BackupDetails backupArn */
+                backupArn?: (string|null);
+
+                /** BackupDetails backupName */
+                backupName?: (string|null);
+
+                /** BackupDetails backupSizeBytes */
+                backupSizeBytes?: (number|null);
+
+                /** BackupDetails backupStatus */
+                backupStatus?: (covey.v1.BackupStatus|null);
+
+                /** BackupDetails backupType */
+                backupType?: (covey.v1.BackupType|null);
+
+                /** BackupDetails backupCreationDateTime */
+                backupCreationDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** Absent if the backup is kept until it is deleted. */
+                backupExpiryDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a BackupDetails. */
+            type $Shape = covey.v1.BackupDetails.$Properties;
+        }
+
+        /**
+         * Properties of a SourceTableDetails.
+         * @deprecated Use covey.v1.SourceTableDetails.$Properties instead.
+         */
+        interface ISourceTableDetails extends covey.v1.SourceTableDetails.$Properties {
+        }
+
+        /** The table as it was when the backup was made. */
+        class SourceTableDetails {
+
+            /**
+             * Constructs a new SourceTableDetails.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.SourceTableDetails.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** SourceTableDetails tableName. */
+            tableName: string;
+
+            /** SourceTableDetails tableId. */
+            tableId: string;
+
+            /** SourceTableDetails tableArn. */
+            tableArn: string;
+
+            /** SourceTableDetails tableSizeBytes. */
+            tableSizeBytes?: (number|null);
+
+            /** SourceTableDetails keySchema. */
+            keySchema: covey.v1.KeySchemaElement.$Properties[];
+
+            /** SourceTableDetails tableCreationDateTime. */
+            tableCreationDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** SourceTableDetails provisionedThroughput. */
+            provisionedThroughput?: (covey.v1.ProvisionedThroughput.$Properties|null);
+
+            /** SourceTableDetails onDemandThroughput. */
+            onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+            /** SourceTableDetails itemCount. */
+            itemCount?: (number|null);
+
+            /** SourceTableDetails billingMode. */
+            billingMode: covey.v1.BillingMode;
+
+            /**
+             * Creates a new SourceTableDetails instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns SourceTableDetails instance
+             */
+            static create(properties: covey.v1.SourceTableDetails.$Shape): covey.v1.SourceTableDetails & covey.v1.SourceTableDetails.$Shape;
+            static create(properties?: covey.v1.SourceTableDetails.$Properties): covey.v1.SourceTableDetails;
+
+            /**
+             * Encodes the specified SourceTableDetails message. Does not implicitly {@link covey.v1.SourceTableDetails.verify|verify} messages.
+             * @param message SourceTableDetails message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.SourceTableDetails.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a SourceTableDetails message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.SourceTableDetails & covey.v1.SourceTableDetails.$Shape} SourceTableDetails
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.SourceTableDetails & covey.v1.SourceTableDetails.$Shape;
+        }
+
+        namespace SourceTableDetails {
+
+            /** Properties of a SourceTableDetails. */
+            interface $Properties {
+
+                /** SourceTableDetails tableName */
+                tableName?: (string|null);
+
+                /** SourceTableDetails tableId */
+                tableId?: (string|null);
+
+                /** SourceTableDetails tableArn */
+                tableArn?: (string|null);
+
+                /** SourceTableDetails tableSizeBytes */
+                tableSizeBytes?: (number|null);
+
+                /** SourceTableDetails keySchema */
+                keySchema?: (covey.v1.KeySchemaElement.$Properties[]|null);
+
+                /** SourceTableDetails tableCreationDateTime */
+                tableCreationDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** SourceTableDetails provisionedThroughput */
+                provisionedThroughput?: (covey.v1.ProvisionedThroughput.$Properties|null);
+
+                /** SourceTableDetails onDemandThroughput */
+                onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+                /** SourceTableDetails itemCount */
+                itemCount?: (number|null);
+
+                /** SourceTableDetails billingMode */
+                billingMode?: (covey.v1.BillingMode|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a SourceTableDetails. */
+            type $Shape = covey.v1.SourceTableDetails.$Properties;
+        }
+
+        /**
+         * Properties of a SourceTableFeatureDetails.
+         * @deprecated Use covey.v1.SourceTableFeatureDetails.$Properties instead.
+         */
+        interface ISourceTableFeatureDetails extends covey.v1.SourceTableFeatureDetails.$Properties {
+        }
+
+        /** Represents a SourceTableFeatureDetails. */
+        class SourceTableFeatureDetails {
+
+            /**
+             * Constructs a new SourceTableFeatureDetails.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.SourceTableFeatureDetails.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** SourceTableFeatureDetails localSecondaryIndexes. */
+            localSecondaryIndexes: covey.v1.LocalSecondaryIndex.$Properties[];
+
+            /** SourceTableFeatureDetails globalSecondaryIndexes. */
+            globalSecondaryIndexes: covey.v1.GlobalSecondaryIndex.$Properties[];
+
+            /** SourceTableFeatureDetails streamDescription. */
+            streamDescription?: (covey.v1.StreamSpecification.$Properties|null);
+
+            /** SourceTableFeatureDetails timeToLiveDescription. */
+            timeToLiveDescription?: (covey.v1.TimeToLiveDescription.$Properties|null);
+
+            /** SourceTableFeatureDetails sseDescription. */
+            sseDescription?: (covey.v1.SseDescription.$Properties|null);
+
+            /**
+             * Creates a new SourceTableFeatureDetails instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns SourceTableFeatureDetails instance
+             */
+            static create(properties: covey.v1.SourceTableFeatureDetails.$Shape): covey.v1.SourceTableFeatureDetails & covey.v1.SourceTableFeatureDetails.$Shape;
+            static create(properties?: covey.v1.SourceTableFeatureDetails.$Properties): covey.v1.SourceTableFeatureDetails;
+
+            /**
+             * Encodes the specified SourceTableFeatureDetails message. Does not implicitly {@link covey.v1.SourceTableFeatureDetails.verify|verify} messages.
+             * @param message SourceTableFeatureDetails message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.SourceTableFeatureDetails.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a SourceTableFeatureDetails message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.SourceTableFeatureDetails & covey.v1.SourceTableFeatureDetails.$Shape} SourceTableFeatureDetails
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.SourceTableFeatureDetails & covey.v1.SourceTableFeatureDetails.$Shape;
+        }
+
+        namespace SourceTableFeatureDetails {
+
+            /** Properties of a SourceTableFeatureDetails. */
+            interface $Properties {
+
+                /** SourceTableFeatureDetails localSecondaryIndexes */
+                localSecondaryIndexes?: (covey.v1.LocalSecondaryIndex.$Properties[]|null);
+
+                /** SourceTableFeatureDetails globalSecondaryIndexes */
+                globalSecondaryIndexes?: (covey.v1.GlobalSecondaryIndex.$Properties[]|null);
+
+                /** SourceTableFeatureDetails streamDescription */
+                streamDescription?: (covey.v1.StreamSpecification.$Properties|null);
+
+                /** SourceTableFeatureDetails timeToLiveDescription */
+                timeToLiveDescription?: (covey.v1.TimeToLiveDescription.$Properties|null);
+
+                /** SourceTableFeatureDetails sseDescription */
+                sseDescription?: (covey.v1.SseDescription.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a SourceTableFeatureDetails. */
+            type $Shape = covey.v1.SourceTableFeatureDetails.$Properties;
+        }
+
+        /**
+         * Properties of a BackupDescription.
+         * @deprecated Use covey.v1.BackupDescription.$Properties instead.
+         */
+        interface IBackupDescription extends covey.v1.BackupDescription.$Properties {
+        }
+
+        /** Represents a BackupDescription. */
+        class BackupDescription {
+
+            /**
+             * Constructs a new BackupDescription.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.BackupDescription.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** BackupDescription backupDetails. */
+            backupDetails?: (covey.v1.BackupDetails.$Properties|null);
+
+            /** BackupDescription sourceTableDetails. */
+            sourceTableDetails?: (covey.v1.SourceTableDetails.$Properties|null);
+
+            /** BackupDescription sourceTableFeatureDetails. */
+            sourceTableFeatureDetails?: (covey.v1.SourceTableFeatureDetails.$Properties|null);
+
+            /**
+             * Creates a new BackupDescription instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns BackupDescription instance
+             */
+            static create(properties: covey.v1.BackupDescription.$Shape): covey.v1.BackupDescription & covey.v1.BackupDescription.$Shape;
+            static create(properties?: covey.v1.BackupDescription.$Properties): covey.v1.BackupDescription;
+
+            /**
+             * Encodes the specified BackupDescription message. Does not implicitly {@link covey.v1.BackupDescription.verify|verify} messages.
+             * @param message BackupDescription message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.BackupDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a BackupDescription message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.BackupDescription & covey.v1.BackupDescription.$Shape} BackupDescription
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.BackupDescription & covey.v1.BackupDescription.$Shape;
+        }
+
+        namespace BackupDescription {
+
+            /** Properties of a BackupDescription. */
+            interface $Properties {
+
+                /** BackupDescription backupDetails */
+                backupDetails?: (covey.v1.BackupDetails.$Properties|null);
+
+                /** BackupDescription sourceTableDetails */
+                sourceTableDetails?: (covey.v1.SourceTableDetails.$Properties|null);
+
+                /** BackupDescription sourceTableFeatureDetails */
+                sourceTableFeatureDetails?: (covey.v1.SourceTableFeatureDetails.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a BackupDescription. */
+            type $Shape = covey.v1.BackupDescription.$Properties;
+        }
+
+        /**
+         * Properties of a BackupSummary.
+         * @deprecated Use covey.v1.BackupSummary.$Properties instead.
+         */
+        interface IBackupSummary extends covey.v1.BackupSummary.$Properties {
+        }
+
+        /** Represents a BackupSummary. */
+        class BackupSummary {
+
+            /**
+             * Constructs a new BackupSummary.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.BackupSummary.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** BackupSummary tableName. */
+            tableName: string;
+
+            /** BackupSummary tableId. */
+            tableId: string;
+
+            /** BackupSummary tableArn. */
+            tableArn: string;
+
+            /** BackupSummary backupArn. */
+            backupArn: string;
+
+            /** BackupSummary backupName. */
+            backupName: string;
+
+            /** BackupSummary backupCreationDateTime. */
+            backupCreationDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** BackupSummary backupExpiryDateTime. */
+            backupExpiryDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** BackupSummary backupStatus. */
+            backupStatus: covey.v1.BackupStatus;
+
+            /** BackupSummary backupType. */
+            backupType: covey.v1.BackupType;
+
+            /** BackupSummary backupSizeBytes. */
+            backupSizeBytes?: (number|null);
+
+            /**
+             * Creates a new BackupSummary instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns BackupSummary instance
+             */
+            static create(properties: covey.v1.BackupSummary.$Shape): covey.v1.BackupSummary & covey.v1.BackupSummary.$Shape;
+            static create(properties?: covey.v1.BackupSummary.$Properties): covey.v1.BackupSummary;
+
+            /**
+             * Encodes the specified BackupSummary message. Does not implicitly {@link covey.v1.BackupSummary.verify|verify} messages.
+             * @param message BackupSummary message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.BackupSummary.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a BackupSummary message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.BackupSummary & covey.v1.BackupSummary.$Shape} BackupSummary
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.BackupSummary & covey.v1.BackupSummary.$Shape;
+        }
+
+        namespace BackupSummary {
+
+            /** Properties of a BackupSummary. */
+            interface $Properties {
+
+                /** BackupSummary tableName */
+                tableName?: (string|null);
+
+                /** BackupSummary tableId */
+                tableId?: (string|null);
+
+                /** BackupSummary tableArn */
+                tableArn?: (string|null);
+
+                /** BackupSummary backupArn */
+                backupArn?: (string|null);
+
+                /** BackupSummary backupName */
+                backupName?: (string|null);
+
+                /** BackupSummary backupCreationDateTime */
+                backupCreationDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** BackupSummary backupExpiryDateTime */
+                backupExpiryDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** BackupSummary backupStatus */
+                backupStatus?: (covey.v1.BackupStatus|null);
+
+                /** BackupSummary backupType */
+                backupType?: (covey.v1.BackupType|null);
+
+                /** BackupSummary backupSizeBytes */
+                backupSizeBytes?: (number|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a BackupSummary. */
+            type $Shape = covey.v1.BackupSummary.$Properties;
+        }
+
+        /**
+         * Properties of a CreateBackupRequest.
+         * @deprecated Use covey.v1.CreateBackupRequest.$Properties instead.
+         */
+        interface ICreateBackupRequest extends covey.v1.CreateBackupRequest.$Properties {
+        }
+
+        /** Represents a CreateBackupRequest. */
+        class CreateBackupRequest {
+
+            /**
+             * Constructs a new CreateBackupRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.CreateBackupRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** CreateBackupRequest tableName. */
+            tableName: string;
+
+            /** CreateBackupRequest backupName. */
+            backupName: string;
+
+            /**
+             * Creates a new CreateBackupRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns CreateBackupRequest instance
+             */
+            static create(properties: covey.v1.CreateBackupRequest.$Shape): covey.v1.CreateBackupRequest & covey.v1.CreateBackupRequest.$Shape;
+            static create(properties?: covey.v1.CreateBackupRequest.$Properties): covey.v1.CreateBackupRequest;
+
+            /**
+             * Encodes the specified CreateBackupRequest message. Does not implicitly {@link covey.v1.CreateBackupRequest.verify|verify} messages.
+             * @param message CreateBackupRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.CreateBackupRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a CreateBackupRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.CreateBackupRequest & covey.v1.CreateBackupRequest.$Shape} CreateBackupRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.CreateBackupRequest & covey.v1.CreateBackupRequest.$Shape;
+        }
+
+        namespace CreateBackupRequest {
+
+            /** Properties of a CreateBackupRequest. */
+            interface $Properties {
+
+                /** CreateBackupRequest tableName */
+                tableName?: (string|null);
+
+                /** CreateBackupRequest backupName */
+                backupName?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a CreateBackupRequest. */
+            type $Shape = covey.v1.CreateBackupRequest.$Properties;
+        }
+
+        /**
+         * Properties of a CreateBackupResponse.
+         * @deprecated Use covey.v1.CreateBackupResponse.$Properties instead.
+         */
+        interface ICreateBackupResponse extends covey.v1.CreateBackupResponse.$Properties {
+        }
+
+        /** Represents a CreateBackupResponse. */
+        class CreateBackupResponse {
+
+            /**
+             * Constructs a new CreateBackupResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.CreateBackupResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** CreateBackupResponse backupDetails. */
+            backupDetails?: (covey.v1.BackupDetails.$Properties|null);
+
+            /**
+             * Creates a new CreateBackupResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns CreateBackupResponse instance
+             */
+            static create(properties: covey.v1.CreateBackupResponse.$Shape): covey.v1.CreateBackupResponse & covey.v1.CreateBackupResponse.$Shape;
+            static create(properties?: covey.v1.CreateBackupResponse.$Properties): covey.v1.CreateBackupResponse;
+
+            /**
+             * Encodes the specified CreateBackupResponse message. Does not implicitly {@link covey.v1.CreateBackupResponse.verify|verify} messages.
+             * @param message CreateBackupResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.CreateBackupResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a CreateBackupResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.CreateBackupResponse & covey.v1.CreateBackupResponse.$Shape} CreateBackupResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.CreateBackupResponse & covey.v1.CreateBackupResponse.$Shape;
+        }
+
+        namespace CreateBackupResponse {
+
+            /** Properties of a CreateBackupResponse. */
+            interface $Properties {
+
+                /** CreateBackupResponse backupDetails */
+                backupDetails?: (covey.v1.BackupDetails.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a CreateBackupResponse. */
+            type $Shape = covey.v1.CreateBackupResponse.$Properties;
+        }
+
+        /**
+         * Properties of a DescribeBackupRequest.
+         * @deprecated Use covey.v1.DescribeBackupRequest.$Properties instead.
+         */
+        interface IDescribeBackupRequest extends covey.v1.DescribeBackupRequest.$Properties {
+        }
+
+        /** Represents a DescribeBackupRequest. */
+        class DescribeBackupRequest {
+
+            /**
+             * Constructs a new DescribeBackupRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.DescribeBackupRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** DescribeBackupRequest backupArn. */
+            backupArn: string;
+
+            /**
+             * Creates a new DescribeBackupRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns DescribeBackupRequest instance
+             */
+            static create(properties: covey.v1.DescribeBackupRequest.$Shape): covey.v1.DescribeBackupRequest & covey.v1.DescribeBackupRequest.$Shape;
+            static create(properties?: covey.v1.DescribeBackupRequest.$Properties): covey.v1.DescribeBackupRequest;
+
+            /**
+             * Encodes the specified DescribeBackupRequest message. Does not implicitly {@link covey.v1.DescribeBackupRequest.verify|verify} messages.
+             * @param message DescribeBackupRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.DescribeBackupRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a DescribeBackupRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.DescribeBackupRequest & covey.v1.DescribeBackupRequest.$Shape} DescribeBackupRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.DescribeBackupRequest & covey.v1.DescribeBackupRequest.$Shape;
+        }
+
+        namespace DescribeBackupRequest {
+
+            /** Properties of a DescribeBackupRequest. */
+            interface $Properties {
+
+                /** DescribeBackupRequest backupArn */
+                backupArn?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a DescribeBackupRequest. */
+            type $Shape = covey.v1.DescribeBackupRequest.$Properties;
+        }
+
+        /**
+         * Properties of a DescribeBackupResponse.
+         * @deprecated Use covey.v1.DescribeBackupResponse.$Properties instead.
+         */
+        interface IDescribeBackupResponse extends covey.v1.DescribeBackupResponse.$Properties {
+        }
+
+        /** Represents a DescribeBackupResponse. */
+        class DescribeBackupResponse {
+
+            /**
+             * Constructs a new DescribeBackupResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.DescribeBackupResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** DescribeBackupResponse backupDescription. */
+            backupDescription?: (covey.v1.BackupDescription.$Properties|null);
+
+            /**
+             * Creates a new DescribeBackupResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns DescribeBackupResponse instance
+             */
+            static create(properties: covey.v1.DescribeBackupResponse.$Shape): covey.v1.DescribeBackupResponse & covey.v1.DescribeBackupResponse.$Shape;
+            static create(properties?: covey.v1.DescribeBackupResponse.$Properties): covey.v1.DescribeBackupResponse;
+
+            /**
+             * Encodes the specified DescribeBackupResponse message. Does not implicitly {@link covey.v1.DescribeBackupResponse.verify|verify} messages.
+             * @param message DescribeBackupResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.DescribeBackupResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a DescribeBackupResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.DescribeBackupResponse & covey.v1.DescribeBackupResponse.$Shape} DescribeBackupResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.DescribeBackupResponse & covey.v1.DescribeBackupResponse.$Shape;
+        }
+
+        namespace DescribeBackupResponse {
+
+            /** Properties of a DescribeBackupResponse. */
+            interface $Properties {
+
+                /** DescribeBackupResponse backupDescription */
+                backupDescription?: (covey.v1.BackupDescription.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a DescribeBackupResponse. */
+            type $Shape = covey.v1.DescribeBackupResponse.$Properties;
+        }
+
+        /**
+         * Properties of a ListBackupsRequest.
+         * @deprecated Use covey.v1.ListBackupsRequest.$Properties instead.
+         */
+        interface IListBackupsRequest extends covey.v1.ListBackupsRequest.$Properties {
+        }
+
+        /** Represents a ListBackupsRequest. */
+        class ListBackupsRequest {
+
+            /**
+             * Constructs a new ListBackupsRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ListBackupsRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ListBackupsRequest tableName. */
+            tableName?: (string|null);
+
+            /** ListBackupsRequest limit. */
+            limit?: (number|null);
+
+            /** Only backups made at or after this time. */
+            timeRangeLowerBound?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** Only backups made before this time. */
+            timeRangeUpperBound?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** ListBackupsRequest exclusiveStartBackupArn. */
+            exclusiveStartBackupArn?: (string|null);
+
+            /** The default is USER. */
+            backupType: covey.v1.BackupType;
+
+            /**
+             * Creates a new ListBackupsRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ListBackupsRequest instance
+             */
+            static create(properties: covey.v1.ListBackupsRequest.$Shape): covey.v1.ListBackupsRequest & covey.v1.ListBackupsRequest.$Shape;
+            static create(properties?: covey.v1.ListBackupsRequest.$Properties): covey.v1.ListBackupsRequest;
+
+            /**
+             * Encodes the specified ListBackupsRequest message. Does not implicitly {@link covey.v1.ListBackupsRequest.verify|verify} messages.
+             * @param message ListBackupsRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ListBackupsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a ListBackupsRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ListBackupsRequest & covey.v1.ListBackupsRequest.$Shape} ListBackupsRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ListBackupsRequest & covey.v1.ListBackupsRequest.$Shape;
+        }
+
+        namespace ListBackupsRequest {
+
+            /** Properties of a ListBackupsRequest. */
+            interface $Properties {
+
+                /** ListBackupsRequest tableName */
+                tableName?: (string|null);
+
+                /** ListBackupsRequest limit */
+                limit?: (number|null);
+
+                /** Only backups made at or after this time. */
+                timeRangeLowerBound?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** Only backups made before this time. */
+                timeRangeUpperBound?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** ListBackupsRequest exclusiveStartBackupArn */
+                exclusiveStartBackupArn?: (string|null);
+
+                /** The default is USER. */
+                backupType?: (covey.v1.BackupType|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a ListBackupsRequest. */
+            type $Shape = covey.v1.ListBackupsRequest.$Properties;
+        }
+
+        /**
+         * Properties of a ListBackupsResponse.
+         * @deprecated Use covey.v1.ListBackupsResponse.$Properties instead.
+         */
+        interface IListBackupsResponse extends covey.v1.ListBackupsResponse.$Properties {
+        }
+
+        /** Represents a ListBackupsResponse. */
+        class ListBackupsResponse {
+
+            /**
+             * Constructs a new ListBackupsResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ListBackupsResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ListBackupsResponse backupSummaries. */
+            backupSummaries: covey.v1.BackupSummary.$Properties[];
+
+            /** Set if there may be more pages. Pass it as the next exclusive_start_backup_arn. */
+            lastEvaluatedBackupArn?: (string|null);
+
+            /**
+             * Creates a new ListBackupsResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ListBackupsResponse instance
+             */
+            static create(properties: covey.v1.ListBackupsResponse.$Shape): covey.v1.ListBackupsResponse & covey.v1.ListBackupsResponse.$Shape;
+            static create(properties?: covey.v1.ListBackupsResponse.$Properties): covey.v1.ListBackupsResponse;
+
+            /**
+             * Encodes the specified ListBackupsResponse message. Does not implicitly {@link covey.v1.ListBackupsResponse.verify|verify} messages.
+             * @param message ListBackupsResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ListBackupsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a ListBackupsResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ListBackupsResponse & covey.v1.ListBackupsResponse.$Shape} ListBackupsResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ListBackupsResponse & covey.v1.ListBackupsResponse.$Shape;
+        }
+
+        namespace ListBackupsResponse {
+
+            /** Properties of a ListBackupsResponse. */
+            interface $Properties {
+
+                /** ListBackupsResponse backupSummaries */
+                backupSummaries?: (covey.v1.BackupSummary.$Properties[]|null);
+
+                /** Set if there may be more pages. Pass it as the next exclusive_start_backup_arn. */
+                lastEvaluatedBackupArn?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a ListBackupsResponse. */
+            type $Shape = covey.v1.ListBackupsResponse.$Properties;
+        }
+
+        /**
+         * Properties of a DeleteBackupRequest.
+         * @deprecated Use covey.v1.DeleteBackupRequest.$Properties instead.
+         */
+        interface IDeleteBackupRequest extends covey.v1.DeleteBackupRequest.$Properties {
+        }
+
+        /** Represents a DeleteBackupRequest. */
+        class DeleteBackupRequest {
+
+            /**
+             * Constructs a new DeleteBackupRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.DeleteBackupRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** DeleteBackupRequest backupArn. */
+            backupArn: string;
+
+            /**
+             * Creates a new DeleteBackupRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns DeleteBackupRequest instance
+             */
+            static create(properties: covey.v1.DeleteBackupRequest.$Shape): covey.v1.DeleteBackupRequest & covey.v1.DeleteBackupRequest.$Shape;
+            static create(properties?: covey.v1.DeleteBackupRequest.$Properties): covey.v1.DeleteBackupRequest;
+
+            /**
+             * Encodes the specified DeleteBackupRequest message. Does not implicitly {@link covey.v1.DeleteBackupRequest.verify|verify} messages.
+             * @param message DeleteBackupRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.DeleteBackupRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a DeleteBackupRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.DeleteBackupRequest & covey.v1.DeleteBackupRequest.$Shape} DeleteBackupRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.DeleteBackupRequest & covey.v1.DeleteBackupRequest.$Shape;
+        }
+
+        namespace DeleteBackupRequest {
+
+            /** Properties of a DeleteBackupRequest. */
+            interface $Properties {
+
+                /** DeleteBackupRequest backupArn */
+                backupArn?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a DeleteBackupRequest. */
+            type $Shape = covey.v1.DeleteBackupRequest.$Properties;
+        }
+
+        /**
+         * Properties of a DeleteBackupResponse.
+         * @deprecated Use covey.v1.DeleteBackupResponse.$Properties instead.
+         */
+        interface IDeleteBackupResponse extends covey.v1.DeleteBackupResponse.$Properties {
+        }
+
+        /** Represents a DeleteBackupResponse. */
+        class DeleteBackupResponse {
+
+            /**
+             * Constructs a new DeleteBackupResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.DeleteBackupResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** DeleteBackupResponse backupDescription. */
+            backupDescription?: (covey.v1.BackupDescription.$Properties|null);
+
+            /**
+             * Creates a new DeleteBackupResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns DeleteBackupResponse instance
+             */
+            static create(properties: covey.v1.DeleteBackupResponse.$Shape): covey.v1.DeleteBackupResponse & covey.v1.DeleteBackupResponse.$Shape;
+            static create(properties?: covey.v1.DeleteBackupResponse.$Properties): covey.v1.DeleteBackupResponse;
+
+            /**
+             * Encodes the specified DeleteBackupResponse message. Does not implicitly {@link covey.v1.DeleteBackupResponse.verify|verify} messages.
+             * @param message DeleteBackupResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.DeleteBackupResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a DeleteBackupResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.DeleteBackupResponse & covey.v1.DeleteBackupResponse.$Shape} DeleteBackupResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.DeleteBackupResponse & covey.v1.DeleteBackupResponse.$Shape;
+        }
+
+        namespace DeleteBackupResponse {
+
+            /** Properties of a DeleteBackupResponse. */
+            interface $Properties {
+
+                /** DeleteBackupResponse backupDescription */
+                backupDescription?: (covey.v1.BackupDescription.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a DeleteBackupResponse. */
+            type $Shape = covey.v1.DeleteBackupResponse.$Properties;
+        }
+
+        /** RecoveryStatus enum. */
+        enum RecoveryStatus {
+
+            /** RECOVERY_STATUS_UNSPECIFIED value */
+            RECOVERY_STATUS_UNSPECIFIED = 0,
+
+            /** RECOVERY_STATUS_ENABLED value */
+            RECOVERY_STATUS_ENABLED = 1,
+
+            /** RECOVERY_STATUS_DISABLED value */
+            RECOVERY_STATUS_DISABLED = 2
+        }
+
+        /**
+         * Properties of a PointInTimeRecoverySpecification.
+         * @deprecated Use covey.v1.PointInTimeRecoverySpecification.$Properties instead.
+         */
+        interface IPointInTimeRecoverySpecification extends covey.v1.PointInTimeRecoverySpecification.$Properties {
+        }
+
+        /** Represents a PointInTimeRecoverySpecification. */
+        class PointInTimeRecoverySpecification {
+
+            /**
+             * Constructs a new PointInTimeRecoverySpecification.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.PointInTimeRecoverySpecification.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** PointInTimeRecoverySpecification pointInTimeRecoveryEnabled. */
+            pointInTimeRecoveryEnabled?: (boolean|null);
+
+            /** 1 to 35. The default is 35. */
+            recoveryPeriodInDays?: (number|null);
+
+            /**
+             * Creates a new PointInTimeRecoverySpecification instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns PointInTimeRecoverySpecification instance
+             */
+            static create(properties: covey.v1.PointInTimeRecoverySpecification.$Shape): covey.v1.PointInTimeRecoverySpecification & covey.v1.PointInTimeRecoverySpecification.$Shape;
+            static create(properties?: covey.v1.PointInTimeRecoverySpecification.$Properties): covey.v1.PointInTimeRecoverySpecification;
+
+            /**
+             * Encodes the specified PointInTimeRecoverySpecification message. Does not implicitly {@link covey.v1.PointInTimeRecoverySpecification.verify|verify} messages.
+             * @param message PointInTimeRecoverySpecification message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.PointInTimeRecoverySpecification.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a PointInTimeRecoverySpecification message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.PointInTimeRecoverySpecification & covey.v1.PointInTimeRecoverySpecification.$Shape} PointInTimeRecoverySpecification
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.PointInTimeRecoverySpecification & covey.v1.PointInTimeRecoverySpecification.$Shape;
+        }
+
+        namespace PointInTimeRecoverySpecification {
+
+            /** Properties of a PointInTimeRecoverySpecification. */
+            interface $Properties {
+
+                /** PointInTimeRecoverySpecification pointInTimeRecoveryEnabled */
+                pointInTimeRecoveryEnabled?: (boolean|null);
+
+                /** 1 to 35. The default is 35. */
+                recoveryPeriodInDays?: (number|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a PointInTimeRecoverySpecification. */
+            type $Shape = covey.v1.PointInTimeRecoverySpecification.$Properties;
+        }
+
+        /**
+         * Properties of a PointInTimeRecoveryDescription.
+         * @deprecated Use covey.v1.PointInTimeRecoveryDescription.$Properties instead.
+         */
+        interface IPointInTimeRecoveryDescription extends covey.v1.PointInTimeRecoveryDescription.$Properties {
+        }
+
+        /** Represents a PointInTimeRecoveryDescription. */
+        class PointInTimeRecoveryDescription {
+
+            /**
+             * Constructs a new PointInTimeRecoveryDescription.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.PointInTimeRecoveryDescription.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** PointInTimeRecoveryDescription pointInTimeRecoveryStatus. */
+            pointInTimeRecoveryStatus: covey.v1.RecoveryStatus;
+
+            /** PointInTimeRecoveryDescription recoveryPeriodInDays. */
+            recoveryPeriodInDays?: (number|null);
+
+            /** Both are absent until the table has been copied once. */
+            earliestRestorableDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** PointInTimeRecoveryDescription latestRestorableDateTime. */
+            latestRestorableDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /**
+             * Creates a new PointInTimeRecoveryDescription instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns PointInTimeRecoveryDescription instance
+             */
+            static create(properties: covey.v1.PointInTimeRecoveryDescription.$Shape): covey.v1.PointInTimeRecoveryDescription & covey.v1.PointInTimeRecoveryDescription.$Shape;
+            static create(properties?: covey.v1.PointInTimeRecoveryDescription.$Properties): covey.v1.PointInTimeRecoveryDescription;
+
+            /**
+             * Encodes the specified PointInTimeRecoveryDescription message. Does not implicitly {@link covey.v1.PointInTimeRecoveryDescription.verify|verify} messages.
+             * @param message PointInTimeRecoveryDescription message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.PointInTimeRecoveryDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a PointInTimeRecoveryDescription message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.PointInTimeRecoveryDescription & covey.v1.PointInTimeRecoveryDescription.$Shape} PointInTimeRecoveryDescription
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.PointInTimeRecoveryDescription & covey.v1.PointInTimeRecoveryDescription.$Shape;
+        }
+
+        namespace PointInTimeRecoveryDescription {
+
+            /** Properties of a PointInTimeRecoveryDescription. */
+            interface $Properties {
+
+                /** PointInTimeRecoveryDescription pointInTimeRecoveryStatus */
+                pointInTimeRecoveryStatus?: (covey.v1.RecoveryStatus|null);
+
+                /** PointInTimeRecoveryDescription recoveryPeriodInDays */
+                recoveryPeriodInDays?: (number|null);
+
+                /** Both are absent until the table has been copied once. */
+                earliestRestorableDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** PointInTimeRecoveryDescription latestRestorableDateTime */
+                latestRestorableDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a PointInTimeRecoveryDescription. */
+            type $Shape = covey.v1.PointInTimeRecoveryDescription.$Properties;
+        }
+
+        /**
+         * Properties of a ContinuousBackupsDescription.
+         * @deprecated Use covey.v1.ContinuousBackupsDescription.$Properties instead.
+         */
+        interface IContinuousBackupsDescription extends covey.v1.ContinuousBackupsDescription.$Properties {
+        }
+
+        /** Represents a ContinuousBackupsDescription. */
+        class ContinuousBackupsDescription {
+
+            /**
+             * Constructs a new ContinuousBackupsDescription.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ContinuousBackupsDescription.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ContinuousBackupsDescription continuousBackupsStatus. */
+            continuousBackupsStatus: covey.v1.RecoveryStatus;
+
+            /** ContinuousBackupsDescription pointInTimeRecoveryDescription. */
+            pointInTimeRecoveryDescription?: (covey.v1.PointInTimeRecoveryDescription.$Properties|null);
+
+            /**
+             * Creates a new ContinuousBackupsDescription instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ContinuousBackupsDescription instance
+             */
+            static create(properties: covey.v1.ContinuousBackupsDescription.$Shape): covey.v1.ContinuousBackupsDescription & covey.v1.ContinuousBackupsDescription.$Shape;
+            static create(properties?: covey.v1.ContinuousBackupsDescription.$Properties): covey.v1.ContinuousBackupsDescription;
+
+            /**
+             * Encodes the specified ContinuousBackupsDescription message. Does not implicitly {@link covey.v1.ContinuousBackupsDescription.verify|verify} messages.
+             * @param message ContinuousBackupsDescription message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ContinuousBackupsDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a ContinuousBackupsDescription message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ContinuousBackupsDescription & covey.v1.ContinuousBackupsDescription.$Shape} ContinuousBackupsDescription
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ContinuousBackupsDescription & covey.v1.ContinuousBackupsDescription.$Shape;
+        }
+
+        namespace ContinuousBackupsDescription {
+
+            /** Properties of a ContinuousBackupsDescription. */
+            interface $Properties {
+
+                /** ContinuousBackupsDescription continuousBackupsStatus */
+                continuousBackupsStatus?: (covey.v1.RecoveryStatus|null);
+
+                /** ContinuousBackupsDescription pointInTimeRecoveryDescription */
+                pointInTimeRecoveryDescription?: (covey.v1.PointInTimeRecoveryDescription.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a ContinuousBackupsDescription. */
+            type $Shape = covey.v1.ContinuousBackupsDescription.$Properties;
+        }
+
+        /**
+         * Properties of an UpdateContinuousBackupsRequest.
+         * @deprecated Use covey.v1.UpdateContinuousBackupsRequest.$Properties instead.
+         */
+        interface IUpdateContinuousBackupsRequest extends covey.v1.UpdateContinuousBackupsRequest.$Properties {
+        }
+
+        /** Represents an UpdateContinuousBackupsRequest. */
+        class UpdateContinuousBackupsRequest {
+
+            /**
+             * Constructs a new UpdateContinuousBackupsRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.UpdateContinuousBackupsRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** UpdateContinuousBackupsRequest tableName. */
+            tableName: string;
+
+            /** UpdateContinuousBackupsRequest pointInTimeRecoverySpecification. */
+            pointInTimeRecoverySpecification?: (covey.v1.PointInTimeRecoverySpecification.$Properties|null);
+
+            /**
+             * Creates a new UpdateContinuousBackupsRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns UpdateContinuousBackupsRequest instance
+             */
+            static create(properties: covey.v1.UpdateContinuousBackupsRequest.$Shape): covey.v1.UpdateContinuousBackupsRequest & covey.v1.UpdateContinuousBackupsRequest.$Shape;
+            static create(properties?: covey.v1.UpdateContinuousBackupsRequest.$Properties): covey.v1.UpdateContinuousBackupsRequest;
+
+            /**
+             * Encodes the specified UpdateContinuousBackupsRequest message. Does not implicitly {@link covey.v1.UpdateContinuousBackupsRequest.verify|verify} messages.
+             * @param message UpdateContinuousBackupsRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.UpdateContinuousBackupsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an UpdateContinuousBackupsRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.UpdateContinuousBackupsRequest & covey.v1.UpdateContinuousBackupsRequest.$Shape} UpdateContinuousBackupsRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.UpdateContinuousBackupsRequest & covey.v1.UpdateContinuousBackupsRequest.$Shape;
+        }
+
+        namespace UpdateContinuousBackupsRequest {
+
+            /** Properties of an UpdateContinuousBackupsRequest. */
+            interface $Properties {
+
+                /** UpdateContinuousBackupsRequest tableName */
+                tableName?: (string|null);
+
+                /** UpdateContinuousBackupsRequest pointInTimeRecoverySpecification */
+                pointInTimeRecoverySpecification?: (covey.v1.PointInTimeRecoverySpecification.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an UpdateContinuousBackupsRequest. */
+            type $Shape = covey.v1.UpdateContinuousBackupsRequest.$Properties;
+        }
+
+        /**
+         * Properties of an UpdateContinuousBackupsResponse.
+         * @deprecated Use covey.v1.UpdateContinuousBackupsResponse.$Properties instead.
+         */
+        interface IUpdateContinuousBackupsResponse extends covey.v1.UpdateContinuousBackupsResponse.$Properties {
+        }
+
+        /** Represents an UpdateContinuousBackupsResponse. */
+        class UpdateContinuousBackupsResponse {
+
+            /**
+             * Constructs a new UpdateContinuousBackupsResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.UpdateContinuousBackupsResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** UpdateContinuousBackupsResponse continuousBackupsDescription. */
+            continuousBackupsDescription?: (covey.v1.ContinuousBackupsDescription.$Properties|null);
+
+            /**
+             * Creates a new UpdateContinuousBackupsResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns UpdateContinuousBackupsResponse instance
+             */
+            static create(properties: covey.v1.UpdateContinuousBackupsResponse.$Shape): covey.v1.UpdateContinuousBackupsResponse & covey.v1.UpdateContinuousBackupsResponse.$Shape;
+            static create(properties?: covey.v1.UpdateContinuousBackupsResponse.$Properties): covey.v1.UpdateContinuousBackupsResponse;
+
+            /**
+             * Encodes the specified UpdateContinuousBackupsResponse message. Does not implicitly {@link covey.v1.UpdateContinuousBackupsResponse.verify|verify} messages.
+             * @param message UpdateContinuousBackupsResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.UpdateContinuousBackupsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an UpdateContinuousBackupsResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.UpdateContinuousBackupsResponse & covey.v1.UpdateContinuousBackupsResponse.$Shape} UpdateContinuousBackupsResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.UpdateContinuousBackupsResponse & covey.v1.UpdateContinuousBackupsResponse.$Shape;
+        }
+
+        namespace UpdateContinuousBackupsResponse {
+
+            /** Properties of an UpdateContinuousBackupsResponse. */
+            interface $Properties {
+
+                /** UpdateContinuousBackupsResponse continuousBackupsDescription */
+                continuousBackupsDescription?: (covey.v1.ContinuousBackupsDescription.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an UpdateContinuousBackupsResponse. */
+            type $Shape = covey.v1.UpdateContinuousBackupsResponse.$Properties;
+        }
+
+        /**
+         * Properties of a DescribeContinuousBackupsRequest.
+         * @deprecated Use covey.v1.DescribeContinuousBackupsRequest.$Properties instead.
+         */
+        interface IDescribeContinuousBackupsRequest extends covey.v1.DescribeContinuousBackupsRequest.$Properties {
+        }
+
+        /** Represents a DescribeContinuousBackupsRequest. */
+        class DescribeContinuousBackupsRequest {
+
+            /**
+             * Constructs a new DescribeContinuousBackupsRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.DescribeContinuousBackupsRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** DescribeContinuousBackupsRequest tableName. */
+            tableName: string;
+
+            /**
+             * Creates a new DescribeContinuousBackupsRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns DescribeContinuousBackupsRequest instance
+             */
+            static create(properties: covey.v1.DescribeContinuousBackupsRequest.$Shape): covey.v1.DescribeContinuousBackupsRequest & covey.v1.DescribeContinuousBackupsRequest.$Shape;
+            static create(properties?: covey.v1.DescribeContinuousBackupsRequest.$Properties): covey.v1.DescribeContinuousBackupsRequest;
+
+            /**
+             * Encodes the specified DescribeContinuousBackupsRequest message. Does not implicitly {@link covey.v1.DescribeContinuousBackupsRequest.verify|verify} messages.
+             * @param message DescribeContinuousBackupsRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.DescribeContinuousBackupsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a DescribeContinuousBackupsRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.DescribeContinuousBackupsRequest & covey.v1.DescribeContinuousBackupsRequest.$Shape} DescribeContinuousBackupsRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.DescribeContinuousBackupsRequest & covey.v1.DescribeContinuousBackupsRequest.$Shape;
+        }
+
+        namespace DescribeContinuousBackupsRequest {
+
+            /** Properties of a DescribeContinuousBackupsRequest. */
+            interface $Properties {
+
+                /** DescribeContinuousBackupsRequest tableName */
+                tableName?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a DescribeContinuousBackupsRequest. */
+            type $Shape = covey.v1.DescribeContinuousBackupsRequest.$Properties;
+        }
+
+        /**
+         * Properties of a DescribeContinuousBackupsResponse.
+         * @deprecated Use covey.v1.DescribeContinuousBackupsResponse.$Properties instead.
+         */
+        interface IDescribeContinuousBackupsResponse extends covey.v1.DescribeContinuousBackupsResponse.$Properties {
+        }
+
+        /** Represents a DescribeContinuousBackupsResponse. */
+        class DescribeContinuousBackupsResponse {
+
+            /**
+             * Constructs a new DescribeContinuousBackupsResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.DescribeContinuousBackupsResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** DescribeContinuousBackupsResponse continuousBackupsDescription. */
+            continuousBackupsDescription?: (covey.v1.ContinuousBackupsDescription.$Properties|null);
+
+            /**
+             * Creates a new DescribeContinuousBackupsResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns DescribeContinuousBackupsResponse instance
+             */
+            static create(properties: covey.v1.DescribeContinuousBackupsResponse.$Shape): covey.v1.DescribeContinuousBackupsResponse & covey.v1.DescribeContinuousBackupsResponse.$Shape;
+            static create(properties?: covey.v1.DescribeContinuousBackupsResponse.$Properties): covey.v1.DescribeContinuousBackupsResponse;
+
+            /**
+             * Encodes the specified DescribeContinuousBackupsResponse message. Does not implicitly {@link covey.v1.DescribeContinuousBackupsResponse.verify|verify} messages.
+             * @param message DescribeContinuousBackupsResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.DescribeContinuousBackupsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a DescribeContinuousBackupsResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.DescribeContinuousBackupsResponse & covey.v1.DescribeContinuousBackupsResponse.$Shape} DescribeContinuousBackupsResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.DescribeContinuousBackupsResponse & covey.v1.DescribeContinuousBackupsResponse.$Shape;
+        }
+
+        namespace DescribeContinuousBackupsResponse {
+
+            /** Properties of a DescribeContinuousBackupsResponse. */
+            interface $Properties {
+
+                /** DescribeContinuousBackupsResponse continuousBackupsDescription */
+                continuousBackupsDescription?: (covey.v1.ContinuousBackupsDescription.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a DescribeContinuousBackupsResponse. */
+            type $Shape = covey.v1.DescribeContinuousBackupsResponse.$Properties;
+        }
+
+        /**
+         * Properties of a GlobalSecondaryIndexList.
+         * @deprecated Use covey.v1.GlobalSecondaryIndexList.$Properties instead.
+         */
+        interface IGlobalSecondaryIndexList extends covey.v1.GlobalSecondaryIndexList.$Properties {
+        }
+
+        /** If this is absent, the new table gets all indexes. If it is empty, the table gets none. */
+        class GlobalSecondaryIndexList {
+
+            /**
+             * Constructs a new GlobalSecondaryIndexList.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.GlobalSecondaryIndexList.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** GlobalSecondaryIndexList indexes. */
+            indexes: covey.v1.GlobalSecondaryIndex.$Properties[];
+
+            /**
+             * Creates a new GlobalSecondaryIndexList instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns GlobalSecondaryIndexList instance
+             */
+            static create(properties: covey.v1.GlobalSecondaryIndexList.$Shape): covey.v1.GlobalSecondaryIndexList & covey.v1.GlobalSecondaryIndexList.$Shape;
+            static create(properties?: covey.v1.GlobalSecondaryIndexList.$Properties): covey.v1.GlobalSecondaryIndexList;
+
+            /**
+             * Encodes the specified GlobalSecondaryIndexList message. Does not implicitly {@link covey.v1.GlobalSecondaryIndexList.verify|verify} messages.
+             * @param message GlobalSecondaryIndexList message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.GlobalSecondaryIndexList.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a GlobalSecondaryIndexList message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.GlobalSecondaryIndexList & covey.v1.GlobalSecondaryIndexList.$Shape} GlobalSecondaryIndexList
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.GlobalSecondaryIndexList & covey.v1.GlobalSecondaryIndexList.$Shape;
+        }
+
+        namespace GlobalSecondaryIndexList {
+
+            /** Properties of a GlobalSecondaryIndexList. */
+            interface $Properties {
+
+                /** GlobalSecondaryIndexList indexes */
+                indexes?: (covey.v1.GlobalSecondaryIndex.$Properties[]|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a GlobalSecondaryIndexList. */
+            type $Shape = covey.v1.GlobalSecondaryIndexList.$Properties;
+        }
+
+        /**
+         * Properties of a LocalSecondaryIndexList.
+         * @deprecated Use covey.v1.LocalSecondaryIndexList.$Properties instead.
+         */
+        interface ILocalSecondaryIndexList extends covey.v1.LocalSecondaryIndexList.$Properties {
+        }
+
+        /** Like GlobalSecondaryIndexList. */
+        class LocalSecondaryIndexList {
+
+            /**
+             * Constructs a new LocalSecondaryIndexList.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.LocalSecondaryIndexList.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** LocalSecondaryIndexList indexes. */
+            indexes: covey.v1.LocalSecondaryIndex.$Properties[];
+
+            /**
+             * Creates a new LocalSecondaryIndexList instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns LocalSecondaryIndexList instance
+             */
+            static create(properties: covey.v1.LocalSecondaryIndexList.$Shape): covey.v1.LocalSecondaryIndexList & covey.v1.LocalSecondaryIndexList.$Shape;
+            static create(properties?: covey.v1.LocalSecondaryIndexList.$Properties): covey.v1.LocalSecondaryIndexList;
+
+            /**
+             * Encodes the specified LocalSecondaryIndexList message. Does not implicitly {@link covey.v1.LocalSecondaryIndexList.verify|verify} messages.
+             * @param message LocalSecondaryIndexList message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.LocalSecondaryIndexList.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a LocalSecondaryIndexList message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.LocalSecondaryIndexList & covey.v1.LocalSecondaryIndexList.$Shape} LocalSecondaryIndexList
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.LocalSecondaryIndexList & covey.v1.LocalSecondaryIndexList.$Shape;
+        }
+
+        namespace LocalSecondaryIndexList {
+
+            /** Properties of a LocalSecondaryIndexList. */
+            interface $Properties {
+
+                /** LocalSecondaryIndexList indexes */
+                indexes?: (covey.v1.LocalSecondaryIndex.$Properties[]|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a LocalSecondaryIndexList. */
+            type $Shape = covey.v1.LocalSecondaryIndexList.$Properties;
+        }
+
+        /**
+         * Properties of a RestoreTableFromBackupRequest.
+         * @deprecated Use covey.v1.RestoreTableFromBackupRequest.$Properties instead.
+         */
+        interface IRestoreTableFromBackupRequest extends covey.v1.RestoreTableFromBackupRequest.$Properties {
+        }
+
+        /** Represents a RestoreTableFromBackupRequest. */
+        class RestoreTableFromBackupRequest {
+
+            /**
+             * Constructs a new RestoreTableFromBackupRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.RestoreTableFromBackupRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** Must not exist yet. */
+            targetTableName: string;
+
+            /** RestoreTableFromBackupRequest backupArn. */
+            backupArn: string;
+
+            /** RestoreTableFromBackupRequest billingModeOverride. */
+            billingModeOverride: covey.v1.BillingMode;
+
+            /** RestoreTableFromBackupRequest globalSecondaryIndexOverride. */
+            globalSecondaryIndexOverride?: (covey.v1.GlobalSecondaryIndexList.$Properties|null);
+
+            /** RestoreTableFromBackupRequest localSecondaryIndexOverride. */
+            localSecondaryIndexOverride?: (covey.v1.LocalSecondaryIndexList.$Properties|null);
+
+            /** RestoreTableFromBackupRequest provisionedThroughputOverride. */
+            provisionedThroughputOverride?: (covey.v1.ProvisionedThroughput.$Properties|null);
+
+            /** RestoreTableFromBackupRequest onDemandThroughputOverride. */
+            onDemandThroughputOverride?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+            /**
+             * Creates a new RestoreTableFromBackupRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns RestoreTableFromBackupRequest instance
+             */
+            static create(properties: covey.v1.RestoreTableFromBackupRequest.$Shape): covey.v1.RestoreTableFromBackupRequest & covey.v1.RestoreTableFromBackupRequest.$Shape;
+            static create(properties?: covey.v1.RestoreTableFromBackupRequest.$Properties): covey.v1.RestoreTableFromBackupRequest;
+
+            /**
+             * Encodes the specified RestoreTableFromBackupRequest message. Does not implicitly {@link covey.v1.RestoreTableFromBackupRequest.verify|verify} messages.
+             * @param message RestoreTableFromBackupRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.RestoreTableFromBackupRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a RestoreTableFromBackupRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.RestoreTableFromBackupRequest & covey.v1.RestoreTableFromBackupRequest.$Shape} RestoreTableFromBackupRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.RestoreTableFromBackupRequest & covey.v1.RestoreTableFromBackupRequest.$Shape;
+        }
+
+        namespace RestoreTableFromBackupRequest {
+
+            /** Properties of a RestoreTableFromBackupRequest. */
+            interface $Properties {
+
+                /** Must not exist yet. */
+                targetTableName?: (string|null);
+
+                /** RestoreTableFromBackupRequest backupArn */
+                backupArn?: (string|null);
+
+                /** RestoreTableFromBackupRequest billingModeOverride */
+                billingModeOverride?: (covey.v1.BillingMode|null);
+
+                /** RestoreTableFromBackupRequest globalSecondaryIndexOverride */
+                globalSecondaryIndexOverride?: (covey.v1.GlobalSecondaryIndexList.$Properties|null);
+
+                /** RestoreTableFromBackupRequest localSecondaryIndexOverride */
+                localSecondaryIndexOverride?: (covey.v1.LocalSecondaryIndexList.$Properties|null);
+
+                /** RestoreTableFromBackupRequest provisionedThroughputOverride */
+                provisionedThroughputOverride?: (covey.v1.ProvisionedThroughput.$Properties|null);
+
+                /** RestoreTableFromBackupRequest onDemandThroughputOverride */
+                onDemandThroughputOverride?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a RestoreTableFromBackupRequest. */
+            type $Shape = covey.v1.RestoreTableFromBackupRequest.$Properties;
+        }
+
+        /**
+         * Properties of a RestoreTableFromBackupResponse.
+         * @deprecated Use covey.v1.RestoreTableFromBackupResponse.$Properties instead.
+         */
+        interface IRestoreTableFromBackupResponse extends covey.v1.RestoreTableFromBackupResponse.$Properties {
+        }
+
+        /** Represents a RestoreTableFromBackupResponse. */
+        class RestoreTableFromBackupResponse {
+
+            /**
+             * Constructs a new RestoreTableFromBackupResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.RestoreTableFromBackupResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** RestoreTableFromBackupResponse tableDescription. */
+            tableDescription?: (covey.v1.TableDescription.$Properties|null);
+
+            /**
+             * Creates a new RestoreTableFromBackupResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns RestoreTableFromBackupResponse instance
+             */
+            static create(properties: covey.v1.RestoreTableFromBackupResponse.$Shape): covey.v1.RestoreTableFromBackupResponse & covey.v1.RestoreTableFromBackupResponse.$Shape;
+            static create(properties?: covey.v1.RestoreTableFromBackupResponse.$Properties): covey.v1.RestoreTableFromBackupResponse;
+
+            /**
+             * Encodes the specified RestoreTableFromBackupResponse message. Does not implicitly {@link covey.v1.RestoreTableFromBackupResponse.verify|verify} messages.
+             * @param message RestoreTableFromBackupResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.RestoreTableFromBackupResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a RestoreTableFromBackupResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.RestoreTableFromBackupResponse & covey.v1.RestoreTableFromBackupResponse.$Shape} RestoreTableFromBackupResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.RestoreTableFromBackupResponse & covey.v1.RestoreTableFromBackupResponse.$Shape;
+        }
+
+        namespace RestoreTableFromBackupResponse {
+
+            /** Properties of a RestoreTableFromBackupResponse. */
+            interface $Properties {
+
+                /** RestoreTableFromBackupResponse tableDescription */
+                tableDescription?: (covey.v1.TableDescription.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a RestoreTableFromBackupResponse. */
+            type $Shape = covey.v1.RestoreTableFromBackupResponse.$Properties;
+        }
+
+        /**
+         * Properties of a RestoreTableToPointInTimeRequest.
+         * @deprecated Use covey.v1.RestoreTableToPointInTimeRequest.$Properties instead.
+         */
+        interface IRestoreTableToPointInTimeRequest extends covey.v1.RestoreTableToPointInTimeRequest.$Properties {
+        }
+
+        /** Represents a RestoreTableToPointInTimeRequest. */
+        class RestoreTableToPointInTimeRequest {
+
+            /**
+             * Constructs a new RestoreTableToPointInTimeRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.RestoreTableToPointInTimeRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** Must not exist yet. */
+            targetTableName: string;
+
+            /** Set one of these two. */
+            sourceTableName?: (string|null);
+
+            /** RestoreTableToPointInTimeRequest sourceTableArn. */
+            sourceTableArn?: (string|null);
+
+            /** Set one of these two. */
+            restoreDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** RestoreTableToPointInTimeRequest useLatestRestorableTime. */
+            useLatestRestorableTime?: (boolean|null);
+
+            /** RestoreTableToPointInTimeRequest billingModeOverride. */
+            billingModeOverride: covey.v1.BillingMode;
+
+            /** RestoreTableToPointInTimeRequest globalSecondaryIndexOverride. */
+            globalSecondaryIndexOverride?: (covey.v1.GlobalSecondaryIndexList.$Properties|null);
+
+            /** RestoreTableToPointInTimeRequest localSecondaryIndexOverride. */
+            localSecondaryIndexOverride?: (covey.v1.LocalSecondaryIndexList.$Properties|null);
+
+            /** RestoreTableToPointInTimeRequest provisionedThroughputOverride. */
+            provisionedThroughputOverride?: (covey.v1.ProvisionedThroughput.$Properties|null);
+
+            /** RestoreTableToPointInTimeRequest onDemandThroughputOverride. */
+            onDemandThroughputOverride?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+            /**
+             * Creates a new RestoreTableToPointInTimeRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns RestoreTableToPointInTimeRequest instance
+             */
+            static create(properties: covey.v1.RestoreTableToPointInTimeRequest.$Shape): covey.v1.RestoreTableToPointInTimeRequest & covey.v1.RestoreTableToPointInTimeRequest.$Shape;
+            static create(properties?: covey.v1.RestoreTableToPointInTimeRequest.$Properties): covey.v1.RestoreTableToPointInTimeRequest;
+
+            /**
+             * Encodes the specified RestoreTableToPointInTimeRequest message. Does not implicitly {@link covey.v1.RestoreTableToPointInTimeRequest.verify|verify} messages.
+             * @param message RestoreTableToPointInTimeRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.RestoreTableToPointInTimeRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a RestoreTableToPointInTimeRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.RestoreTableToPointInTimeRequest & covey.v1.RestoreTableToPointInTimeRequest.$Shape} RestoreTableToPointInTimeRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.RestoreTableToPointInTimeRequest & covey.v1.RestoreTableToPointInTimeRequest.$Shape;
+        }
+
+        namespace RestoreTableToPointInTimeRequest {
+
+            /** Properties of a RestoreTableToPointInTimeRequest. */
+            interface $Properties {
+
+                /** Must not exist yet. */
+                targetTableName?: (string|null);
+
+                /** Set one of these two. */
+                sourceTableName?: (string|null);
+
+                /** RestoreTableToPointInTimeRequest sourceTableArn */
+                sourceTableArn?: (string|null);
+
+                /** Set one of these two. */
+                restoreDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** RestoreTableToPointInTimeRequest useLatestRestorableTime */
+                useLatestRestorableTime?: (boolean|null);
+
+                /** RestoreTableToPointInTimeRequest billingModeOverride */
+                billingModeOverride?: (covey.v1.BillingMode|null);
+
+                /** RestoreTableToPointInTimeRequest globalSecondaryIndexOverride */
+                globalSecondaryIndexOverride?: (covey.v1.GlobalSecondaryIndexList.$Properties|null);
+
+                /** RestoreTableToPointInTimeRequest localSecondaryIndexOverride */
+                localSecondaryIndexOverride?: (covey.v1.LocalSecondaryIndexList.$Properties|null);
+
+                /** RestoreTableToPointInTimeRequest provisionedThroughputOverride */
+                provisionedThroughputOverride?: (covey.v1.ProvisionedThroughput.$Properties|null);
+
+                /** RestoreTableToPointInTimeRequest onDemandThroughputOverride */
+                onDemandThroughputOverride?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a RestoreTableToPointInTimeRequest. */
+            type $Shape = covey.v1.RestoreTableToPointInTimeRequest.$Properties;
+        }
+
+        /**
+         * Properties of a RestoreTableToPointInTimeResponse.
+         * @deprecated Use covey.v1.RestoreTableToPointInTimeResponse.$Properties instead.
+         */
+        interface IRestoreTableToPointInTimeResponse extends covey.v1.RestoreTableToPointInTimeResponse.$Properties {
+        }
+
+        /** Represents a RestoreTableToPointInTimeResponse. */
+        class RestoreTableToPointInTimeResponse {
+
+            /**
+             * Constructs a new RestoreTableToPointInTimeResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.RestoreTableToPointInTimeResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** RestoreTableToPointInTimeResponse tableDescription. */
+            tableDescription?: (covey.v1.TableDescription.$Properties|null);
+
+            /**
+             * Creates a new RestoreTableToPointInTimeResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns RestoreTableToPointInTimeResponse instance
+             */
+            static create(properties: covey.v1.RestoreTableToPointInTimeResponse.$Shape): covey.v1.RestoreTableToPointInTimeResponse & covey.v1.RestoreTableToPointInTimeResponse.$Shape;
+            static create(properties?: covey.v1.RestoreTableToPointInTimeResponse.$Properties): covey.v1.RestoreTableToPointInTimeResponse;
+
+            /**
+             * Encodes the specified RestoreTableToPointInTimeResponse message. Does not implicitly {@link covey.v1.RestoreTableToPointInTimeResponse.verify|verify} messages.
+             * @param message RestoreTableToPointInTimeResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.RestoreTableToPointInTimeResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a RestoreTableToPointInTimeResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.RestoreTableToPointInTimeResponse & covey.v1.RestoreTableToPointInTimeResponse.$Shape} RestoreTableToPointInTimeResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.RestoreTableToPointInTimeResponse & covey.v1.RestoreTableToPointInTimeResponse.$Shape;
+        }
+
+        namespace RestoreTableToPointInTimeResponse {
+
+            /** Properties of a RestoreTableToPointInTimeResponse. */
+            interface $Properties {
+
+                /** RestoreTableToPointInTimeResponse tableDescription */
+                tableDescription?: (covey.v1.TableDescription.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a RestoreTableToPointInTimeResponse. */
+            type $Shape = covey.v1.RestoreTableToPointInTimeResponse.$Properties;
+        }
+
+        /** ExportStatus enum. */
+        enum ExportStatus {
+
+            /** EXPORT_STATUS_UNSPECIFIED value */
+            EXPORT_STATUS_UNSPECIFIED = 0,
+
+            /** EXPORT_STATUS_IN_PROGRESS value */
+            EXPORT_STATUS_IN_PROGRESS = 1,
+
+            /** EXPORT_STATUS_COMPLETED value */
+            EXPORT_STATUS_COMPLETED = 2,
+
+            /** EXPORT_STATUS_FAILED value */
+            EXPORT_STATUS_FAILED = 3
+        }
+
+        /** ExportFormat enum. */
+        enum ExportFormat {
+
+            /** EXPORT_FORMAT_UNSPECIFIED value */
+            EXPORT_FORMAT_UNSPECIFIED = 0,
+
+            /** EXPORT_FORMAT_DYNAMODB_JSON value */
+            EXPORT_FORMAT_DYNAMODB_JSON = 1,
+
+            /** EXPORT_FORMAT_ION value */
+            EXPORT_FORMAT_ION = 2
+        }
+
+        /** ExportType enum. */
+        enum ExportType {
+
+            /** EXPORT_TYPE_UNSPECIFIED value */
+            EXPORT_TYPE_UNSPECIFIED = 0,
+
+            /** EXPORT_TYPE_FULL_EXPORT value */
+            EXPORT_TYPE_FULL_EXPORT = 1,
+
+            /** Only the items that changed between two times. */
+            EXPORT_TYPE_INCREMENTAL_EXPORT = 2
+        }
+
+        /** ExportViewType enum. */
+        enum ExportViewType {
+
+            /** EXPORT_VIEW_TYPE_UNSPECIFIED value */
+            EXPORT_VIEW_TYPE_UNSPECIFIED = 0,
+
+            /** EXPORT_VIEW_TYPE_NEW_IMAGE value */
+            EXPORT_VIEW_TYPE_NEW_IMAGE = 1,
+
+            /** EXPORT_VIEW_TYPE_NEW_AND_OLD_IMAGES value */
+            EXPORT_VIEW_TYPE_NEW_AND_OLD_IMAGES = 2
+        }
+
+        /**
+         * Properties of an IncrementalExportSpecification.
+         * @deprecated Use covey.v1.IncrementalExportSpecification.$Properties instead.
+         */
+        interface IIncrementalExportSpecification extends covey.v1.IncrementalExportSpecification.$Properties {
+        }
+
+        /** Represents an IncrementalExportSpecification. */
+        class IncrementalExportSpecification {
+
+            /**
+             * Constructs a new IncrementalExportSpecification.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.IncrementalExportSpecification.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** Inclusive. */
+            exportFromTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** Exclusive. */
+            exportToTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** IncrementalExportSpecification exportViewType. */
+            exportViewType: covey.v1.ExportViewType;
+
+            /**
+             * Creates a new IncrementalExportSpecification instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns IncrementalExportSpecification instance
+             */
+            static create(properties: covey.v1.IncrementalExportSpecification.$Shape): covey.v1.IncrementalExportSpecification & covey.v1.IncrementalExportSpecification.$Shape;
+            static create(properties?: covey.v1.IncrementalExportSpecification.$Properties): covey.v1.IncrementalExportSpecification;
+
+            /**
+             * Encodes the specified IncrementalExportSpecification message. Does not implicitly {@link covey.v1.IncrementalExportSpecification.verify|verify} messages.
+             * @param message IncrementalExportSpecification message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.IncrementalExportSpecification.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an IncrementalExportSpecification message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.IncrementalExportSpecification & covey.v1.IncrementalExportSpecification.$Shape} IncrementalExportSpecification
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.IncrementalExportSpecification & covey.v1.IncrementalExportSpecification.$Shape;
+        }
+
+        namespace IncrementalExportSpecification {
+
+            /** Properties of an IncrementalExportSpecification. */
+            interface $Properties {
+
+                /** Inclusive. */
+                exportFromTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** Exclusive. */
+                exportToTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** IncrementalExportSpecification exportViewType */
+                exportViewType?: (covey.v1.ExportViewType|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an IncrementalExportSpecification. */
+            type $Shape = covey.v1.IncrementalExportSpecification.$Properties;
+        }
+
+        /**
+         * Properties of an ExportDescription.
+         * @deprecated Use covey.v1.ExportDescription.$Properties instead.
+         */
+        interface IExportDescription extends covey.v1.ExportDescription.$Properties {
+        }
+
+        /** Represents an ExportDescription. */
+        class ExportDescription {
+
+            /**
+             * Constructs a new ExportDescription.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ExportDescription.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ExportDescription exportArn. */
+            exportArn: string;
+
+            /** ExportDescription exportStatus. */
+            exportStatus: covey.v1.ExportStatus;
+
+            /** ExportDescription startTime. */
+            startTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** ExportDescription endTime. */
+            endTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** The name of the object `manifest-summary.json`. */
+            exportManifest?: (string|null);
+
+            /** ExportDescription tableArn. */
+            tableArn: string;
+
+            /** ExportDescription tableId. */
+            tableId: string;
+
+            /** ExportDescription exportTime. */
+            exportTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** ExportDescription clientToken. */
+            clientToken?: (string|null);
+
+            /** ExportDescription s3Bucket. */
+            s3Bucket: string;
+
+            /** ExportDescription s3Prefix. */
+            s3Prefix?: (string|null);
+
+            /** ExportDescription failureCode. */
+            failureCode?: (string|null);
+
+            /** ExportDescription failureMessage. */
+            failureMessage?: (string|null);
+
+            /** ExportDescription exportFormat. */
+            exportFormat: covey.v1.ExportFormat;
+
+            /** ExportDescription billedSizeBytes. */
+            billedSizeBytes?: (number|null);
+
+            /** ExportDescription itemCount. */
+            itemCount?: (number|null);
+
+            /** ExportDescription exportType. */
+            exportType: covey.v1.ExportType;
+
+            /** ExportDescription incrementalExportSpecification. */
+            incrementalExportSpecification?: (covey.v1.IncrementalExportSpecification.$Properties|null);
+
+            /** Only recorded. */
+            s3SseAlgorithm?: (string|null);
+
+            /**
+             * Creates a new ExportDescription instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ExportDescription instance
+             */
+            static create(properties: covey.v1.ExportDescription.$Shape): covey.v1.ExportDescription & covey.v1.ExportDescription.$Shape;
+            static create(properties?: covey.v1.ExportDescription.$Properties): covey.v1.ExportDescription;
+
+            /**
+             * Encodes the specified ExportDescription message. Does not implicitly {@link covey.v1.ExportDescription.verify|verify} messages.
+             * @param message ExportDescription message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ExportDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an ExportDescription message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ExportDescription & covey.v1.ExportDescription.$Shape} ExportDescription
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ExportDescription & covey.v1.ExportDescription.$Shape;
+        }
+
+        namespace ExportDescription {
+
+            /** Properties of an ExportDescription. */
+            interface $Properties {
+
+                /** ExportDescription exportArn */
+                exportArn?: (string|null);
+
+                /** ExportDescription exportStatus */
+                exportStatus?: (covey.v1.ExportStatus|null);
+
+                /** ExportDescription startTime */
+                startTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** ExportDescription endTime */
+                endTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** The name of the object `manifest-summary.json`. */
+                exportManifest?: (string|null);
+
+                /** ExportDescription tableArn */
+                tableArn?: (string|null);
+
+                /** ExportDescription tableId */
+                tableId?: (string|null);
+
+                /** ExportDescription exportTime */
+                exportTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** ExportDescription clientToken */
+                clientToken?: (string|null);
+
+                /** ExportDescription s3Bucket */
+                s3Bucket?: (string|null);
+
+                /** ExportDescription s3Prefix */
+                s3Prefix?: (string|null);
+
+                /** ExportDescription failureCode */
+                failureCode?: (string|null);
+
+                /** ExportDescription failureMessage */
+                failureMessage?: (string|null);
+
+                /** ExportDescription exportFormat */
+                exportFormat?: (covey.v1.ExportFormat|null);
+
+                /** ExportDescription billedSizeBytes */
+                billedSizeBytes?: (number|null);
+
+                /** ExportDescription itemCount */
+                itemCount?: (number|null);
+
+                /** ExportDescription exportType */
+                exportType?: (covey.v1.ExportType|null);
+
+                /** ExportDescription incrementalExportSpecification */
+                incrementalExportSpecification?: (covey.v1.IncrementalExportSpecification.$Properties|null);
+
+                /** Only recorded. */
+                s3SseAlgorithm?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an ExportDescription. */
+            type $Shape = covey.v1.ExportDescription.$Properties;
+        }
+
+        /**
+         * Properties of an ExportSummary.
+         * @deprecated Use covey.v1.ExportSummary.$Properties instead.
+         */
+        interface IExportSummary extends covey.v1.ExportSummary.$Properties {
+        }
+
+        /** Represents an ExportSummary. */
+        class ExportSummary {
+
+            /**
+             * Constructs a new ExportSummary.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ExportSummary.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ExportSummary exportArn. */
+            exportArn: string;
+
+            /** ExportSummary exportStatus. */
+            exportStatus: covey.v1.ExportStatus;
+
+            /** ExportSummary exportType. */
+            exportType: covey.v1.ExportType;
+
+            /**
+             * Creates a new ExportSummary instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ExportSummary instance
+             */
+            static create(properties: covey.v1.ExportSummary.$Shape): covey.v1.ExportSummary & covey.v1.ExportSummary.$Shape;
+            static create(properties?: covey.v1.ExportSummary.$Properties): covey.v1.ExportSummary;
+
+            /**
+             * Encodes the specified ExportSummary message. Does not implicitly {@link covey.v1.ExportSummary.verify|verify} messages.
+             * @param message ExportSummary message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ExportSummary.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an ExportSummary message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ExportSummary & covey.v1.ExportSummary.$Shape} ExportSummary
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ExportSummary & covey.v1.ExportSummary.$Shape;
+        }
+
+        namespace ExportSummary {
+
+            /** Properties of an ExportSummary. */
+            interface $Properties {
+
+                /** ExportSummary exportArn */
+                exportArn?: (string|null);
+
+                /** ExportSummary exportStatus */
+                exportStatus?: (covey.v1.ExportStatus|null);
+
+                /** ExportSummary exportType */
+                exportType?: (covey.v1.ExportType|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an ExportSummary. */
+            type $Shape = covey.v1.ExportSummary.$Properties;
+        }
+
+        /**
+         * Properties of an ExportTableToPointInTimeRequest.
+         * @deprecated Use covey.v1.ExportTableToPointInTimeRequest.$Properties instead.
+         */
+        interface IExportTableToPointInTimeRequest extends covey.v1.ExportTableToPointInTimeRequest.$Properties {
+        }
+
+        /** Represents an ExportTableToPointInTimeRequest. */
+        class ExportTableToPointInTimeRequest {
+
+            /**
+             * Constructs a new ExportTableToPointInTimeRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ExportTableToPointInTimeRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ExportTableToPointInTimeRequest tableArn. */
+            tableArn: string;
+
+            /** For a full export. The default is now. */
+            exportTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** A repeated request with the same token starts no second export. */
+            clientToken?: (string|null);
+
+            /** A bucket of the cluster's object store, other than the one with the backups. */
+            s3Bucket: string;
+
+            /** ExportTableToPointInTimeRequest s3Prefix. */
+            s3Prefix?: (string|null);
+
+            /** ExportTableToPointInTimeRequest exportFormat. */
+            exportFormat: covey.v1.ExportFormat;
+
+            /** ExportTableToPointInTimeRequest exportType. */
+            exportType: covey.v1.ExportType;
+
+            /** ExportTableToPointInTimeRequest incrementalExportSpecification. */
+            incrementalExportSpecification?: (covey.v1.IncrementalExportSpecification.$Properties|null);
+
+            /**
+             * Creates a new ExportTableToPointInTimeRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ExportTableToPointInTimeRequest instance
+             */
+            static create(properties: covey.v1.ExportTableToPointInTimeRequest.$Shape): covey.v1.ExportTableToPointInTimeRequest & covey.v1.ExportTableToPointInTimeRequest.$Shape;
+            static create(properties?: covey.v1.ExportTableToPointInTimeRequest.$Properties): covey.v1.ExportTableToPointInTimeRequest;
+
+            /**
+             * Encodes the specified ExportTableToPointInTimeRequest message. Does not implicitly {@link covey.v1.ExportTableToPointInTimeRequest.verify|verify} messages.
+             * @param message ExportTableToPointInTimeRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ExportTableToPointInTimeRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an ExportTableToPointInTimeRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ExportTableToPointInTimeRequest & covey.v1.ExportTableToPointInTimeRequest.$Shape} ExportTableToPointInTimeRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ExportTableToPointInTimeRequest & covey.v1.ExportTableToPointInTimeRequest.$Shape;
+        }
+
+        namespace ExportTableToPointInTimeRequest {
+
+            /** Properties of an ExportTableToPointInTimeRequest. */
+            interface $Properties {
+
+                /** ExportTableToPointInTimeRequest tableArn */
+                tableArn?: (string|null);
+
+                /** For a full export. The default is now. */
+                exportTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** A repeated request with the same token starts no second export. */
+                clientToken?: (string|null);
+
+                /** A bucket of the cluster's object store, other than the one with the backups. */
+                s3Bucket?: (string|null);
+
+                /** ExportTableToPointInTimeRequest s3Prefix */
+                s3Prefix?: (string|null);
+
+                /** ExportTableToPointInTimeRequest exportFormat */
+                exportFormat?: (covey.v1.ExportFormat|null);
+
+                /** ExportTableToPointInTimeRequest exportType */
+                exportType?: (covey.v1.ExportType|null);
+
+                /** ExportTableToPointInTimeRequest incrementalExportSpecification */
+                incrementalExportSpecification?: (covey.v1.IncrementalExportSpecification.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an ExportTableToPointInTimeRequest. */
+            type $Shape = covey.v1.ExportTableToPointInTimeRequest.$Properties;
+        }
+
+        /**
+         * Properties of an ExportTableToPointInTimeResponse.
+         * @deprecated Use covey.v1.ExportTableToPointInTimeResponse.$Properties instead.
+         */
+        interface IExportTableToPointInTimeResponse extends covey.v1.ExportTableToPointInTimeResponse.$Properties {
+        }
+
+        /** Represents an ExportTableToPointInTimeResponse. */
+        class ExportTableToPointInTimeResponse {
+
+            /**
+             * Constructs a new ExportTableToPointInTimeResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ExportTableToPointInTimeResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ExportTableToPointInTimeResponse exportDescription. */
+            exportDescription?: (covey.v1.ExportDescription.$Properties|null);
+
+            /**
+             * Creates a new ExportTableToPointInTimeResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ExportTableToPointInTimeResponse instance
+             */
+            static create(properties: covey.v1.ExportTableToPointInTimeResponse.$Shape): covey.v1.ExportTableToPointInTimeResponse & covey.v1.ExportTableToPointInTimeResponse.$Shape;
+            static create(properties?: covey.v1.ExportTableToPointInTimeResponse.$Properties): covey.v1.ExportTableToPointInTimeResponse;
+
+            /**
+             * Encodes the specified ExportTableToPointInTimeResponse message. Does not implicitly {@link covey.v1.ExportTableToPointInTimeResponse.verify|verify} messages.
+             * @param message ExportTableToPointInTimeResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ExportTableToPointInTimeResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an ExportTableToPointInTimeResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ExportTableToPointInTimeResponse & covey.v1.ExportTableToPointInTimeResponse.$Shape} ExportTableToPointInTimeResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ExportTableToPointInTimeResponse & covey.v1.ExportTableToPointInTimeResponse.$Shape;
+        }
+
+        namespace ExportTableToPointInTimeResponse {
+
+            /** Properties of an ExportTableToPointInTimeResponse. */
+            interface $Properties {
+
+                /** ExportTableToPointInTimeResponse exportDescription */
+                exportDescription?: (covey.v1.ExportDescription.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an ExportTableToPointInTimeResponse. */
+            type $Shape = covey.v1.ExportTableToPointInTimeResponse.$Properties;
+        }
+
+        /**
+         * Properties of a DescribeExportRequest.
+         * @deprecated Use covey.v1.DescribeExportRequest.$Properties instead.
+         */
+        interface IDescribeExportRequest extends covey.v1.DescribeExportRequest.$Properties {
+        }
+
+        /** Represents a DescribeExportRequest. */
+        class DescribeExportRequest {
+
+            /**
+             * Constructs a new DescribeExportRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.DescribeExportRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** DescribeExportRequest exportArn. */
+            exportArn: string;
+
+            /**
+             * Creates a new DescribeExportRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns DescribeExportRequest instance
+             */
+            static create(properties: covey.v1.DescribeExportRequest.$Shape): covey.v1.DescribeExportRequest & covey.v1.DescribeExportRequest.$Shape;
+            static create(properties?: covey.v1.DescribeExportRequest.$Properties): covey.v1.DescribeExportRequest;
+
+            /**
+             * Encodes the specified DescribeExportRequest message. Does not implicitly {@link covey.v1.DescribeExportRequest.verify|verify} messages.
+             * @param message DescribeExportRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.DescribeExportRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a DescribeExportRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.DescribeExportRequest & covey.v1.DescribeExportRequest.$Shape} DescribeExportRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.DescribeExportRequest & covey.v1.DescribeExportRequest.$Shape;
+        }
+
+        namespace DescribeExportRequest {
+
+            /** Properties of a DescribeExportRequest. */
+            interface $Properties {
+
+                /** DescribeExportRequest exportArn */
+                exportArn?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a DescribeExportRequest. */
+            type $Shape = covey.v1.DescribeExportRequest.$Properties;
+        }
+
+        /**
+         * Properties of a DescribeExportResponse.
+         * @deprecated Use covey.v1.DescribeExportResponse.$Properties instead.
+         */
+        interface IDescribeExportResponse extends covey.v1.DescribeExportResponse.$Properties {
+        }
+
+        /** Represents a DescribeExportResponse. */
+        class DescribeExportResponse {
+
+            /**
+             * Constructs a new DescribeExportResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.DescribeExportResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** DescribeExportResponse exportDescription. */
+            exportDescription?: (covey.v1.ExportDescription.$Properties|null);
+
+            /**
+             * Creates a new DescribeExportResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns DescribeExportResponse instance
+             */
+            static create(properties: covey.v1.DescribeExportResponse.$Shape): covey.v1.DescribeExportResponse & covey.v1.DescribeExportResponse.$Shape;
+            static create(properties?: covey.v1.DescribeExportResponse.$Properties): covey.v1.DescribeExportResponse;
+
+            /**
+             * Encodes the specified DescribeExportResponse message. Does not implicitly {@link covey.v1.DescribeExportResponse.verify|verify} messages.
+             * @param message DescribeExportResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.DescribeExportResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a DescribeExportResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.DescribeExportResponse & covey.v1.DescribeExportResponse.$Shape} DescribeExportResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.DescribeExportResponse & covey.v1.DescribeExportResponse.$Shape;
+        }
+
+        namespace DescribeExportResponse {
+
+            /** Properties of a DescribeExportResponse. */
+            interface $Properties {
+
+                /** DescribeExportResponse exportDescription */
+                exportDescription?: (covey.v1.ExportDescription.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a DescribeExportResponse. */
+            type $Shape = covey.v1.DescribeExportResponse.$Properties;
+        }
+
+        /**
+         * Properties of a ListExportsRequest.
+         * @deprecated Use covey.v1.ListExportsRequest.$Properties instead.
+         */
+        interface IListExportsRequest extends covey.v1.ListExportsRequest.$Properties {
+        }
+
+        /** Represents a ListExportsRequest. */
+        class ListExportsRequest {
+
+            /**
+             * Constructs a new ListExportsRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ListExportsRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ListExportsRequest tableArn. */
+            tableArn?: (string|null);
+
+            /** ListExportsRequest maxResults. */
+            maxResults?: (number|null);
+
+            /** ListExportsRequest nextToken. */
+            nextToken?: (string|null);
+
+            /**
+             * Creates a new ListExportsRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ListExportsRequest instance
+             */
+            static create(properties: covey.v1.ListExportsRequest.$Shape): covey.v1.ListExportsRequest & covey.v1.ListExportsRequest.$Shape;
+            static create(properties?: covey.v1.ListExportsRequest.$Properties): covey.v1.ListExportsRequest;
+
+            /**
+             * Encodes the specified ListExportsRequest message. Does not implicitly {@link covey.v1.ListExportsRequest.verify|verify} messages.
+             * @param message ListExportsRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ListExportsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a ListExportsRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ListExportsRequest & covey.v1.ListExportsRequest.$Shape} ListExportsRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ListExportsRequest & covey.v1.ListExportsRequest.$Shape;
+        }
+
+        namespace ListExportsRequest {
+
+            /** Properties of a ListExportsRequest. */
+            interface $Properties {
+
+                /** ListExportsRequest tableArn */
+                tableArn?: (string|null);
+
+                /** ListExportsRequest maxResults */
+                maxResults?: (number|null);
+
+                /** ListExportsRequest nextToken */
+                nextToken?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a ListExportsRequest. */
+            type $Shape = covey.v1.ListExportsRequest.$Properties;
+        }
+
+        /**
+         * Properties of a ListExportsResponse.
+         * @deprecated Use covey.v1.ListExportsResponse.$Properties instead.
+         */
+        interface IListExportsResponse extends covey.v1.ListExportsResponse.$Properties {
+        }
+
+        /** Represents a ListExportsResponse. */
+        class ListExportsResponse {
+
+            /**
+             * Constructs a new ListExportsResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ListExportsResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ListExportsResponse exportSummaries. */
+            exportSummaries: covey.v1.ExportSummary.$Properties[];
+
+            /** Set if there may be more pages. */
+            nextToken?: (string|null);
+
+            /**
+             * Creates a new ListExportsResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ListExportsResponse instance
+             */
+            static create(properties: covey.v1.ListExportsResponse.$Shape): covey.v1.ListExportsResponse & covey.v1.ListExportsResponse.$Shape;
+            static create(properties?: covey.v1.ListExportsResponse.$Properties): covey.v1.ListExportsResponse;
+
+            /**
+             * Encodes the specified ListExportsResponse message. Does not implicitly {@link covey.v1.ListExportsResponse.verify|verify} messages.
+             * @param message ListExportsResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ListExportsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a ListExportsResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ListExportsResponse & covey.v1.ListExportsResponse.$Shape} ListExportsResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ListExportsResponse & covey.v1.ListExportsResponse.$Shape;
+        }
+
+        namespace ListExportsResponse {
+
+            /** Properties of a ListExportsResponse. */
+            interface $Properties {
+
+                /** ListExportsResponse exportSummaries */
+                exportSummaries?: (covey.v1.ExportSummary.$Properties[]|null);
+
+                /** Set if there may be more pages. */
+                nextToken?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a ListExportsResponse. */
+            type $Shape = covey.v1.ListExportsResponse.$Properties;
+        }
+
+        /** ImportStatus enum. */
+        enum ImportStatus {
+
+            /** IMPORT_STATUS_UNSPECIFIED value */
+            IMPORT_STATUS_UNSPECIFIED = 0,
+
+            /** IMPORT_STATUS_IN_PROGRESS value */
+            IMPORT_STATUS_IN_PROGRESS = 1,
+
+            /** IMPORT_STATUS_COMPLETED value */
+            IMPORT_STATUS_COMPLETED = 2,
+
+            /** IMPORT_STATUS_FAILED value */
+            IMPORT_STATUS_FAILED = 3,
+
+            /** IMPORT_STATUS_CANCELLING value */
+            IMPORT_STATUS_CANCELLING = 4,
+
+            /** IMPORT_STATUS_CANCELLED value */
+            IMPORT_STATUS_CANCELLED = 5
+        }
+
+        /** InputFormat enum. */
+        enum InputFormat {
+
+            /** INPUT_FORMAT_UNSPECIFIED value */
+            INPUT_FORMAT_UNSPECIFIED = 0,
+
+            /** INPUT_FORMAT_DYNAMODB_JSON value */
+            INPUT_FORMAT_DYNAMODB_JSON = 1,
+
+            /** INPUT_FORMAT_ION value */
+            INPUT_FORMAT_ION = 2,
+
+            /** INPUT_FORMAT_CSV value */
+            INPUT_FORMAT_CSV = 3
+        }
+
+        /** InputCompressionType enum. */
+        enum InputCompressionType {
+
+            /** INPUT_COMPRESSION_TYPE_UNSPECIFIED value */
+            INPUT_COMPRESSION_TYPE_UNSPECIFIED = 0,
+
+            /** INPUT_COMPRESSION_TYPE_NONE value */
+            INPUT_COMPRESSION_TYPE_NONE = 1,
+
+            /** INPUT_COMPRESSION_TYPE_GZIP value */
+            INPUT_COMPRESSION_TYPE_GZIP = 2,
+
+            /** INPUT_COMPRESSION_TYPE_ZSTD value */
+            INPUT_COMPRESSION_TYPE_ZSTD = 3
+        }
+
+        /**
+         * Properties of a S3BucketSource.
+         * @deprecated Use covey.v1.S3BucketSource.$Properties instead.
+         */
+        interface IS3BucketSource extends covey.v1.S3BucketSource.$Properties {
+        }
+
+        /** The objects to import: all whose names start with the prefix. */
+        class S3BucketSource {
+
+            /**
+             * Constructs a new S3BucketSource.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.S3BucketSource.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** S3BucketSource s3Bucket. */
+            s3Bucket: string;
+
+            /** S3BucketSource s3KeyPrefix. */
+            s3KeyPrefix?: (string|null);
+
+            /**
+             * Creates a new S3BucketSource instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns S3BucketSource instance
+             */
+            static create(properties: covey.v1.S3BucketSource.$Shape): covey.v1.S3BucketSource & covey.v1.S3BucketSource.$Shape;
+            static create(properties?: covey.v1.S3BucketSource.$Properties): covey.v1.S3BucketSource;
+
+            /**
+             * Encodes the specified S3BucketSource message. Does not implicitly {@link covey.v1.S3BucketSource.verify|verify} messages.
+             * @param message S3BucketSource message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.S3BucketSource.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a S3BucketSource message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.S3BucketSource & covey.v1.S3BucketSource.$Shape} S3BucketSource
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.S3BucketSource & covey.v1.S3BucketSource.$Shape;
+        }
+
+        namespace S3BucketSource {
+
+            /** Properties of a S3BucketSource. */
+            interface $Properties {
+
+                /** S3BucketSource s3Bucket */
+                s3Bucket?: (string|null);
+
+                /** S3BucketSource s3KeyPrefix */
+                s3KeyPrefix?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a S3BucketSource. */
+            type $Shape = covey.v1.S3BucketSource.$Properties;
+        }
+
+        /**
+         * Properties of a CsvOptions.
+         * @deprecated Use covey.v1.CsvOptions.$Properties instead.
+         */
+        interface ICsvOptions extends covey.v1.CsvOptions.$Properties {
+        }
+
+        /** Represents a CsvOptions. */
+        class CsvOptions {
+
+            /**
+             * Constructs a new CsvOptions.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.CsvOptions.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** CsvOptions delimiter. */
+            delimiter?: (string|null);
+
+            /** If this is empty, the first line of each object is its header. */
+            headerList: string[];
+
+            /**
+             * Creates a new CsvOptions instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns CsvOptions instance
+             */
+            static create(properties: covey.v1.CsvOptions.$Shape): covey.v1.CsvOptions & covey.v1.CsvOptions.$Shape;
+            static create(properties?: covey.v1.CsvOptions.$Properties): covey.v1.CsvOptions;
+
+            /**
+             * Encodes the specified CsvOptions message. Does not implicitly {@link covey.v1.CsvOptions.verify|verify} messages.
+             * @param message CsvOptions message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.CsvOptions.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a CsvOptions message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.CsvOptions & covey.v1.CsvOptions.$Shape} CsvOptions
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.CsvOptions & covey.v1.CsvOptions.$Shape;
+        }
+
+        namespace CsvOptions {
+
+            /** Properties of a CsvOptions. */
+            interface $Properties {
+
+                /** CsvOptions delimiter */
+                delimiter?: (string|null);
+
+                /** If this is empty, the first line of each object is its header. */
+                headerList?: (string[]|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a CsvOptions. */
+            type $Shape = covey.v1.CsvOptions.$Properties;
+        }
+
+        /**
+         * Properties of an InputFormatOptions.
+         * @deprecated Use covey.v1.InputFormatOptions.$Properties instead.
+         */
+        interface IInputFormatOptions extends covey.v1.InputFormatOptions.$Properties {
+        }
+
+        /** Represents an InputFormatOptions. */
+        class InputFormatOptions {
+
+            /**
+             * Constructs a new InputFormatOptions.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.InputFormatOptions.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** InputFormatOptions csv. */
+            csv?: (covey.v1.CsvOptions.$Properties|null);
+
+            /**
+             * Creates a new InputFormatOptions instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns InputFormatOptions instance
+             */
+            static create(properties: covey.v1.InputFormatOptions.$Shape): covey.v1.InputFormatOptions & covey.v1.InputFormatOptions.$Shape;
+            static create(properties?: covey.v1.InputFormatOptions.$Properties): covey.v1.InputFormatOptions;
+
+            /**
+             * Encodes the specified InputFormatOptions message. Does not implicitly {@link covey.v1.InputFormatOptions.verify|verify} messages.
+             * @param message InputFormatOptions message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.InputFormatOptions.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an InputFormatOptions message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.InputFormatOptions & covey.v1.InputFormatOptions.$Shape} InputFormatOptions
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.InputFormatOptions & covey.v1.InputFormatOptions.$Shape;
+        }
+
+        namespace InputFormatOptions {
+
+            /** Properties of an InputFormatOptions. */
+            interface $Properties {
+
+                /** InputFormatOptions csv */
+                csv?: (covey.v1.CsvOptions.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an InputFormatOptions. */
+            type $Shape = covey.v1.InputFormatOptions.$Properties;
+        }
+
+        /**
+         * Properties of a TableCreationParameters.
+         * @deprecated Use covey.v1.TableCreationParameters.$Properties instead.
+         */
+        interface ITableCreationParameters extends covey.v1.TableCreationParameters.$Properties {
+        }
+
+        /** As in CreateTableRequest. */
+        class TableCreationParameters {
+
+            /**
+             * Constructs a new TableCreationParameters.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.TableCreationParameters.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** TableCreationParameters tableName. */
+            tableName: string;
+
+            /** TableCreationParameters attributeDefinitions. */
+            attributeDefinitions: covey.v1.AttributeDefinition.$Properties[];
+
+            /** TableCreationParameters keySchema. */
+            keySchema: covey.v1.KeySchemaElement.$Properties[];
+
+            /** TableCreationParameters billingMode. */
+            billingMode: covey.v1.BillingMode;
+
+            /** TableCreationParameters provisionedThroughput. */
+            provisionedThroughput?: (covey.v1.ProvisionedThroughput.$Properties|null);
+
+            /** TableCreationParameters onDemandThroughput. */
+            onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+            /** TableCreationParameters globalSecondaryIndexes. */
+            globalSecondaryIndexes: covey.v1.GlobalSecondaryIndex.$Properties[];
+
+            /**
+             * Creates a new TableCreationParameters instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns TableCreationParameters instance
+             */
+            static create(properties: covey.v1.TableCreationParameters.$Shape): covey.v1.TableCreationParameters & covey.v1.TableCreationParameters.$Shape;
+            static create(properties?: covey.v1.TableCreationParameters.$Properties): covey.v1.TableCreationParameters;
+
+            /**
+             * Encodes the specified TableCreationParameters message. Does not implicitly {@link covey.v1.TableCreationParameters.verify|verify} messages.
+             * @param message TableCreationParameters message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.TableCreationParameters.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a TableCreationParameters message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.TableCreationParameters & covey.v1.TableCreationParameters.$Shape} TableCreationParameters
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.TableCreationParameters & covey.v1.TableCreationParameters.$Shape;
+        }
+
+        namespace TableCreationParameters {
+
+            /** Properties of a TableCreationParameters. */
+            interface $Properties {
+
+                /** TableCreationParameters tableName */
+                tableName?: (string|null);
+
+                /** TableCreationParameters attributeDefinitions */
+                attributeDefinitions?: (covey.v1.AttributeDefinition.$Properties[]|null);
+
+                /** TableCreationParameters keySchema */
+                keySchema?: (covey.v1.KeySchemaElement.$Properties[]|null);
+
+                /** TableCreationParameters billingMode */
+                billingMode?: (covey.v1.BillingMode|null);
+
+                /** TableCreationParameters provisionedThroughput */
+                provisionedThroughput?: (covey.v1.ProvisionedThroughput.$Properties|null);
+
+                /** TableCreationParameters onDemandThroughput */
+                onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+                /** TableCreationParameters globalSecondaryIndexes */
+                globalSecondaryIndexes?: (covey.v1.GlobalSecondaryIndex.$Properties[]|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a TableCreationParameters. */
+            type $Shape = covey.v1.TableCreationParameters.$Properties;
+        }
+
+        /**
+         * Properties of an ImportTableDescription.
+         * @deprecated Use covey.v1.ImportTableDescription.$Properties instead.
+         */
+        interface IImportTableDescription extends covey.v1.ImportTableDescription.$Properties {
+        }
+
+        /** Represents an ImportTableDescription. */
+        class ImportTableDescription {
+
+            /**
+             * Constructs a new ImportTableDescription.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ImportTableDescription.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ImportTableDescription importArn. */
+            importArn: string;
+
+            /** ImportTableDescription importStatus. */
+            importStatus: covey.v1.ImportStatus;
+
+            /** ImportTableDescription tableArn. */
+            tableArn: string;
+
+            /** ImportTableDescription tableId. */
+            tableId: string;
+
+            /** ImportTableDescription clientToken. */
+            clientToken?: (string|null);
+
+            /** ImportTableDescription s3BucketSource. */
+            s3BucketSource?: (covey.v1.S3BucketSource.$Properties|null);
+
+            /** How many items were invalid and have been skipped. */
+            errorCount: number;
+
+            /** ImportTableDescription inputFormat. */
+            inputFormat: covey.v1.InputFormat;
+
+            /** ImportTableDescription inputFormatOptions. */
+            inputFormatOptions?: (covey.v1.InputFormatOptions.$Properties|null);
+
+            /** ImportTableDescription inputCompressionType. */
+            inputCompressionType: covey.v1.InputCompressionType;
+
+            /** ImportTableDescription tableCreationParameters. */
+            tableCreationParameters?: (covey.v1.TableCreationParameters.$Properties|null);
+
+            /** ImportTableDescription startTime. */
+            startTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** ImportTableDescription endTime. */
+            endTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** ImportTableDescription processedSizeBytes. */
+            processedSizeBytes: number;
+
+            /** ImportTableDescription processedItemCount. */
+            processedItemCount: number;
+
+            /** ImportTableDescription importedItemCount. */
+            importedItemCount: number;
+
+            /** ImportTableDescription failureCode. */
+            failureCode?: (string|null);
+
+            /** ImportTableDescription failureMessage. */
+            failureMessage?: (string|null);
+
+            /**
+             * Creates a new ImportTableDescription instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ImportTableDescription instance
+             */
+            static create(properties: covey.v1.ImportTableDescription.$Shape): covey.v1.ImportTableDescription & covey.v1.ImportTableDescription.$Shape;
+            static create(properties?: covey.v1.ImportTableDescription.$Properties): covey.v1.ImportTableDescription;
+
+            /**
+             * Encodes the specified ImportTableDescription message. Does not implicitly {@link covey.v1.ImportTableDescription.verify|verify} messages.
+             * @param message ImportTableDescription message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ImportTableDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an ImportTableDescription message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ImportTableDescription & covey.v1.ImportTableDescription.$Shape} ImportTableDescription
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ImportTableDescription & covey.v1.ImportTableDescription.$Shape;
+        }
+
+        namespace ImportTableDescription {
+
+            /** Properties of an ImportTableDescription. */
+            interface $Properties {
+
+                /** ImportTableDescription importArn */
+                importArn?: (string|null);
+
+                /** ImportTableDescription importStatus */
+                importStatus?: (covey.v1.ImportStatus|null);
+
+                /** ImportTableDescription tableArn */
+                tableArn?: (string|null);
+
+                /** ImportTableDescription tableId */
+                tableId?: (string|null);
+
+                /** ImportTableDescription clientToken */
+                clientToken?: (string|null);
+
+                /** ImportTableDescription s3BucketSource */
+                s3BucketSource?: (covey.v1.S3BucketSource.$Properties|null);
+
+                /** How many items were invalid and have been skipped. */
+                errorCount?: (number|null);
+
+                /** ImportTableDescription inputFormat */
+                inputFormat?: (covey.v1.InputFormat|null);
+
+                /** ImportTableDescription inputFormatOptions */
+                inputFormatOptions?: (covey.v1.InputFormatOptions.$Properties|null);
+
+                /** ImportTableDescription inputCompressionType */
+                inputCompressionType?: (covey.v1.InputCompressionType|null);
+
+                /** ImportTableDescription tableCreationParameters */
+                tableCreationParameters?: (covey.v1.TableCreationParameters.$Properties|null);
+
+                /** ImportTableDescription startTime */
+                startTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** ImportTableDescription endTime */
+                endTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** ImportTableDescription processedSizeBytes */
+                processedSizeBytes?: (number|null);
+
+                /** ImportTableDescription processedItemCount */
+                processedItemCount?: (number|null);
+
+                /** ImportTableDescription importedItemCount */
+                importedItemCount?: (number|null);
+
+                /** ImportTableDescription failureCode */
+                failureCode?: (string|null);
+
+                /** ImportTableDescription failureMessage */
+                failureMessage?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an ImportTableDescription. */
+            type $Shape = covey.v1.ImportTableDescription.$Properties;
+        }
+
+        /**
+         * Properties of an ImportSummary.
+         * @deprecated Use covey.v1.ImportSummary.$Properties instead.
+         */
+        interface IImportSummary extends covey.v1.ImportSummary.$Properties {
+        }
+
+        /** Represents an ImportSummary. */
+        class ImportSummary {
+
+            /**
+             * Constructs a new ImportSummary.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ImportSummary.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ImportSummary importArn. */
+            importArn: string;
+
+            /** ImportSummary importStatus. */
+            importStatus: covey.v1.ImportStatus;
+
+            /** ImportSummary tableArn. */
+            tableArn: string;
+
+            /** ImportSummary s3BucketSource. */
+            s3BucketSource?: (covey.v1.S3BucketSource.$Properties|null);
+
+            /** ImportSummary inputFormat. */
+            inputFormat: covey.v1.InputFormat;
+
+            /** ImportSummary startTime. */
+            startTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** ImportSummary endTime. */
+            endTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /**
+             * Creates a new ImportSummary instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ImportSummary instance
+             */
+            static create(properties: covey.v1.ImportSummary.$Shape): covey.v1.ImportSummary & covey.v1.ImportSummary.$Shape;
+            static create(properties?: covey.v1.ImportSummary.$Properties): covey.v1.ImportSummary;
+
+            /**
+             * Encodes the specified ImportSummary message. Does not implicitly {@link covey.v1.ImportSummary.verify|verify} messages.
+             * @param message ImportSummary message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ImportSummary.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an ImportSummary message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ImportSummary & covey.v1.ImportSummary.$Shape} ImportSummary
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ImportSummary & covey.v1.ImportSummary.$Shape;
+        }
+
+        namespace ImportSummary {
+
+            /** Properties of an ImportSummary. */
+            interface $Properties {
+
+                /** ImportSummary importArn */
+                importArn?: (string|null);
+
+                /** ImportSummary importStatus */
+                importStatus?: (covey.v1.ImportStatus|null);
+
+                /** ImportSummary tableArn */
+                tableArn?: (string|null);
+
+                /** ImportSummary s3BucketSource */
+                s3BucketSource?: (covey.v1.S3BucketSource.$Properties|null);
+
+                /** ImportSummary inputFormat */
+                inputFormat?: (covey.v1.InputFormat|null);
+
+                /** ImportSummary startTime */
+                startTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** ImportSummary endTime */
+                endTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an ImportSummary. */
+            type $Shape = covey.v1.ImportSummary.$Properties;
+        }
+
+        /**
+         * Properties of an ImportTableRequest.
+         * @deprecated Use covey.v1.ImportTableRequest.$Properties instead.
+         */
+        interface IImportTableRequest extends covey.v1.ImportTableRequest.$Properties {
+        }
+
+        /** Represents an ImportTableRequest. */
+        class ImportTableRequest {
+
+            /**
+             * Constructs a new ImportTableRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ImportTableRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** A repeated request with the same token starts no second import. */
+            clientToken?: (string|null);
+
+            /** ImportTableRequest s3BucketSource. */
+            s3BucketSource?: (covey.v1.S3BucketSource.$Properties|null);
+
+            /** ImportTableRequest inputFormat. */
+            inputFormat: covey.v1.InputFormat;
+
+            /** ImportTableRequest inputFormatOptions. */
+            inputFormatOptions?: (covey.v1.InputFormatOptions.$Properties|null);
+
+            /** ImportTableRequest inputCompressionType. */
+            inputCompressionType: covey.v1.InputCompressionType;
+
+            /** ImportTableRequest tableCreationParameters. */
+            tableCreationParameters?: (covey.v1.TableCreationParameters.$Properties|null);
+
+            /**
+             * Creates a new ImportTableRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ImportTableRequest instance
+             */
+            static create(properties: covey.v1.ImportTableRequest.$Shape): covey.v1.ImportTableRequest & covey.v1.ImportTableRequest.$Shape;
+            static create(properties?: covey.v1.ImportTableRequest.$Properties): covey.v1.ImportTableRequest;
+
+            /**
+             * Encodes the specified ImportTableRequest message. Does not implicitly {@link covey.v1.ImportTableRequest.verify|verify} messages.
+             * @param message ImportTableRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ImportTableRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an ImportTableRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ImportTableRequest & covey.v1.ImportTableRequest.$Shape} ImportTableRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ImportTableRequest & covey.v1.ImportTableRequest.$Shape;
+        }
+
+        namespace ImportTableRequest {
+
+            /** Properties of an ImportTableRequest. */
+            interface $Properties {
+
+                /** A repeated request with the same token starts no second import. */
+                clientToken?: (string|null);
+
+                /** ImportTableRequest s3BucketSource */
+                s3BucketSource?: (covey.v1.S3BucketSource.$Properties|null);
+
+                /** ImportTableRequest inputFormat */
+                inputFormat?: (covey.v1.InputFormat|null);
+
+                /** ImportTableRequest inputFormatOptions */
+                inputFormatOptions?: (covey.v1.InputFormatOptions.$Properties|null);
+
+                /** ImportTableRequest inputCompressionType */
+                inputCompressionType?: (covey.v1.InputCompressionType|null);
+
+                /** ImportTableRequest tableCreationParameters */
+                tableCreationParameters?: (covey.v1.TableCreationParameters.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an ImportTableRequest. */
+            type $Shape = covey.v1.ImportTableRequest.$Properties;
+        }
+
+        /**
+         * Properties of an ImportTableResponse.
+         * @deprecated Use covey.v1.ImportTableResponse.$Properties instead.
+         */
+        interface IImportTableResponse extends covey.v1.ImportTableResponse.$Properties {
+        }
+
+        /** Represents an ImportTableResponse. */
+        class ImportTableResponse {
+
+            /**
+             * Constructs a new ImportTableResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ImportTableResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ImportTableResponse importTableDescription. */
+            importTableDescription?: (covey.v1.ImportTableDescription.$Properties|null);
+
+            /**
+             * Creates a new ImportTableResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ImportTableResponse instance
+             */
+            static create(properties: covey.v1.ImportTableResponse.$Shape): covey.v1.ImportTableResponse & covey.v1.ImportTableResponse.$Shape;
+            static create(properties?: covey.v1.ImportTableResponse.$Properties): covey.v1.ImportTableResponse;
+
+            /**
+             * Encodes the specified ImportTableResponse message. Does not implicitly {@link covey.v1.ImportTableResponse.verify|verify} messages.
+             * @param message ImportTableResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ImportTableResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an ImportTableResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ImportTableResponse & covey.v1.ImportTableResponse.$Shape} ImportTableResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ImportTableResponse & covey.v1.ImportTableResponse.$Shape;
+        }
+
+        namespace ImportTableResponse {
+
+            /** Properties of an ImportTableResponse. */
+            interface $Properties {
+
+                /** ImportTableResponse importTableDescription */
+                importTableDescription?: (covey.v1.ImportTableDescription.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an ImportTableResponse. */
+            type $Shape = covey.v1.ImportTableResponse.$Properties;
+        }
+
+        /**
+         * Properties of a DescribeImportRequest.
+         * @deprecated Use covey.v1.DescribeImportRequest.$Properties instead.
+         */
+        interface IDescribeImportRequest extends covey.v1.DescribeImportRequest.$Properties {
+        }
+
+        /** Represents a DescribeImportRequest. */
+        class DescribeImportRequest {
+
+            /**
+             * Constructs a new DescribeImportRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.DescribeImportRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** DescribeImportRequest importArn. */
+            importArn: string;
+
+            /**
+             * Creates a new DescribeImportRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns DescribeImportRequest instance
+             */
+            static create(properties: covey.v1.DescribeImportRequest.$Shape): covey.v1.DescribeImportRequest & covey.v1.DescribeImportRequest.$Shape;
+            static create(properties?: covey.v1.DescribeImportRequest.$Properties): covey.v1.DescribeImportRequest;
+
+            /**
+             * Encodes the specified DescribeImportRequest message. Does not implicitly {@link covey.v1.DescribeImportRequest.verify|verify} messages.
+             * @param message DescribeImportRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.DescribeImportRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a DescribeImportRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.DescribeImportRequest & covey.v1.DescribeImportRequest.$Shape} DescribeImportRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.DescribeImportRequest & covey.v1.DescribeImportRequest.$Shape;
+        }
+
+        namespace DescribeImportRequest {
+
+            /** Properties of a DescribeImportRequest. */
+            interface $Properties {
+
+                /** DescribeImportRequest importArn */
+                importArn?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a DescribeImportRequest. */
+            type $Shape = covey.v1.DescribeImportRequest.$Properties;
+        }
+
+        /**
+         * Properties of a DescribeImportResponse.
+         * @deprecated Use covey.v1.DescribeImportResponse.$Properties instead.
+         */
+        interface IDescribeImportResponse extends covey.v1.DescribeImportResponse.$Properties {
+        }
+
+        /** Represents a DescribeImportResponse. */
+        class DescribeImportResponse {
+
+            /**
+             * Constructs a new DescribeImportResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.DescribeImportResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** DescribeImportResponse importTableDescription. */
+            importTableDescription?: (covey.v1.ImportTableDescription.$Properties|null);
+
+            /**
+             * Creates a new DescribeImportResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns DescribeImportResponse instance
+             */
+            static create(properties: covey.v1.DescribeImportResponse.$Shape): covey.v1.DescribeImportResponse & covey.v1.DescribeImportResponse.$Shape;
+            static create(properties?: covey.v1.DescribeImportResponse.$Properties): covey.v1.DescribeImportResponse;
+
+            /**
+             * Encodes the specified DescribeImportResponse message. Does not implicitly {@link covey.v1.DescribeImportResponse.verify|verify} messages.
+             * @param message DescribeImportResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.DescribeImportResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a DescribeImportResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.DescribeImportResponse & covey.v1.DescribeImportResponse.$Shape} DescribeImportResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.DescribeImportResponse & covey.v1.DescribeImportResponse.$Shape;
+        }
+
+        namespace DescribeImportResponse {
+
+            /** Properties of a DescribeImportResponse. */
+            interface $Properties {
+
+                /** DescribeImportResponse importTableDescription */
+                importTableDescription?: (covey.v1.ImportTableDescription.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a DescribeImportResponse. */
+            type $Shape = covey.v1.DescribeImportResponse.$Properties;
+        }
+
+        /**
+         * Properties of a ListImportsRequest.
+         * @deprecated Use covey.v1.ListImportsRequest.$Properties instead.
+         */
+        interface IListImportsRequest extends covey.v1.ListImportsRequest.$Properties {
+        }
+
+        /** Represents a ListImportsRequest. */
+        class ListImportsRequest {
+
+            /**
+             * Constructs a new ListImportsRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ListImportsRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ListImportsRequest tableArn. */
+            tableArn?: (string|null);
+
+            /** ListImportsRequest pageSize. */
+            pageSize?: (number|null);
+
+            /** ListImportsRequest nextToken. */
+            nextToken?: (string|null);
+
+            /**
+             * Creates a new ListImportsRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ListImportsRequest instance
+             */
+            static create(properties: covey.v1.ListImportsRequest.$Shape): covey.v1.ListImportsRequest & covey.v1.ListImportsRequest.$Shape;
+            static create(properties?: covey.v1.ListImportsRequest.$Properties): covey.v1.ListImportsRequest;
+
+            /**
+             * Encodes the specified ListImportsRequest message. Does not implicitly {@link covey.v1.ListImportsRequest.verify|verify} messages.
+             * @param message ListImportsRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ListImportsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a ListImportsRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ListImportsRequest & covey.v1.ListImportsRequest.$Shape} ListImportsRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ListImportsRequest & covey.v1.ListImportsRequest.$Shape;
+        }
+
+        namespace ListImportsRequest {
+
+            /** Properties of a ListImportsRequest. */
+            interface $Properties {
+
+                /** ListImportsRequest tableArn */
+                tableArn?: (string|null);
+
+                /** ListImportsRequest pageSize */
+                pageSize?: (number|null);
+
+                /** ListImportsRequest nextToken */
+                nextToken?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a ListImportsRequest. */
+            type $Shape = covey.v1.ListImportsRequest.$Properties;
+        }
+
+        /**
+         * Properties of a ListImportsResponse.
+         * @deprecated Use covey.v1.ListImportsResponse.$Properties instead.
+         */
+        interface IListImportsResponse extends covey.v1.ListImportsResponse.$Properties {
+        }
+
+        /** Represents a ListImportsResponse. */
+        class ListImportsResponse {
+
+            /**
+             * Constructs a new ListImportsResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ListImportsResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ListImportsResponse importSummaryList. */
+            importSummaryList: covey.v1.ImportSummary.$Properties[];
+
+            /** Set if there may be more pages. */
+            nextToken?: (string|null);
+
+            /**
+             * Creates a new ListImportsResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ListImportsResponse instance
+             */
+            static create(properties: covey.v1.ListImportsResponse.$Shape): covey.v1.ListImportsResponse & covey.v1.ListImportsResponse.$Shape;
+            static create(properties?: covey.v1.ListImportsResponse.$Properties): covey.v1.ListImportsResponse;
+
+            /**
+             * Encodes the specified ListImportsResponse message. Does not implicitly {@link covey.v1.ListImportsResponse.verify|verify} messages.
+             * @param message ListImportsResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ListImportsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a ListImportsResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ListImportsResponse & covey.v1.ListImportsResponse.$Shape} ListImportsResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ListImportsResponse & covey.v1.ListImportsResponse.$Shape;
+        }
+
+        namespace ListImportsResponse {
+
+            /** Properties of a ListImportsResponse. */
+            interface $Properties {
+
+                /** ListImportsResponse importSummaryList */
+                importSummaryList?: (covey.v1.ImportSummary.$Properties[]|null);
+
+                /** Set if there may be more pages. */
+                nextToken?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a ListImportsResponse. */
+            type $Shape = covey.v1.ListImportsResponse.$Properties;
+        }
+
+        /** ScalarType enum. */
+        enum ScalarType {
+
+            /** SCALAR_TYPE_UNSPECIFIED value */
+            SCALAR_TYPE_UNSPECIFIED = 0,
+
+            /** SCALAR_TYPE_S value */
+            SCALAR_TYPE_S = 1,
+
+            /** SCALAR_TYPE_N value */
+            SCALAR_TYPE_N = 2,
+
+            /** SCALAR_TYPE_B value */
+            SCALAR_TYPE_B = 3
+        }
+
+        /**
+         * Properties of an AttributeDefinition.
+         * @deprecated Use covey.v1.AttributeDefinition.$Properties instead.
+         */
+        interface IAttributeDefinition extends covey.v1.AttributeDefinition.$Properties {
+        }
+
+        /** The name and type of a key attribute. */
+        class AttributeDefinition {
+
+            /**
+             * Constructs a new AttributeDefinition.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.AttributeDefinition.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** AttributeDefinition attributeName. */
+            attributeName: string;
+
+            /** AttributeDefinition attributeType. */
+            attributeType: covey.v1.ScalarType;
+
+            /**
+             * Creates a new AttributeDefinition instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns AttributeDefinition instance
+             */
+            static create(properties: covey.v1.AttributeDefinition.$Shape): covey.v1.AttributeDefinition & covey.v1.AttributeDefinition.$Shape;
+            static create(properties?: covey.v1.AttributeDefinition.$Properties): covey.v1.AttributeDefinition;
+
+            /**
+             * Encodes the specified AttributeDefinition message. Does not implicitly {@link covey.v1.AttributeDefinition.verify|verify} messages.
+             * @param message AttributeDefinition message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.AttributeDefinition.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an AttributeDefinition message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.AttributeDefinition & covey.v1.AttributeDefinition.$Shape} AttributeDefinition
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.AttributeDefinition & covey.v1.AttributeDefinition.$Shape;
+        }
+
+        namespace AttributeDefinition {
+
+            /** Properties of an AttributeDefinition. */
+            interface $Properties {
+
+                /** AttributeDefinition attributeName */
+                attributeName?: (string|null);
+
+                /** AttributeDefinition attributeType */
+                attributeType?: (covey.v1.ScalarType|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an AttributeDefinition. */
+            type $Shape = covey.v1.AttributeDefinition.$Properties;
+        }
+
+        /** KeyType enum. */
+        enum KeyType {
+
+            /** KEY_TYPE_UNSPECIFIED value */
+            KEY_TYPE_UNSPECIFIED = 0,
+
+            /** The partition key. */
+            KEY_TYPE_HASH = 1,
+
+            /** The sort key. */
+            KEY_TYPE_RANGE = 2
+        }
+
+        /**
+         * Properties of a KeySchemaElement.
+         * @deprecated Use covey.v1.KeySchemaElement.$Properties instead.
+         */
+        interface IKeySchemaElement extends covey.v1.KeySchemaElement.$Properties {
+        }
+
+        /** Represents a KeySchemaElement. */
+        class KeySchemaElement {
+
+            /**
+             * Constructs a new KeySchemaElement.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.KeySchemaElement.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** KeySchemaElement attributeName. */
+            attributeName: string;
+
+            /** KeySchemaElement keyType. */
+            keyType: covey.v1.KeyType;
+
+            /**
+             * Creates a new KeySchemaElement instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns KeySchemaElement instance
+             */
+            static create(properties: covey.v1.KeySchemaElement.$Shape): covey.v1.KeySchemaElement & covey.v1.KeySchemaElement.$Shape;
+            static create(properties?: covey.v1.KeySchemaElement.$Properties): covey.v1.KeySchemaElement;
+
+            /**
+             * Encodes the specified KeySchemaElement message. Does not implicitly {@link covey.v1.KeySchemaElement.verify|verify} messages.
+             * @param message KeySchemaElement message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.KeySchemaElement.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a KeySchemaElement message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.KeySchemaElement & covey.v1.KeySchemaElement.$Shape} KeySchemaElement
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.KeySchemaElement & covey.v1.KeySchemaElement.$Shape;
+        }
+
+        namespace KeySchemaElement {
+
+            /** Properties of a KeySchemaElement. */
+            interface $Properties {
+
+                /** KeySchemaElement attributeName */
+                attributeName?: (string|null);
+
+                /** KeySchemaElement keyType */
+                keyType?: (covey.v1.KeyType|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a KeySchemaElement. */
+            type $Shape = covey.v1.KeySchemaElement.$Properties;
+        }
+
+        /** ProjectionType enum. */
+        enum ProjectionType {
+
+            /** PROJECTION_TYPE_UNSPECIFIED value */
+            PROJECTION_TYPE_UNSPECIFIED = 0,
+
+            /** PROJECTION_TYPE_ALL value */
+            PROJECTION_TYPE_ALL = 1,
+
+            /** PROJECTION_TYPE_KEYS_ONLY value */
+            PROJECTION_TYPE_KEYS_ONLY = 2,
+
+            /** The keys and `non_key_attributes`. */
+            PROJECTION_TYPE_INCLUDE = 3
+        }
+
+        /**
+         * Properties of a Projection.
+         * @deprecated Use covey.v1.Projection.$Properties instead.
+         */
+        interface IProjection extends covey.v1.Projection.$Properties {
+        }
+
+        /** The attributes that an index stores in addition to the index and table keys. */
+        class Projection {
+
+            /**
+             * Constructs a new Projection.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.Projection.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** Projection projectionType. */
+            projectionType: covey.v1.ProjectionType;
+
+            /** Projection nonKeyAttributes. */
+            nonKeyAttributes: string[];
+
+            /**
+             * Creates a new Projection instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns Projection instance
+             */
+            static create(properties: covey.v1.Projection.$Shape): covey.v1.Projection & covey.v1.Projection.$Shape;
+            static create(properties?: covey.v1.Projection.$Properties): covey.v1.Projection;
+
+            /**
+             * Encodes the specified Projection message. Does not implicitly {@link covey.v1.Projection.verify|verify} messages.
+             * @param message Projection message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.Projection.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a Projection message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.Projection & covey.v1.Projection.$Shape} Projection
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.Projection & covey.v1.Projection.$Shape;
+        }
+
+        namespace Projection {
+
+            /** Properties of a Projection. */
+            interface $Properties {
+
+                /** Projection projectionType */
+                projectionType?: (covey.v1.ProjectionType|null);
+
+                /** Projection nonKeyAttributes */
+                nonKeyAttributes?: (string[]|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a Projection. */
+            type $Shape = covey.v1.Projection.$Properties;
+        }
+
+        /**
+         * Properties of a ProvisionedThroughput.
+         * @deprecated Use covey.v1.ProvisionedThroughput.$Properties instead.
+         */
+        interface IProvisionedThroughput extends covey.v1.ProvisionedThroughput.$Properties {
+        }
+
+        /** Accepted and reported for compatibility. */
+        class ProvisionedThroughput {
+
+            /**
+             * Constructs a new ProvisionedThroughput.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ProvisionedThroughput.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ProvisionedThroughput readCapacityUnits. */
+            readCapacityUnits: number;
+
+            /** ProvisionedThroughput writeCapacityUnits. */
+            writeCapacityUnits: number;
+
+            /**
+             * Creates a new ProvisionedThroughput instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ProvisionedThroughput instance
+             */
+            static create(properties: covey.v1.ProvisionedThroughput.$Shape): covey.v1.ProvisionedThroughput & covey.v1.ProvisionedThroughput.$Shape;
+            static create(properties?: covey.v1.ProvisionedThroughput.$Properties): covey.v1.ProvisionedThroughput;
+
+            /**
+             * Encodes the specified ProvisionedThroughput message. Does not implicitly {@link covey.v1.ProvisionedThroughput.verify|verify} messages.
+             * @param message ProvisionedThroughput message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ProvisionedThroughput.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a ProvisionedThroughput message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ProvisionedThroughput & covey.v1.ProvisionedThroughput.$Shape} ProvisionedThroughput
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ProvisionedThroughput & covey.v1.ProvisionedThroughput.$Shape;
+        }
+
+        namespace ProvisionedThroughput {
+
+            /** Properties of a ProvisionedThroughput. */
+            interface $Properties {
+
+                /** ProvisionedThroughput readCapacityUnits */
+                readCapacityUnits?: (number|null);
+
+                /** ProvisionedThroughput writeCapacityUnits */
+                writeCapacityUnits?: (number|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a ProvisionedThroughput. */
+            type $Shape = covey.v1.ProvisionedThroughput.$Properties;
+        }
+
+        /** BillingMode enum. */
+        enum BillingMode {
+
+            /** BILLING_MODE_UNSPECIFIED value */
+            BILLING_MODE_UNSPECIFIED = 0,
+
+            /** BILLING_MODE_PROVISIONED value */
+            BILLING_MODE_PROVISIONED = 1,
+
+            /** BILLING_MODE_PAY_PER_REQUEST value */
+            BILLING_MODE_PAY_PER_REQUEST = 2
+        }
+
+        /** TableClass enum. */
+        enum TableClass {
+
+            /** TABLE_CLASS_UNSPECIFIED value */
+            TABLE_CLASS_UNSPECIFIED = 0,
+
+            /** TABLE_CLASS_STANDARD value */
+            TABLE_CLASS_STANDARD = 1,
+
+            /** TABLE_CLASS_STANDARD_INFREQUENT_ACCESS value */
+            TABLE_CLASS_STANDARD_INFREQUENT_ACCESS = 2
+        }
+
+        /**
+         * Properties of an OnDemandThroughput.
+         * @deprecated Use covey.v1.OnDemandThroughput.$Properties instead.
+         */
+        interface IOnDemandThroughput extends covey.v1.OnDemandThroughput.$Properties {
+        }
+
+        /**
+         * Maximum request units per second for an on-demand table or index. Covey stores these limits but does not enforce
+         * them.
+         */
+        class OnDemandThroughput {
+
+            /**
+             * Constructs a new OnDemandThroughput.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.OnDemandThroughput.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** -1 for no limit. */
+            maxReadRequestUnits?: (number|null);
+
+            /** OnDemandThroughput maxWriteRequestUnits. */
+            maxWriteRequestUnits?: (number|null);
+
+            /**
+             * Creates a new OnDemandThroughput instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns OnDemandThroughput instance
+             */
+            static create(properties: covey.v1.OnDemandThroughput.$Shape): covey.v1.OnDemandThroughput & covey.v1.OnDemandThroughput.$Shape;
+            static create(properties?: covey.v1.OnDemandThroughput.$Properties): covey.v1.OnDemandThroughput;
+
+            /**
+             * Encodes the specified OnDemandThroughput message. Does not implicitly {@link covey.v1.OnDemandThroughput.verify|verify} messages.
+             * @param message OnDemandThroughput message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.OnDemandThroughput.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an OnDemandThroughput message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.OnDemandThroughput & covey.v1.OnDemandThroughput.$Shape} OnDemandThroughput
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.OnDemandThroughput & covey.v1.OnDemandThroughput.$Shape;
+        }
+
+        namespace OnDemandThroughput {
+
+            /** Properties of an OnDemandThroughput. */
+            interface $Properties {
+
+                /** 1 for no limit. */
+                maxReadRequestUnits?: (number|null);
+
+                /** OnDemandThroughput maxWriteRequestUnits */
+                maxWriteRequestUnits?: (number|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an OnDemandThroughput. */
+            type $Shape = covey.v1.OnDemandThroughput.$Properties;
+        }
+
+        /**
+         * Properties of a WarmThroughputSpecification.
+         * @deprecated Use covey.v1.WarmThroughputSpecification.$Properties instead.
+         */
+        interface IWarmThroughputSpecification extends covey.v1.WarmThroughputSpecification.$Properties {
+        }
+
+        /** The warm throughput to record for a table or global index. It can only increase. */
+        class WarmThroughputSpecification {
+
+            /**
+             * Constructs a new WarmThroughputSpecification.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.WarmThroughputSpecification.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** WarmThroughputSpecification readUnitsPerSecond. */
+            readUnitsPerSecond?: (number|null);
+
+            /** WarmThroughputSpecification writeUnitsPerSecond. */
+            writeUnitsPerSecond?: (number|null);
+
+            /**
+             * Creates a new WarmThroughputSpecification instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns WarmThroughputSpecification instance
+             */
+            static create(properties: covey.v1.WarmThroughputSpecification.$Shape): covey.v1.WarmThroughputSpecification & covey.v1.WarmThroughputSpecification.$Shape;
+            static create(properties?: covey.v1.WarmThroughputSpecification.$Properties): covey.v1.WarmThroughputSpecification;
+
+            /**
+             * Encodes the specified WarmThroughputSpecification message. Does not implicitly {@link covey.v1.WarmThroughputSpecification.verify|verify} messages.
+             * @param message WarmThroughputSpecification message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.WarmThroughputSpecification.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a WarmThroughputSpecification message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.WarmThroughputSpecification & covey.v1.WarmThroughputSpecification.$Shape} WarmThroughputSpecification
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.WarmThroughputSpecification & covey.v1.WarmThroughputSpecification.$Shape;
+        }
+
+        namespace WarmThroughputSpecification {
+
+            /** Properties of a WarmThroughputSpecification. */
+            interface $Properties {
+
+                /** WarmThroughputSpecification readUnitsPerSecond */
+                readUnitsPerSecond?: (number|null);
+
+                /** WarmThroughputSpecification writeUnitsPerSecond */
+                writeUnitsPerSecond?: (number|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a WarmThroughputSpecification. */
+            type $Shape = covey.v1.WarmThroughputSpecification.$Properties;
+        }
+
+        /**
+         * Properties of a LocalSecondaryIndex.
+         * @deprecated Use covey.v1.LocalSecondaryIndex.$Properties instead.
+         */
+        interface ILocalSecondaryIndex extends covey.v1.LocalSecondaryIndex.$Properties {
+        }
+
+        /** An index with the table's partition key and a different sort key. It has the same consistency as the table. */
+        class LocalSecondaryIndex {
+
+            /**
+             * Constructs a new LocalSecondaryIndex.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.LocalSecondaryIndex.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** LocalSecondaryIndex indexName. */
+            indexName: string;
+
+            /** LocalSecondaryIndex keySchema. */
+            keySchema: covey.v1.KeySchemaElement.$Properties[];
+
+            /** LocalSecondaryIndex projection. */
+            projection?: (covey.v1.Projection.$Properties|null);
+
+            /**
+             * Creates a new LocalSecondaryIndex instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns LocalSecondaryIndex instance
+             */
+            static create(properties: covey.v1.LocalSecondaryIndex.$Shape): covey.v1.LocalSecondaryIndex & covey.v1.LocalSecondaryIndex.$Shape;
+            static create(properties?: covey.v1.LocalSecondaryIndex.$Properties): covey.v1.LocalSecondaryIndex;
+
+            /**
+             * Encodes the specified LocalSecondaryIndex message. Does not implicitly {@link covey.v1.LocalSecondaryIndex.verify|verify} messages.
+             * @param message LocalSecondaryIndex message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.LocalSecondaryIndex.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a LocalSecondaryIndex message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.LocalSecondaryIndex & covey.v1.LocalSecondaryIndex.$Shape} LocalSecondaryIndex
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.LocalSecondaryIndex & covey.v1.LocalSecondaryIndex.$Shape;
+        }
+
+        namespace LocalSecondaryIndex {
+
+            /** Properties of a LocalSecondaryIndex. */
+            interface $Properties {
+
+                /** LocalSecondaryIndex indexName */
+                indexName?: (string|null);
+
+                /** LocalSecondaryIndex keySchema */
+                keySchema?: (covey.v1.KeySchemaElement.$Properties[]|null);
+
+                /** LocalSecondaryIndex projection */
+                projection?: (covey.v1.Projection.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a LocalSecondaryIndex. */
+            type $Shape = covey.v1.LocalSecondaryIndex.$Properties;
+        }
+
+        /**
+         * Properties of a GlobalSecondaryIndex.
+         * @deprecated Use covey.v1.GlobalSecondaryIndex.$Properties instead.
+         */
+        interface IGlobalSecondaryIndex extends covey.v1.GlobalSecondaryIndex.$Properties {
+        }
+
+        /** An eventually consistent index with its own key. */
+        class GlobalSecondaryIndex {
+
+            /**
+             * Constructs a new GlobalSecondaryIndex.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.GlobalSecondaryIndex.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** GlobalSecondaryIndex indexName. */
+            indexName: string;
+
+            /** 1 to 4 partition keys, then up to 4 sort keys. */
+            keySchema: covey.v1.KeySchemaElement.$Properties[];
+
+            /** GlobalSecondaryIndex projection. */
+            projection?: (covey.v1.Projection.$Properties|null);
+
+            /** GlobalSecondaryIndex provisionedThroughput. */
+            provisionedThroughput?: (covey.v1.ProvisionedThroughput.$Properties|null);
+
+            /** GlobalSecondaryIndex onDemandThroughput. */
+            onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+            /** GlobalSecondaryIndex warmThroughput. */
+            warmThroughput?: (covey.v1.WarmThroughputSpecification.$Properties|null);
+
+            /**
+             * Creates a new GlobalSecondaryIndex instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns GlobalSecondaryIndex instance
+             */
+            static create(properties: covey.v1.GlobalSecondaryIndex.$Shape): covey.v1.GlobalSecondaryIndex & covey.v1.GlobalSecondaryIndex.$Shape;
+            static create(properties?: covey.v1.GlobalSecondaryIndex.$Properties): covey.v1.GlobalSecondaryIndex;
+
+            /**
+             * Encodes the specified GlobalSecondaryIndex message. Does not implicitly {@link covey.v1.GlobalSecondaryIndex.verify|verify} messages.
+             * @param message GlobalSecondaryIndex message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.GlobalSecondaryIndex.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a GlobalSecondaryIndex message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.GlobalSecondaryIndex & covey.v1.GlobalSecondaryIndex.$Shape} GlobalSecondaryIndex
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.GlobalSecondaryIndex & covey.v1.GlobalSecondaryIndex.$Shape;
+        }
+
+        namespace GlobalSecondaryIndex {
+
+            /** Properties of a GlobalSecondaryIndex. */
+            interface $Properties {
+
+                /** GlobalSecondaryIndex indexName */
+                indexName?: (string|null);
+
+                /** 1 to 4 partition keys, then up to 4 sort keys. */
+                keySchema?: (covey.v1.KeySchemaElement.$Properties[]|null);
+
+                /** GlobalSecondaryIndex projection */
+                projection?: (covey.v1.Projection.$Properties|null);
+
+                /** GlobalSecondaryIndex provisionedThroughput */
+                provisionedThroughput?: (covey.v1.ProvisionedThroughput.$Properties|null);
+
+                /** GlobalSecondaryIndex onDemandThroughput */
+                onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+                /** GlobalSecondaryIndex warmThroughput */
+                warmThroughput?: (covey.v1.WarmThroughputSpecification.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a GlobalSecondaryIndex. */
+            type $Shape = covey.v1.GlobalSecondaryIndex.$Properties;
+        }
+
+        /** StreamViewType enum. */
+        enum StreamViewType {
+
+            /** STREAM_VIEW_TYPE_UNSPECIFIED value */
+            STREAM_VIEW_TYPE_UNSPECIFIED = 0,
+
+            /** STREAM_VIEW_TYPE_KEYS_ONLY value */
+            STREAM_VIEW_TYPE_KEYS_ONLY = 1,
+
+            /** STREAM_VIEW_TYPE_NEW_IMAGE value */
+            STREAM_VIEW_TYPE_NEW_IMAGE = 2,
+
+            /** STREAM_VIEW_TYPE_OLD_IMAGE value */
+            STREAM_VIEW_TYPE_OLD_IMAGE = 3,
+
+            /** STREAM_VIEW_TYPE_NEW_AND_OLD_IMAGES value */
+            STREAM_VIEW_TYPE_NEW_AND_OLD_IMAGES = 4
+        }
+
+        /**
+         * Properties of a StreamSpecification.
+         * @deprecated Use covey.v1.StreamSpecification.$Properties instead.
+         */
+        interface IStreamSpecification extends covey.v1.StreamSpecification.$Properties {
+        }
+
+        /** Represents a StreamSpecification. */
+        class StreamSpecification {
+
+            /**
+             * Constructs a new StreamSpecification.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.StreamSpecification.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** StreamSpecification streamEnabled. */
+            streamEnabled?: (boolean|null);
+
+            /** Set only if the stream is enabled. */
+            streamViewType: covey.v1.StreamViewType;
+
+            /**
+             * Creates a new StreamSpecification instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns StreamSpecification instance
+             */
+            static create(properties: covey.v1.StreamSpecification.$Shape): covey.v1.StreamSpecification & covey.v1.StreamSpecification.$Shape;
+            static create(properties?: covey.v1.StreamSpecification.$Properties): covey.v1.StreamSpecification;
+
+            /**
+             * Encodes the specified StreamSpecification message. Does not implicitly {@link covey.v1.StreamSpecification.verify|verify} messages.
+             * @param message StreamSpecification message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.StreamSpecification.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a StreamSpecification message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.StreamSpecification & covey.v1.StreamSpecification.$Shape} StreamSpecification
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.StreamSpecification & covey.v1.StreamSpecification.$Shape;
+        }
+
+        namespace StreamSpecification {
+
+            /** Properties of a StreamSpecification. */
+            interface $Properties {
+
+                /** StreamSpecification streamEnabled */
+                streamEnabled?: (boolean|null);
+
+                /** Set only if the stream is enabled. */
+                streamViewType?: (covey.v1.StreamViewType|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a StreamSpecification. */
+            type $Shape = covey.v1.StreamSpecification.$Properties;
+        }
+
+        /**
+         * Properties of a Tag.
+         * @deprecated Use covey.v1.Tag.$Properties instead.
+         */
+        interface ITag extends covey.v1.Tag.$Properties {
+        }
+
+        /** Represents a Tag. */
+        class Tag {
+
+            /**
+             * Constructs a new Tag.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.Tag.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** Tag key. */
+            key: string;
+
+            /** Tag value. */
+            value: string;
+
+            /**
+             * Creates a new Tag instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns Tag instance
+             */
+            static create(properties: covey.v1.Tag.$Shape): covey.v1.Tag & covey.v1.Tag.$Shape;
+            static create(properties?: covey.v1.Tag.$Properties): covey.v1.Tag;
+
+            /**
+             * Encodes the specified Tag message. Does not implicitly {@link covey.v1.Tag.verify|verify} messages.
+             * @param message Tag message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.Tag.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a Tag message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.Tag & covey.v1.Tag.$Shape} Tag
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.Tag & covey.v1.Tag.$Shape;
+        }
+
+        namespace Tag {
+
+            /** Properties of a Tag. */
+            interface $Properties {
+
+                /** Tag key */
+                key?: (string|null);
+
+                /** Tag value */
+                value?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a Tag. */
+            type $Shape = covey.v1.Tag.$Properties;
+        }
+
+        /** TableStatus enum. */
+        enum TableStatus {
+
+            /** TABLE_STATUS_UNSPECIFIED value */
+            TABLE_STATUS_UNSPECIFIED = 0,
+
+            /** TABLE_STATUS_CREATING value */
+            TABLE_STATUS_CREATING = 1,
+
+            /** TABLE_STATUS_ACTIVE value */
+            TABLE_STATUS_ACTIVE = 2,
+
+            /** TABLE_STATUS_UPDATING value */
+            TABLE_STATUS_UPDATING = 3,
+
+            /** TABLE_STATUS_DELETING value */
+            TABLE_STATUS_DELETING = 4
+        }
+
+        /** IndexStatus enum. */
+        enum IndexStatus {
+
+            /** INDEX_STATUS_UNSPECIFIED value */
+            INDEX_STATUS_UNSPECIFIED = 0,
+
+            /** INDEX_STATUS_CREATING value */
+            INDEX_STATUS_CREATING = 1,
+
+            /** INDEX_STATUS_ACTIVE value */
+            INDEX_STATUS_ACTIVE = 2,
+
+            /** INDEX_STATUS_UPDATING value */
+            INDEX_STATUS_UPDATING = 3,
+
+            /** INDEX_STATUS_DELETING value */
+            INDEX_STATUS_DELETING = 4
+        }
+
+        /**
+         * Properties of a LocalSecondaryIndexDescription.
+         * @deprecated Use covey.v1.LocalSecondaryIndexDescription.$Properties instead.
+         */
+        interface ILocalSecondaryIndexDescription extends covey.v1.LocalSecondaryIndexDescription.$Properties {
+        }
+
+        /** Represents a LocalSecondaryIndexDescription. */
+        class LocalSecondaryIndexDescription {
+
+            /**
+             * Constructs a new LocalSecondaryIndexDescription.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.LocalSecondaryIndexDescription.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** LocalSecondaryIndexDescription indexName. */
+            indexName: string;
+
+            /** LocalSecondaryIndexDescription keySchema. */
+            keySchema: covey.v1.KeySchemaElement.$Properties[];
+
+            /** LocalSecondaryIndexDescription projection. */
+            projection?: (covey.v1.Projection.$Properties|null);
+
+            /** LocalSecondaryIndexDescription indexArn. */
+            indexArn: string;
+
+            /** LocalSecondaryIndexDescription indexSizeBytes. */
+            indexSizeBytes: number;
+
+            /** LocalSecondaryIndexDescription itemCount. */
+            itemCount: number;
+
+            /**
+             * Creates a new LocalSecondaryIndexDescription instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns LocalSecondaryIndexDescription instance
+             */
+            static create(properties: covey.v1.LocalSecondaryIndexDescription.$Shape): covey.v1.LocalSecondaryIndexDescription & covey.v1.LocalSecondaryIndexDescription.$Shape;
+            static create(properties?: covey.v1.LocalSecondaryIndexDescription.$Properties): covey.v1.LocalSecondaryIndexDescription;
+
+            /**
+             * Encodes the specified LocalSecondaryIndexDescription message. Does not implicitly {@link covey.v1.LocalSecondaryIndexDescription.verify|verify} messages.
+             * @param message LocalSecondaryIndexDescription message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.LocalSecondaryIndexDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a LocalSecondaryIndexDescription message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.LocalSecondaryIndexDescription & covey.v1.LocalSecondaryIndexDescription.$Shape} LocalSecondaryIndexDescription
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.LocalSecondaryIndexDescription & covey.v1.LocalSecondaryIndexDescription.$Shape;
+        }
+
+        namespace LocalSecondaryIndexDescription {
+
+            /** Properties of a LocalSecondaryIndexDescription. */
+            interface $Properties {
+
+                /** LocalSecondaryIndexDescription indexName */
+                indexName?: (string|null);
+
+                /** LocalSecondaryIndexDescription keySchema */
+                keySchema?: (covey.v1.KeySchemaElement.$Properties[]|null);
+
+                /** LocalSecondaryIndexDescription projection */
+                projection?: (covey.v1.Projection.$Properties|null);
+
+                /** LocalSecondaryIndexDescription indexArn */
+                indexArn?: (string|null);
+
+                /** LocalSecondaryIndexDescription indexSizeBytes */
+                indexSizeBytes?: (number|null);
+
+                /** LocalSecondaryIndexDescription itemCount */
+                itemCount?: (number|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a LocalSecondaryIndexDescription. */
+            type $Shape = covey.v1.LocalSecondaryIndexDescription.$Properties;
+        }
+
+        /**
+         * Properties of a GlobalSecondaryIndexDescription.
+         * @deprecated Use covey.v1.GlobalSecondaryIndexDescription.$Properties instead.
+         */
+        interface IGlobalSecondaryIndexDescription extends covey.v1.GlobalSecondaryIndexDescription.$Properties {
+        }
+
+        /** Represents a GlobalSecondaryIndexDescription. */
+        class GlobalSecondaryIndexDescription {
+
+            /**
+             * Constructs a new GlobalSecondaryIndexDescription.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.GlobalSecondaryIndexDescription.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** GlobalSecondaryIndexDescription indexName. */
+            indexName: string;
+
+            /** GlobalSecondaryIndexDescription keySchema. */
+            keySchema: covey.v1.KeySchemaElement.$Properties[];
+
+            /** GlobalSecondaryIndexDescription projection. */
+            projection?: (covey.v1.Projection.$Properties|null);
+
+            /** GlobalSecondaryIndexDescription provisionedThroughput. */
+            provisionedThroughput?: (covey.v1.ProvisionedThroughputDescription.$Properties|null);
+
+            /** GlobalSecondaryIndexDescription indexStatus. */
+            indexStatus: covey.v1.IndexStatus;
+
+            /** Whether existing items are still being added to the index. */
+            backfilling?: (boolean|null);
+
+            /** GlobalSecondaryIndexDescription indexArn. */
+            indexArn: string;
+
+            /** GlobalSecondaryIndexDescription indexSizeBytes. */
+            indexSizeBytes: number;
+
+            /** GlobalSecondaryIndexDescription itemCount. */
+            itemCount: number;
+
+            /** GlobalSecondaryIndexDescription onDemandThroughput. */
+            onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+            /** GlobalSecondaryIndexDescription warmThroughput. */
+            warmThroughput?: (covey.v1.WarmThroughput.$Properties|null);
+
+            /**
+             * Creates a new GlobalSecondaryIndexDescription instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns GlobalSecondaryIndexDescription instance
+             */
+            static create(properties: covey.v1.GlobalSecondaryIndexDescription.$Shape): covey.v1.GlobalSecondaryIndexDescription & covey.v1.GlobalSecondaryIndexDescription.$Shape;
+            static create(properties?: covey.v1.GlobalSecondaryIndexDescription.$Properties): covey.v1.GlobalSecondaryIndexDescription;
+
+            /**
+             * Encodes the specified GlobalSecondaryIndexDescription message. Does not implicitly {@link covey.v1.GlobalSecondaryIndexDescription.verify|verify} messages.
+             * @param message GlobalSecondaryIndexDescription message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.GlobalSecondaryIndexDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a GlobalSecondaryIndexDescription message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.GlobalSecondaryIndexDescription & covey.v1.GlobalSecondaryIndexDescription.$Shape} GlobalSecondaryIndexDescription
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.GlobalSecondaryIndexDescription & covey.v1.GlobalSecondaryIndexDescription.$Shape;
+        }
+
+        namespace GlobalSecondaryIndexDescription {
+
+            /** Properties of a GlobalSecondaryIndexDescription. */
+            interface $Properties {
+
+                /** GlobalSecondaryIndexDescription indexName */
+                indexName?: (string|null);
+
+                /** GlobalSecondaryIndexDescription keySchema */
+                keySchema?: (covey.v1.KeySchemaElement.$Properties[]|null);
+
+                /** GlobalSecondaryIndexDescription projection */
+                projection?: (covey.v1.Projection.$Properties|null);
+
+                /** GlobalSecondaryIndexDescription provisionedThroughput */
+                provisionedThroughput?: (covey.v1.ProvisionedThroughputDescription.$Properties|null);
+
+                /** GlobalSecondaryIndexDescription indexStatus */
+                indexStatus?: (covey.v1.IndexStatus|null);
+
+                /** Whether existing items are still being added to the index. */
+                backfilling?: (boolean|null);
+
+                /** GlobalSecondaryIndexDescription indexArn */
+                indexArn?: (string|null);
+
+                /** GlobalSecondaryIndexDescription indexSizeBytes */
+                indexSizeBytes?: (number|null);
+
+                /** GlobalSecondaryIndexDescription itemCount */
+                itemCount?: (number|null);
+
+                /** GlobalSecondaryIndexDescription onDemandThroughput */
+                onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+                /** GlobalSecondaryIndexDescription warmThroughput */
+                warmThroughput?: (covey.v1.WarmThroughput.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a GlobalSecondaryIndexDescription. */
+            type $Shape = covey.v1.GlobalSecondaryIndexDescription.$Properties;
+        }
+
+        /**
+         * Properties of a ProvisionedThroughputDescription.
+         * @deprecated Use covey.v1.ProvisionedThroughputDescription.$Properties instead.
+         */
+        interface IProvisionedThroughputDescription extends covey.v1.ProvisionedThroughputDescription.$Properties {
+        }
+
+        /** Represents a ProvisionedThroughputDescription. */
+        class ProvisionedThroughputDescription {
+
+            /**
+             * Constructs a new ProvisionedThroughputDescription.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ProvisionedThroughputDescription.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ProvisionedThroughputDescription readCapacityUnits. */
+            readCapacityUnits: number;
+
+            /** ProvisionedThroughputDescription writeCapacityUnits. */
+            writeCapacityUnits: number;
+
+            /** ProvisionedThroughputDescription numberOfDecreasesToday. */
+            numberOfDecreasesToday: number;
+
+            /** ProvisionedThroughputDescription lastIncreaseDateTime. */
+            lastIncreaseDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** ProvisionedThroughputDescription lastDecreaseDateTime. */
+            lastDecreaseDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /**
+             * Creates a new ProvisionedThroughputDescription instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ProvisionedThroughputDescription instance
+             */
+            static create(properties: covey.v1.ProvisionedThroughputDescription.$Shape): covey.v1.ProvisionedThroughputDescription & covey.v1.ProvisionedThroughputDescription.$Shape;
+            static create(properties?: covey.v1.ProvisionedThroughputDescription.$Properties): covey.v1.ProvisionedThroughputDescription;
+
+            /**
+             * Encodes the specified ProvisionedThroughputDescription message. Does not implicitly {@link covey.v1.ProvisionedThroughputDescription.verify|verify} messages.
+             * @param message ProvisionedThroughputDescription message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ProvisionedThroughputDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a ProvisionedThroughputDescription message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ProvisionedThroughputDescription & covey.v1.ProvisionedThroughputDescription.$Shape} ProvisionedThroughputDescription
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ProvisionedThroughputDescription & covey.v1.ProvisionedThroughputDescription.$Shape;
+        }
+
+        namespace ProvisionedThroughputDescription {
+
+            /** Properties of a ProvisionedThroughputDescription. */
+            interface $Properties {
+
+                /** ProvisionedThroughputDescription readCapacityUnits */
+                readCapacityUnits?: (number|null);
+
+                /** ProvisionedThroughputDescription writeCapacityUnits */
+                writeCapacityUnits?: (number|null);
+
+                /** ProvisionedThroughputDescription numberOfDecreasesToday */
+                numberOfDecreasesToday?: (number|null);
+
+                /** ProvisionedThroughputDescription lastIncreaseDateTime */
+                lastIncreaseDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** ProvisionedThroughputDescription lastDecreaseDateTime */
+                lastDecreaseDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a ProvisionedThroughputDescription. */
+            type $Shape = covey.v1.ProvisionedThroughputDescription.$Properties;
+        }
+
+        /**
+         * Properties of a BillingModeSummary.
+         * @deprecated Use covey.v1.BillingModeSummary.$Properties instead.
+         */
+        interface IBillingModeSummary extends covey.v1.BillingModeSummary.$Properties {
+        }
+
+        /** Represents a BillingModeSummary. */
+        class BillingModeSummary {
+
+            /**
+             * Constructs a new BillingModeSummary.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.BillingModeSummary.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** BillingModeSummary billingMode. */
+            billingMode: covey.v1.BillingMode;
+
+            /** BillingModeSummary lastUpdateToPayPerRequestDateTime. */
+            lastUpdateToPayPerRequestDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /**
+             * Creates a new BillingModeSummary instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns BillingModeSummary instance
+             */
+            static create(properties: covey.v1.BillingModeSummary.$Shape): covey.v1.BillingModeSummary & covey.v1.BillingModeSummary.$Shape;
+            static create(properties?: covey.v1.BillingModeSummary.$Properties): covey.v1.BillingModeSummary;
+
+            /**
+             * Encodes the specified BillingModeSummary message. Does not implicitly {@link covey.v1.BillingModeSummary.verify|verify} messages.
+             * @param message BillingModeSummary message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.BillingModeSummary.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a BillingModeSummary message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.BillingModeSummary & covey.v1.BillingModeSummary.$Shape} BillingModeSummary
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.BillingModeSummary & covey.v1.BillingModeSummary.$Shape;
+        }
+
+        namespace BillingModeSummary {
+
+            /** Properties of a BillingModeSummary. */
+            interface $Properties {
+
+                /** BillingModeSummary billingMode */
+                billingMode?: (covey.v1.BillingMode|null);
+
+                /** BillingModeSummary lastUpdateToPayPerRequestDateTime */
+                lastUpdateToPayPerRequestDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a BillingModeSummary. */
+            type $Shape = covey.v1.BillingModeSummary.$Properties;
+        }
+
+        /**
+         * Properties of a TableClassSummary.
+         * @deprecated Use covey.v1.TableClassSummary.$Properties instead.
+         */
+        interface ITableClassSummary extends covey.v1.TableClassSummary.$Properties {
+        }
+
+        /** Represents a TableClassSummary. */
+        class TableClassSummary {
+
+            /**
+             * Constructs a new TableClassSummary.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.TableClassSummary.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** TableClassSummary tableClass. */
+            tableClass: covey.v1.TableClass;
+
+            /**
+             * Creates a new TableClassSummary instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns TableClassSummary instance
+             */
+            static create(properties: covey.v1.TableClassSummary.$Shape): covey.v1.TableClassSummary & covey.v1.TableClassSummary.$Shape;
+            static create(properties?: covey.v1.TableClassSummary.$Properties): covey.v1.TableClassSummary;
+
+            /**
+             * Encodes the specified TableClassSummary message. Does not implicitly {@link covey.v1.TableClassSummary.verify|verify} messages.
+             * @param message TableClassSummary message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.TableClassSummary.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a TableClassSummary message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.TableClassSummary & covey.v1.TableClassSummary.$Shape} TableClassSummary
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.TableClassSummary & covey.v1.TableClassSummary.$Shape;
+        }
+
+        namespace TableClassSummary {
+
+            /** Properties of a TableClassSummary. */
+            interface $Properties {
+
+                /** TableClassSummary tableClass */
+                tableClass?: (covey.v1.TableClass|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a TableClassSummary. */
+            type $Shape = covey.v1.TableClassSummary.$Properties;
+        }
+
+        /**
+         * Properties of a WarmThroughput.
+         * @deprecated Use covey.v1.WarmThroughput.$Properties instead.
+         */
+        interface IWarmThroughput extends covey.v1.WarmThroughput.$Properties {
+        }
+
+        /**
+         * The throughput that a table can handle immediately. Covey does not limit throughput and just reports what was
+         * requested, or DynamoDB's defaults.
+         */
+        class WarmThroughput {
+
+            /**
+             * Constructs a new WarmThroughput.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.WarmThroughput.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** WarmThroughput readUnitsPerSecond. */
+            readUnitsPerSecond: number;
+
+            /** WarmThroughput writeUnitsPerSecond. */
+            writeUnitsPerSecond: number;
+
+            /** WarmThroughput status. */
+            status: covey.v1.TableStatus;
+
+            /**
+             * Creates a new WarmThroughput instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns WarmThroughput instance
+             */
+            static create(properties: covey.v1.WarmThroughput.$Shape): covey.v1.WarmThroughput & covey.v1.WarmThroughput.$Shape;
+            static create(properties?: covey.v1.WarmThroughput.$Properties): covey.v1.WarmThroughput;
+
+            /**
+             * Encodes the specified WarmThroughput message. Does not implicitly {@link covey.v1.WarmThroughput.verify|verify} messages.
+             * @param message WarmThroughput message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.WarmThroughput.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a WarmThroughput message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.WarmThroughput & covey.v1.WarmThroughput.$Shape} WarmThroughput
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.WarmThroughput & covey.v1.WarmThroughput.$Shape;
+        }
+
+        namespace WarmThroughput {
+
+            /** Properties of a WarmThroughput. */
+            interface $Properties {
+
+                /** WarmThroughput readUnitsPerSecond */
+                readUnitsPerSecond?: (number|null);
+
+                /** WarmThroughput writeUnitsPerSecond */
+                writeUnitsPerSecond?: (number|null);
+
+                /** WarmThroughput status */
+                status?: (covey.v1.TableStatus|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a WarmThroughput. */
+            type $Shape = covey.v1.WarmThroughput.$Properties;
+        }
+
+        /**
+         * Properties of a SseDescription.
+         * @deprecated Use covey.v1.SseDescription.$Properties instead.
+         */
+        interface ISseDescription extends covey.v1.SseDescription.$Properties {
+        }
+
+        /** Present if the table was created or updated with an SSESpecification. */
+        class SseDescription {
+
+            /**
+             * Constructs a new SseDescription.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.SseDescription.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** SseDescription status. */
+            status: string;
+
+            /** SseDescription sseType. */
+            sseType: string;
+
+            /** Only recorded: Covey never uses the key. */
+            kmsMasterKeyArn?: (string|null);
+
+            /**
+             * Creates a new SseDescription instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns SseDescription instance
+             */
+            static create(properties: covey.v1.SseDescription.$Shape): covey.v1.SseDescription & covey.v1.SseDescription.$Shape;
+            static create(properties?: covey.v1.SseDescription.$Properties): covey.v1.SseDescription;
+
+            /**
+             * Encodes the specified SseDescription message. Does not implicitly {@link covey.v1.SseDescription.verify|verify} messages.
+             * @param message SseDescription message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.SseDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a SseDescription message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.SseDescription & covey.v1.SseDescription.$Shape} SseDescription
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.SseDescription & covey.v1.SseDescription.$Shape;
+        }
+
+        namespace SseDescription {
+
+            /** Properties of a SseDescription. */
+            interface $Properties {
+
+                /** SseDescription status */
+                status?: (string|null);
+
+                /** SseDescription sseType */
+                sseType?: (string|null);
+
+                /** Only recorded: Covey never uses the key. */
+                kmsMasterKeyArn?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a SseDescription. */
+            type $Shape = covey.v1.SseDescription.$Properties;
+        }
+
+        /** TimeToLiveStatus enum. */
+        enum TimeToLiveStatus {
+
+            /** TIME_TO_LIVE_STATUS_UNSPECIFIED value */
+            TIME_TO_LIVE_STATUS_UNSPECIFIED = 0,
+
+            /** TIME_TO_LIVE_STATUS_ENABLING value */
+            TIME_TO_LIVE_STATUS_ENABLING = 1,
+
+            /** TIME_TO_LIVE_STATUS_ENABLED value */
+            TIME_TO_LIVE_STATUS_ENABLED = 2,
+
+            /** TIME_TO_LIVE_STATUS_DISABLING value */
+            TIME_TO_LIVE_STATUS_DISABLING = 3,
+
+            /** TIME_TO_LIVE_STATUS_DISABLED value */
+            TIME_TO_LIVE_STATUS_DISABLED = 4
+        }
+
+        /**
+         * Properties of a TimeToLiveDescription.
+         * @deprecated Use covey.v1.TimeToLiveDescription.$Properties instead.
+         */
+        interface ITimeToLiveDescription extends covey.v1.TimeToLiveDescription.$Properties {
+        }
+
+        /** Represents a TimeToLiveDescription. */
+        class TimeToLiveDescription {
+
+            /**
+             * Constructs a new TimeToLiveDescription.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.TimeToLiveDescription.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** TimeToLiveDescription timeToLiveStatus. */
+            timeToLiveStatus: covey.v1.TimeToLiveStatus;
+
+            /** TimeToLiveDescription attributeName. */
+            attributeName?: (string|null);
+
+            /**
+             * Creates a new TimeToLiveDescription instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns TimeToLiveDescription instance
+             */
+            static create(properties: covey.v1.TimeToLiveDescription.$Shape): covey.v1.TimeToLiveDescription & covey.v1.TimeToLiveDescription.$Shape;
+            static create(properties?: covey.v1.TimeToLiveDescription.$Properties): covey.v1.TimeToLiveDescription;
+
+            /**
+             * Encodes the specified TimeToLiveDescription message. Does not implicitly {@link covey.v1.TimeToLiveDescription.verify|verify} messages.
+             * @param message TimeToLiveDescription message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.TimeToLiveDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a TimeToLiveDescription message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.TimeToLiveDescription & covey.v1.TimeToLiveDescription.$Shape} TimeToLiveDescription
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.TimeToLiveDescription & covey.v1.TimeToLiveDescription.$Shape;
+        }
+
+        namespace TimeToLiveDescription {
+
+            /** Properties of a TimeToLiveDescription. */
+            interface $Properties {
+
+                /** TimeToLiveDescription timeToLiveStatus */
+                timeToLiveStatus?: (covey.v1.TimeToLiveStatus|null);
+
+                /** TimeToLiveDescription attributeName */
+                attributeName?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a TimeToLiveDescription. */
+            type $Shape = covey.v1.TimeToLiveDescription.$Properties;
+        }
+
+        /**
+         * Properties of a RestoreSummary.
+         * @deprecated Use covey.v1.RestoreSummary.$Properties instead.
+         */
+        interface IRestoreSummary extends covey.v1.RestoreSummary.$Properties {
+        }
+
+        /** Present if the table was made by a restore. */
+        class RestoreSummary {
+
+            /**
+             * Constructs a new RestoreSummary.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.RestoreSummary.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** RestoreSummary sourceBackupArn. */
+            sourceBackupArn?: (string|null);
+
+            /** RestoreSummary sourceTableArn. */
+            sourceTableArn?: (string|null);
+
+            /** RestoreSummary restoreDateTime. */
+            restoreDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** RestoreSummary restoreInProgress. */
+            restoreInProgress: boolean;
+
+            /**
+             * Creates a new RestoreSummary instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns RestoreSummary instance
+             */
+            static create(properties: covey.v1.RestoreSummary.$Shape): covey.v1.RestoreSummary & covey.v1.RestoreSummary.$Shape;
+            static create(properties?: covey.v1.RestoreSummary.$Properties): covey.v1.RestoreSummary;
+
+            /**
+             * Encodes the specified RestoreSummary message. Does not implicitly {@link covey.v1.RestoreSummary.verify|verify} messages.
+             * @param message RestoreSummary message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.RestoreSummary.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a RestoreSummary message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.RestoreSummary & covey.v1.RestoreSummary.$Shape} RestoreSummary
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.RestoreSummary & covey.v1.RestoreSummary.$Shape;
+        }
+
+        namespace RestoreSummary {
+
+            /** Properties of a RestoreSummary. */
+            interface $Properties {
+
+                /** RestoreSummary sourceBackupArn */
+                sourceBackupArn?: (string|null);
+
+                /** RestoreSummary sourceTableArn */
+                sourceTableArn?: (string|null);
+
+                /** RestoreSummary restoreDateTime */
+                restoreDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** RestoreSummary restoreInProgress */
+                restoreInProgress?: (boolean|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a RestoreSummary. */
+            type $Shape = covey.v1.RestoreSummary.$Properties;
+        }
+
+        /**
+         * Properties of a TableDescription.
+         * @deprecated Use covey.v1.TableDescription.$Properties instead.
+         */
+        interface ITableDescription extends covey.v1.TableDescription.$Properties {
+        }
+
+        /** Represents a TableDescription. */
+        class TableDescription {
+
+            /**
+             * Constructs a new TableDescription.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.TableDescription.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** TableDescription tableName. */
+            tableName: string;
+
+            /** Never reused. */
+            tableId: string;
+
+            /** TableDescription tableArn. */
+            tableArn: string;
+
+            /** TableDescription tableStatus. */
+            tableStatus: covey.v1.TableStatus;
+
+            /** TableDescription creationDateTime. */
+            creationDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** TableDescription attributeDefinitions. */
+            attributeDefinitions: covey.v1.AttributeDefinition.$Properties[];
+
+            /** TableDescription keySchema. */
+            keySchema: covey.v1.KeySchemaElement.$Properties[];
+
+            /** TableDescription localSecondaryIndexes. */
+            localSecondaryIndexes: covey.v1.LocalSecondaryIndexDescription.$Properties[];
+
+            /** TableDescription globalSecondaryIndexes. */
+            globalSecondaryIndexes: covey.v1.GlobalSecondaryIndexDescription.$Properties[];
+
+            /** TableDescription provisionedThroughput. */
+            provisionedThroughput?: (covey.v1.ProvisionedThroughputDescription.$Properties|null);
+
+            /** TableDescription billingModeSummary. */
+            billingModeSummary?: (covey.v1.BillingModeSummary.$Properties|null);
+
+            /** TableDescription tableClassSummary. */
+            tableClassSummary?: (covey.v1.TableClassSummary.$Properties|null);
+
+            /** TableDescription streamSpecification. */
+            streamSpecification?: (covey.v1.StreamSpecification.$Properties|null);
+
+            /** TableDescription latestStreamLabel. */
+            latestStreamLabel?: (string|null);
+
+            /** TableDescription latestStreamArn. */
+            latestStreamArn?: (string|null);
+
+            /** TableDescription deletionProtectionEnabled. */
+            deletionProtectionEnabled?: (boolean|null);
+
+            /** Approximate. */
+            tableSizeBytes: number;
+
+            /** Approximate. */
+            itemCount: number;
+
+            /** TableDescription warmThroughput. */
+            warmThroughput?: (covey.v1.WarmThroughput.$Properties|null);
+
+            /** TableDescription onDemandThroughput. */
+            onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+            /** TableDescription sseDescription. */
+            sseDescription?: (covey.v1.SseDescription.$Properties|null);
+
+            /** TableDescription restoreSummary. */
+            restoreSummary?: (covey.v1.RestoreSummary.$Properties|null);
+
+            /**
+             * Creates a new TableDescription instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns TableDescription instance
+             */
+            static create(properties: covey.v1.TableDescription.$Shape): covey.v1.TableDescription & covey.v1.TableDescription.$Shape;
+            static create(properties?: covey.v1.TableDescription.$Properties): covey.v1.TableDescription;
+
+            /**
+             * Encodes the specified TableDescription message. Does not implicitly {@link covey.v1.TableDescription.verify|verify} messages.
+             * @param message TableDescription message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.TableDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a TableDescription message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.TableDescription & covey.v1.TableDescription.$Shape} TableDescription
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.TableDescription & covey.v1.TableDescription.$Shape;
+        }
+
+        namespace TableDescription {
+
+            /** Properties of a TableDescription. */
+            interface $Properties {
+
+                /** TableDescription tableName */
+                tableName?: (string|null);
+
+                /** Never reused. */
+                tableId?: (string|null);
+
+                /** TableDescription tableArn */
+                tableArn?: (string|null);
+
+                /** TableDescription tableStatus */
+                tableStatus?: (covey.v1.TableStatus|null);
+
+                /** TableDescription creationDateTime */
+                creationDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** TableDescription attributeDefinitions */
+                attributeDefinitions?: (covey.v1.AttributeDefinition.$Properties[]|null);
+
+                /** TableDescription keySchema */
+                keySchema?: (covey.v1.KeySchemaElement.$Properties[]|null);
+
+                /** TableDescription localSecondaryIndexes */
+                localSecondaryIndexes?: (covey.v1.LocalSecondaryIndexDescription.$Properties[]|null);
+
+                /** TableDescription globalSecondaryIndexes */
+                globalSecondaryIndexes?: (covey.v1.GlobalSecondaryIndexDescription.$Properties[]|null);
+
+                /** TableDescription provisionedThroughput */
+                provisionedThroughput?: (covey.v1.ProvisionedThroughputDescription.$Properties|null);
+
+                /** TableDescription billingModeSummary */
+                billingModeSummary?: (covey.v1.BillingModeSummary.$Properties|null);
+
+                /** TableDescription tableClassSummary */
+                tableClassSummary?: (covey.v1.TableClassSummary.$Properties|null);
+
+                /** TableDescription streamSpecification */
+                streamSpecification?: (covey.v1.StreamSpecification.$Properties|null);
+
+                /** TableDescription latestStreamLabel */
+                latestStreamLabel?: (string|null);
+
+                /** TableDescription latestStreamArn */
+                latestStreamArn?: (string|null);
+
+                /** TableDescription deletionProtectionEnabled */
+                deletionProtectionEnabled?: (boolean|null);
+
+                /** Approximate. */
+                tableSizeBytes?: (number|null);
+
+                /** Approximate. */
+                itemCount?: (number|null);
+
+                /** TableDescription warmThroughput */
+                warmThroughput?: (covey.v1.WarmThroughput.$Properties|null);
+
+                /** TableDescription onDemandThroughput */
+                onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+                /** TableDescription sseDescription */
+                sseDescription?: (covey.v1.SseDescription.$Properties|null);
+
+                /** TableDescription restoreSummary */
+                restoreSummary?: (covey.v1.RestoreSummary.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a TableDescription. */
+            type $Shape = covey.v1.TableDescription.$Properties;
+        }
+
         /**
          * Properties of a GetTopologyRequest.
          * @deprecated Use covey.v1.GetTopologyRequest.$Properties instead.
@@ -7617,96 +13440,6 @@ export namespace covey {
             type $Shape = covey.v1.DescribeTimeToLiveRequest.$Properties;
         }
 
-        /** TimeToLiveStatus enum. */
-        enum TimeToLiveStatus {
-
-            /** TIME_TO_LIVE_STATUS_UNSPECIFIED value */
-            TIME_TO_LIVE_STATUS_UNSPECIFIED = 0,
-
-            /** TIME_TO_LIVE_STATUS_ENABLING value */
-            TIME_TO_LIVE_STATUS_ENABLING = 1,
-
-            /** TIME_TO_LIVE_STATUS_ENABLED value */
-            TIME_TO_LIVE_STATUS_ENABLED = 2,
-
-            /** TIME_TO_LIVE_STATUS_DISABLING value */
-            TIME_TO_LIVE_STATUS_DISABLING = 3,
-
-            /** TIME_TO_LIVE_STATUS_DISABLED value */
-            TIME_TO_LIVE_STATUS_DISABLED = 4
-        }
-
-        /**
-         * Properties of a TimeToLiveDescription.
-         * @deprecated Use covey.v1.TimeToLiveDescription.$Properties instead.
-         */
-        interface ITimeToLiveDescription extends covey.v1.TimeToLiveDescription.$Properties {
-        }
-
-        /** Represents a TimeToLiveDescription. */
-        class TimeToLiveDescription {
-
-            /**
-             * Constructs a new TimeToLiveDescription.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.TimeToLiveDescription.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** TimeToLiveDescription timeToLiveStatus. */
-            timeToLiveStatus: covey.v1.TimeToLiveStatus;
-
-            /** TimeToLiveDescription attributeName. */
-            attributeName?: (string|null);
-
-            /**
-             * Creates a new TimeToLiveDescription instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns TimeToLiveDescription instance
-             */
-            static create(properties: covey.v1.TimeToLiveDescription.$Shape): covey.v1.TimeToLiveDescription & covey.v1.TimeToLiveDescription.$Shape;
-            static create(properties?: covey.v1.TimeToLiveDescription.$Properties): covey.v1.TimeToLiveDescription;
-
-            /**
-             * Encodes the specified TimeToLiveDescription message. Does not implicitly {@link covey.v1.TimeToLiveDescription.verify|verify} messages.
-             * @param message TimeToLiveDescription message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.TimeToLiveDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a TimeToLiveDescription message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.TimeToLiveDescription & covey.v1.TimeToLiveDescription.$Shape} TimeToLiveDescription
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.TimeToLiveDescription & covey.v1.TimeToLiveDescription.$Shape;
-        }
-
-        namespace TimeToLiveDescription {
-
-            /** Properties of a TimeToLiveDescription. */
-            interface $Properties {
-
-                /** TimeToLiveDescription timeToLiveStatus */
-                timeToLiveStatus?: (covey.v1.TimeToLiveStatus|null);
-
-                /** TimeToLiveDescription attributeName */
-                attributeName?: (string|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a TimeToLiveDescription. */
-            type $Shape = covey.v1.TimeToLiveDescription.$Properties;
-        }
-
         /**
          * Properties of a DescribeTimeToLiveResponse.
          * @deprecated Use covey.v1.DescribeTimeToLiveResponse.$Properties instead.
@@ -9921,1664 +15654,6 @@ export namespace covey {
 
             /** Shape of a FollowStreamResponse. */
             type $Shape = covey.v1.FollowStreamResponse.$Properties;
-        }
-
-        /** ScalarType enum. */
-        enum ScalarType {
-
-            /** SCALAR_TYPE_UNSPECIFIED value */
-            SCALAR_TYPE_UNSPECIFIED = 0,
-
-            /** SCALAR_TYPE_S value */
-            SCALAR_TYPE_S = 1,
-
-            /** SCALAR_TYPE_N value */
-            SCALAR_TYPE_N = 2,
-
-            /** SCALAR_TYPE_B value */
-            SCALAR_TYPE_B = 3
-        }
-
-        /**
-         * Properties of an AttributeDefinition.
-         * @deprecated Use covey.v1.AttributeDefinition.$Properties instead.
-         */
-        interface IAttributeDefinition extends covey.v1.AttributeDefinition.$Properties {
-        }
-
-        /** The name and type of a key attribute. */
-        class AttributeDefinition {
-
-            /**
-             * Constructs a new AttributeDefinition.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.AttributeDefinition.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** AttributeDefinition attributeName. */
-            attributeName: string;
-
-            /** AttributeDefinition attributeType. */
-            attributeType: covey.v1.ScalarType;
-
-            /**
-             * Creates a new AttributeDefinition instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns AttributeDefinition instance
-             */
-            static create(properties: covey.v1.AttributeDefinition.$Shape): covey.v1.AttributeDefinition & covey.v1.AttributeDefinition.$Shape;
-            static create(properties?: covey.v1.AttributeDefinition.$Properties): covey.v1.AttributeDefinition;
-
-            /**
-             * Encodes the specified AttributeDefinition message. Does not implicitly {@link covey.v1.AttributeDefinition.verify|verify} messages.
-             * @param message AttributeDefinition message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.AttributeDefinition.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes an AttributeDefinition message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.AttributeDefinition & covey.v1.AttributeDefinition.$Shape} AttributeDefinition
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.AttributeDefinition & covey.v1.AttributeDefinition.$Shape;
-        }
-
-        namespace AttributeDefinition {
-
-            /** Properties of an AttributeDefinition. */
-            interface $Properties {
-
-                /** AttributeDefinition attributeName */
-                attributeName?: (string|null);
-
-                /** AttributeDefinition attributeType */
-                attributeType?: (covey.v1.ScalarType|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of an AttributeDefinition. */
-            type $Shape = covey.v1.AttributeDefinition.$Properties;
-        }
-
-        /** KeyType enum. */
-        enum KeyType {
-
-            /** KEY_TYPE_UNSPECIFIED value */
-            KEY_TYPE_UNSPECIFIED = 0,
-
-            /** The partition key. */
-            KEY_TYPE_HASH = 1,
-
-            /** The sort key. */
-            KEY_TYPE_RANGE = 2
-        }
-
-        /**
-         * Properties of a KeySchemaElement.
-         * @deprecated Use covey.v1.KeySchemaElement.$Properties instead.
-         */
-        interface IKeySchemaElement extends covey.v1.KeySchemaElement.$Properties {
-        }
-
-        /** Represents a KeySchemaElement. */
-        class KeySchemaElement {
-
-            /**
-             * Constructs a new KeySchemaElement.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.KeySchemaElement.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** KeySchemaElement attributeName. */
-            attributeName: string;
-
-            /** KeySchemaElement keyType. */
-            keyType: covey.v1.KeyType;
-
-            /**
-             * Creates a new KeySchemaElement instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns KeySchemaElement instance
-             */
-            static create(properties: covey.v1.KeySchemaElement.$Shape): covey.v1.KeySchemaElement & covey.v1.KeySchemaElement.$Shape;
-            static create(properties?: covey.v1.KeySchemaElement.$Properties): covey.v1.KeySchemaElement;
-
-            /**
-             * Encodes the specified KeySchemaElement message. Does not implicitly {@link covey.v1.KeySchemaElement.verify|verify} messages.
-             * @param message KeySchemaElement message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.KeySchemaElement.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a KeySchemaElement message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.KeySchemaElement & covey.v1.KeySchemaElement.$Shape} KeySchemaElement
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.KeySchemaElement & covey.v1.KeySchemaElement.$Shape;
-        }
-
-        namespace KeySchemaElement {
-
-            /** Properties of a KeySchemaElement. */
-            interface $Properties {
-
-                /** KeySchemaElement attributeName */
-                attributeName?: (string|null);
-
-                /** KeySchemaElement keyType */
-                keyType?: (covey.v1.KeyType|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a KeySchemaElement. */
-            type $Shape = covey.v1.KeySchemaElement.$Properties;
-        }
-
-        /** ProjectionType enum. */
-        enum ProjectionType {
-
-            /** PROJECTION_TYPE_UNSPECIFIED value */
-            PROJECTION_TYPE_UNSPECIFIED = 0,
-
-            /** PROJECTION_TYPE_ALL value */
-            PROJECTION_TYPE_ALL = 1,
-
-            /** PROJECTION_TYPE_KEYS_ONLY value */
-            PROJECTION_TYPE_KEYS_ONLY = 2,
-
-            /** The keys and `non_key_attributes`. */
-            PROJECTION_TYPE_INCLUDE = 3
-        }
-
-        /**
-         * Properties of a Projection.
-         * @deprecated Use covey.v1.Projection.$Properties instead.
-         */
-        interface IProjection extends covey.v1.Projection.$Properties {
-        }
-
-        /** The attributes that an index stores in addition to the index and table keys. */
-        class Projection {
-
-            /**
-             * Constructs a new Projection.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.Projection.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** Projection projectionType. */
-            projectionType: covey.v1.ProjectionType;
-
-            /** Projection nonKeyAttributes. */
-            nonKeyAttributes: string[];
-
-            /**
-             * Creates a new Projection instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns Projection instance
-             */
-            static create(properties: covey.v1.Projection.$Shape): covey.v1.Projection & covey.v1.Projection.$Shape;
-            static create(properties?: covey.v1.Projection.$Properties): covey.v1.Projection;
-
-            /**
-             * Encodes the specified Projection message. Does not implicitly {@link covey.v1.Projection.verify|verify} messages.
-             * @param message Projection message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.Projection.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a Projection message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.Projection & covey.v1.Projection.$Shape} Projection
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.Projection & covey.v1.Projection.$Shape;
-        }
-
-        namespace Projection {
-
-            /** Properties of a Projection. */
-            interface $Properties {
-
-                /** Projection projectionType */
-                projectionType?: (covey.v1.ProjectionType|null);
-
-                /** Projection nonKeyAttributes */
-                nonKeyAttributes?: (string[]|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a Projection. */
-            type $Shape = covey.v1.Projection.$Properties;
-        }
-
-        /**
-         * Properties of a ProvisionedThroughput.
-         * @deprecated Use covey.v1.ProvisionedThroughput.$Properties instead.
-         */
-        interface IProvisionedThroughput extends covey.v1.ProvisionedThroughput.$Properties {
-        }
-
-        /** Accepted and reported for compatibility. */
-        class ProvisionedThroughput {
-
-            /**
-             * Constructs a new ProvisionedThroughput.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.ProvisionedThroughput.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** ProvisionedThroughput readCapacityUnits. */
-            readCapacityUnits: number;
-
-            /** ProvisionedThroughput writeCapacityUnits. */
-            writeCapacityUnits: number;
-
-            /**
-             * Creates a new ProvisionedThroughput instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns ProvisionedThroughput instance
-             */
-            static create(properties: covey.v1.ProvisionedThroughput.$Shape): covey.v1.ProvisionedThroughput & covey.v1.ProvisionedThroughput.$Shape;
-            static create(properties?: covey.v1.ProvisionedThroughput.$Properties): covey.v1.ProvisionedThroughput;
-
-            /**
-             * Encodes the specified ProvisionedThroughput message. Does not implicitly {@link covey.v1.ProvisionedThroughput.verify|verify} messages.
-             * @param message ProvisionedThroughput message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.ProvisionedThroughput.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a ProvisionedThroughput message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.ProvisionedThroughput & covey.v1.ProvisionedThroughput.$Shape} ProvisionedThroughput
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ProvisionedThroughput & covey.v1.ProvisionedThroughput.$Shape;
-        }
-
-        namespace ProvisionedThroughput {
-
-            /** Properties of a ProvisionedThroughput. */
-            interface $Properties {
-
-                /** ProvisionedThroughput readCapacityUnits */
-                readCapacityUnits?: (number|null);
-
-                /** ProvisionedThroughput writeCapacityUnits */
-                writeCapacityUnits?: (number|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a ProvisionedThroughput. */
-            type $Shape = covey.v1.ProvisionedThroughput.$Properties;
-        }
-
-        /** BillingMode enum. */
-        enum BillingMode {
-
-            /** BILLING_MODE_UNSPECIFIED value */
-            BILLING_MODE_UNSPECIFIED = 0,
-
-            /** BILLING_MODE_PROVISIONED value */
-            BILLING_MODE_PROVISIONED = 1,
-
-            /** BILLING_MODE_PAY_PER_REQUEST value */
-            BILLING_MODE_PAY_PER_REQUEST = 2
-        }
-
-        /** TableClass enum. */
-        enum TableClass {
-
-            /** TABLE_CLASS_UNSPECIFIED value */
-            TABLE_CLASS_UNSPECIFIED = 0,
-
-            /** TABLE_CLASS_STANDARD value */
-            TABLE_CLASS_STANDARD = 1,
-
-            /** TABLE_CLASS_STANDARD_INFREQUENT_ACCESS value */
-            TABLE_CLASS_STANDARD_INFREQUENT_ACCESS = 2
-        }
-
-        /**
-         * Properties of an OnDemandThroughput.
-         * @deprecated Use covey.v1.OnDemandThroughput.$Properties instead.
-         */
-        interface IOnDemandThroughput extends covey.v1.OnDemandThroughput.$Properties {
-        }
-
-        /**
-         * Maximum request units per second for an on-demand table or index. Covey stores these limits but does not enforce
-         * them.
-         */
-        class OnDemandThroughput {
-
-            /**
-             * Constructs a new OnDemandThroughput.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.OnDemandThroughput.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** -1 for no limit. */
-            maxReadRequestUnits?: (number|null);
-
-            /** OnDemandThroughput maxWriteRequestUnits. */
-            maxWriteRequestUnits?: (number|null);
-
-            /**
-             * Creates a new OnDemandThroughput instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns OnDemandThroughput instance
-             */
-            static create(properties: covey.v1.OnDemandThroughput.$Shape): covey.v1.OnDemandThroughput & covey.v1.OnDemandThroughput.$Shape;
-            static create(properties?: covey.v1.OnDemandThroughput.$Properties): covey.v1.OnDemandThroughput;
-
-            /**
-             * Encodes the specified OnDemandThroughput message. Does not implicitly {@link covey.v1.OnDemandThroughput.verify|verify} messages.
-             * @param message OnDemandThroughput message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.OnDemandThroughput.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes an OnDemandThroughput message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.OnDemandThroughput & covey.v1.OnDemandThroughput.$Shape} OnDemandThroughput
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.OnDemandThroughput & covey.v1.OnDemandThroughput.$Shape;
-        }
-
-        namespace OnDemandThroughput {
-
-            /** Properties of an OnDemandThroughput. */
-            interface $Properties {
-
-                /** 1 for no limit. */
-                maxReadRequestUnits?: (number|null);
-
-                /** OnDemandThroughput maxWriteRequestUnits */
-                maxWriteRequestUnits?: (number|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of an OnDemandThroughput. */
-            type $Shape = covey.v1.OnDemandThroughput.$Properties;
-        }
-
-        /**
-         * Properties of a WarmThroughputSpecification.
-         * @deprecated Use covey.v1.WarmThroughputSpecification.$Properties instead.
-         */
-        interface IWarmThroughputSpecification extends covey.v1.WarmThroughputSpecification.$Properties {
-        }
-
-        /** The warm throughput to record for a table or global index. It can only increase. */
-        class WarmThroughputSpecification {
-
-            /**
-             * Constructs a new WarmThroughputSpecification.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.WarmThroughputSpecification.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** WarmThroughputSpecification readUnitsPerSecond. */
-            readUnitsPerSecond?: (number|null);
-
-            /** WarmThroughputSpecification writeUnitsPerSecond. */
-            writeUnitsPerSecond?: (number|null);
-
-            /**
-             * Creates a new WarmThroughputSpecification instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns WarmThroughputSpecification instance
-             */
-            static create(properties: covey.v1.WarmThroughputSpecification.$Shape): covey.v1.WarmThroughputSpecification & covey.v1.WarmThroughputSpecification.$Shape;
-            static create(properties?: covey.v1.WarmThroughputSpecification.$Properties): covey.v1.WarmThroughputSpecification;
-
-            /**
-             * Encodes the specified WarmThroughputSpecification message. Does not implicitly {@link covey.v1.WarmThroughputSpecification.verify|verify} messages.
-             * @param message WarmThroughputSpecification message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.WarmThroughputSpecification.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a WarmThroughputSpecification message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.WarmThroughputSpecification & covey.v1.WarmThroughputSpecification.$Shape} WarmThroughputSpecification
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.WarmThroughputSpecification & covey.v1.WarmThroughputSpecification.$Shape;
-        }
-
-        namespace WarmThroughputSpecification {
-
-            /** Properties of a WarmThroughputSpecification. */
-            interface $Properties {
-
-                /** WarmThroughputSpecification readUnitsPerSecond */
-                readUnitsPerSecond?: (number|null);
-
-                /** WarmThroughputSpecification writeUnitsPerSecond */
-                writeUnitsPerSecond?: (number|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a WarmThroughputSpecification. */
-            type $Shape = covey.v1.WarmThroughputSpecification.$Properties;
-        }
-
-        /**
-         * Properties of a LocalSecondaryIndex.
-         * @deprecated Use covey.v1.LocalSecondaryIndex.$Properties instead.
-         */
-        interface ILocalSecondaryIndex extends covey.v1.LocalSecondaryIndex.$Properties {
-        }
-
-        /** An index with the table's partition key and a different sort key. It has the same consistency as the table. */
-        class LocalSecondaryIndex {
-
-            /**
-             * Constructs a new LocalSecondaryIndex.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.LocalSecondaryIndex.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** LocalSecondaryIndex indexName. */
-            indexName: string;
-
-            /** LocalSecondaryIndex keySchema. */
-            keySchema: covey.v1.KeySchemaElement.$Properties[];
-
-            /** LocalSecondaryIndex projection. */
-            projection?: (covey.v1.Projection.$Properties|null);
-
-            /**
-             * Creates a new LocalSecondaryIndex instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns LocalSecondaryIndex instance
-             */
-            static create(properties: covey.v1.LocalSecondaryIndex.$Shape): covey.v1.LocalSecondaryIndex & covey.v1.LocalSecondaryIndex.$Shape;
-            static create(properties?: covey.v1.LocalSecondaryIndex.$Properties): covey.v1.LocalSecondaryIndex;
-
-            /**
-             * Encodes the specified LocalSecondaryIndex message. Does not implicitly {@link covey.v1.LocalSecondaryIndex.verify|verify} messages.
-             * @param message LocalSecondaryIndex message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.LocalSecondaryIndex.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a LocalSecondaryIndex message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.LocalSecondaryIndex & covey.v1.LocalSecondaryIndex.$Shape} LocalSecondaryIndex
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.LocalSecondaryIndex & covey.v1.LocalSecondaryIndex.$Shape;
-        }
-
-        namespace LocalSecondaryIndex {
-
-            /** Properties of a LocalSecondaryIndex. */
-            interface $Properties {
-
-                /** LocalSecondaryIndex indexName */
-                indexName?: (string|null);
-
-                /** LocalSecondaryIndex keySchema */
-                keySchema?: (covey.v1.KeySchemaElement.$Properties[]|null);
-
-                /** LocalSecondaryIndex projection */
-                projection?: (covey.v1.Projection.$Properties|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a LocalSecondaryIndex. */
-            type $Shape = covey.v1.LocalSecondaryIndex.$Properties;
-        }
-
-        /**
-         * Properties of a GlobalSecondaryIndex.
-         * @deprecated Use covey.v1.GlobalSecondaryIndex.$Properties instead.
-         */
-        interface IGlobalSecondaryIndex extends covey.v1.GlobalSecondaryIndex.$Properties {
-        }
-
-        /** An eventually consistent index with its own key. */
-        class GlobalSecondaryIndex {
-
-            /**
-             * Constructs a new GlobalSecondaryIndex.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.GlobalSecondaryIndex.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** GlobalSecondaryIndex indexName. */
-            indexName: string;
-
-            /** 1 to 4 partition keys, then up to 4 sort keys. */
-            keySchema: covey.v1.KeySchemaElement.$Properties[];
-
-            /** GlobalSecondaryIndex projection. */
-            projection?: (covey.v1.Projection.$Properties|null);
-
-            /** GlobalSecondaryIndex provisionedThroughput. */
-            provisionedThroughput?: (covey.v1.ProvisionedThroughput.$Properties|null);
-
-            /** GlobalSecondaryIndex onDemandThroughput. */
-            onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
-
-            /** GlobalSecondaryIndex warmThroughput. */
-            warmThroughput?: (covey.v1.WarmThroughputSpecification.$Properties|null);
-
-            /**
-             * Creates a new GlobalSecondaryIndex instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns GlobalSecondaryIndex instance
-             */
-            static create(properties: covey.v1.GlobalSecondaryIndex.$Shape): covey.v1.GlobalSecondaryIndex & covey.v1.GlobalSecondaryIndex.$Shape;
-            static create(properties?: covey.v1.GlobalSecondaryIndex.$Properties): covey.v1.GlobalSecondaryIndex;
-
-            /**
-             * Encodes the specified GlobalSecondaryIndex message. Does not implicitly {@link covey.v1.GlobalSecondaryIndex.verify|verify} messages.
-             * @param message GlobalSecondaryIndex message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.GlobalSecondaryIndex.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a GlobalSecondaryIndex message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.GlobalSecondaryIndex & covey.v1.GlobalSecondaryIndex.$Shape} GlobalSecondaryIndex
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.GlobalSecondaryIndex & covey.v1.GlobalSecondaryIndex.$Shape;
-        }
-
-        namespace GlobalSecondaryIndex {
-
-            /** Properties of a GlobalSecondaryIndex. */
-            interface $Properties {
-
-                /** GlobalSecondaryIndex indexName */
-                indexName?: (string|null);
-
-                /** 1 to 4 partition keys, then up to 4 sort keys. */
-                keySchema?: (covey.v1.KeySchemaElement.$Properties[]|null);
-
-                /** GlobalSecondaryIndex projection */
-                projection?: (covey.v1.Projection.$Properties|null);
-
-                /** GlobalSecondaryIndex provisionedThroughput */
-                provisionedThroughput?: (covey.v1.ProvisionedThroughput.$Properties|null);
-
-                /** GlobalSecondaryIndex onDemandThroughput */
-                onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
-
-                /** GlobalSecondaryIndex warmThroughput */
-                warmThroughput?: (covey.v1.WarmThroughputSpecification.$Properties|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a GlobalSecondaryIndex. */
-            type $Shape = covey.v1.GlobalSecondaryIndex.$Properties;
-        }
-
-        /** StreamViewType enum. */
-        enum StreamViewType {
-
-            /** STREAM_VIEW_TYPE_UNSPECIFIED value */
-            STREAM_VIEW_TYPE_UNSPECIFIED = 0,
-
-            /** STREAM_VIEW_TYPE_KEYS_ONLY value */
-            STREAM_VIEW_TYPE_KEYS_ONLY = 1,
-
-            /** STREAM_VIEW_TYPE_NEW_IMAGE value */
-            STREAM_VIEW_TYPE_NEW_IMAGE = 2,
-
-            /** STREAM_VIEW_TYPE_OLD_IMAGE value */
-            STREAM_VIEW_TYPE_OLD_IMAGE = 3,
-
-            /** STREAM_VIEW_TYPE_NEW_AND_OLD_IMAGES value */
-            STREAM_VIEW_TYPE_NEW_AND_OLD_IMAGES = 4
-        }
-
-        /**
-         * Properties of a StreamSpecification.
-         * @deprecated Use covey.v1.StreamSpecification.$Properties instead.
-         */
-        interface IStreamSpecification extends covey.v1.StreamSpecification.$Properties {
-        }
-
-        /** Represents a StreamSpecification. */
-        class StreamSpecification {
-
-            /**
-             * Constructs a new StreamSpecification.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.StreamSpecification.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** StreamSpecification streamEnabled. */
-            streamEnabled?: (boolean|null);
-
-            /** Set only if the stream is enabled. */
-            streamViewType: covey.v1.StreamViewType;
-
-            /**
-             * Creates a new StreamSpecification instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns StreamSpecification instance
-             */
-            static create(properties: covey.v1.StreamSpecification.$Shape): covey.v1.StreamSpecification & covey.v1.StreamSpecification.$Shape;
-            static create(properties?: covey.v1.StreamSpecification.$Properties): covey.v1.StreamSpecification;
-
-            /**
-             * Encodes the specified StreamSpecification message. Does not implicitly {@link covey.v1.StreamSpecification.verify|verify} messages.
-             * @param message StreamSpecification message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.StreamSpecification.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a StreamSpecification message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.StreamSpecification & covey.v1.StreamSpecification.$Shape} StreamSpecification
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.StreamSpecification & covey.v1.StreamSpecification.$Shape;
-        }
-
-        namespace StreamSpecification {
-
-            /** Properties of a StreamSpecification. */
-            interface $Properties {
-
-                /** StreamSpecification streamEnabled */
-                streamEnabled?: (boolean|null);
-
-                /** Set only if the stream is enabled. */
-                streamViewType?: (covey.v1.StreamViewType|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a StreamSpecification. */
-            type $Shape = covey.v1.StreamSpecification.$Properties;
-        }
-
-        /**
-         * Properties of a Tag.
-         * @deprecated Use covey.v1.Tag.$Properties instead.
-         */
-        interface ITag extends covey.v1.Tag.$Properties {
-        }
-
-        /** Represents a Tag. */
-        class Tag {
-
-            /**
-             * Constructs a new Tag.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.Tag.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** Tag key. */
-            key: string;
-
-            /** Tag value. */
-            value: string;
-
-            /**
-             * Creates a new Tag instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns Tag instance
-             */
-            static create(properties: covey.v1.Tag.$Shape): covey.v1.Tag & covey.v1.Tag.$Shape;
-            static create(properties?: covey.v1.Tag.$Properties): covey.v1.Tag;
-
-            /**
-             * Encodes the specified Tag message. Does not implicitly {@link covey.v1.Tag.verify|verify} messages.
-             * @param message Tag message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.Tag.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a Tag message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.Tag & covey.v1.Tag.$Shape} Tag
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.Tag & covey.v1.Tag.$Shape;
-        }
-
-        namespace Tag {
-
-            /** Properties of a Tag. */
-            interface $Properties {
-
-                /** Tag key */
-                key?: (string|null);
-
-                /** Tag value */
-                value?: (string|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a Tag. */
-            type $Shape = covey.v1.Tag.$Properties;
-        }
-
-        /** TableStatus enum. */
-        enum TableStatus {
-
-            /** TABLE_STATUS_UNSPECIFIED value */
-            TABLE_STATUS_UNSPECIFIED = 0,
-
-            /** TABLE_STATUS_CREATING value */
-            TABLE_STATUS_CREATING = 1,
-
-            /** TABLE_STATUS_ACTIVE value */
-            TABLE_STATUS_ACTIVE = 2,
-
-            /** TABLE_STATUS_UPDATING value */
-            TABLE_STATUS_UPDATING = 3,
-
-            /** TABLE_STATUS_DELETING value */
-            TABLE_STATUS_DELETING = 4
-        }
-
-        /** IndexStatus enum. */
-        enum IndexStatus {
-
-            /** INDEX_STATUS_UNSPECIFIED value */
-            INDEX_STATUS_UNSPECIFIED = 0,
-
-            /** INDEX_STATUS_CREATING value */
-            INDEX_STATUS_CREATING = 1,
-
-            /** INDEX_STATUS_ACTIVE value */
-            INDEX_STATUS_ACTIVE = 2,
-
-            /** INDEX_STATUS_UPDATING value */
-            INDEX_STATUS_UPDATING = 3,
-
-            /** INDEX_STATUS_DELETING value */
-            INDEX_STATUS_DELETING = 4
-        }
-
-        /**
-         * Properties of a LocalSecondaryIndexDescription.
-         * @deprecated Use covey.v1.LocalSecondaryIndexDescription.$Properties instead.
-         */
-        interface ILocalSecondaryIndexDescription extends covey.v1.LocalSecondaryIndexDescription.$Properties {
-        }
-
-        /** Represents a LocalSecondaryIndexDescription. */
-        class LocalSecondaryIndexDescription {
-
-            /**
-             * Constructs a new LocalSecondaryIndexDescription.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.LocalSecondaryIndexDescription.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** LocalSecondaryIndexDescription indexName. */
-            indexName: string;
-
-            /** LocalSecondaryIndexDescription keySchema. */
-            keySchema: covey.v1.KeySchemaElement.$Properties[];
-
-            /** LocalSecondaryIndexDescription projection. */
-            projection?: (covey.v1.Projection.$Properties|null);
-
-            /** LocalSecondaryIndexDescription indexArn. */
-            indexArn: string;
-
-            /** LocalSecondaryIndexDescription indexSizeBytes. */
-            indexSizeBytes: number;
-
-            /** LocalSecondaryIndexDescription itemCount. */
-            itemCount: number;
-
-            /**
-             * Creates a new LocalSecondaryIndexDescription instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns LocalSecondaryIndexDescription instance
-             */
-            static create(properties: covey.v1.LocalSecondaryIndexDescription.$Shape): covey.v1.LocalSecondaryIndexDescription & covey.v1.LocalSecondaryIndexDescription.$Shape;
-            static create(properties?: covey.v1.LocalSecondaryIndexDescription.$Properties): covey.v1.LocalSecondaryIndexDescription;
-
-            /**
-             * Encodes the specified LocalSecondaryIndexDescription message. Does not implicitly {@link covey.v1.LocalSecondaryIndexDescription.verify|verify} messages.
-             * @param message LocalSecondaryIndexDescription message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.LocalSecondaryIndexDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a LocalSecondaryIndexDescription message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.LocalSecondaryIndexDescription & covey.v1.LocalSecondaryIndexDescription.$Shape} LocalSecondaryIndexDescription
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.LocalSecondaryIndexDescription & covey.v1.LocalSecondaryIndexDescription.$Shape;
-        }
-
-        namespace LocalSecondaryIndexDescription {
-
-            /** Properties of a LocalSecondaryIndexDescription. */
-            interface $Properties {
-
-                /** LocalSecondaryIndexDescription indexName */
-                indexName?: (string|null);
-
-                /** LocalSecondaryIndexDescription keySchema */
-                keySchema?: (covey.v1.KeySchemaElement.$Properties[]|null);
-
-                /** LocalSecondaryIndexDescription projection */
-                projection?: (covey.v1.Projection.$Properties|null);
-
-                /** LocalSecondaryIndexDescription indexArn */
-                indexArn?: (string|null);
-
-                /** LocalSecondaryIndexDescription indexSizeBytes */
-                indexSizeBytes?: (number|null);
-
-                /** LocalSecondaryIndexDescription itemCount */
-                itemCount?: (number|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a LocalSecondaryIndexDescription. */
-            type $Shape = covey.v1.LocalSecondaryIndexDescription.$Properties;
-        }
-
-        /**
-         * Properties of a GlobalSecondaryIndexDescription.
-         * @deprecated Use covey.v1.GlobalSecondaryIndexDescription.$Properties instead.
-         */
-        interface IGlobalSecondaryIndexDescription extends covey.v1.GlobalSecondaryIndexDescription.$Properties {
-        }
-
-        /** Represents a GlobalSecondaryIndexDescription. */
-        class GlobalSecondaryIndexDescription {
-
-            /**
-             * Constructs a new GlobalSecondaryIndexDescription.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.GlobalSecondaryIndexDescription.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** GlobalSecondaryIndexDescription indexName. */
-            indexName: string;
-
-            /** GlobalSecondaryIndexDescription keySchema. */
-            keySchema: covey.v1.KeySchemaElement.$Properties[];
-
-            /** GlobalSecondaryIndexDescription projection. */
-            projection?: (covey.v1.Projection.$Properties|null);
-
-            /** GlobalSecondaryIndexDescription provisionedThroughput. */
-            provisionedThroughput?: (covey.v1.ProvisionedThroughputDescription.$Properties|null);
-
-            /** GlobalSecondaryIndexDescription indexStatus. */
-            indexStatus: covey.v1.IndexStatus;
-
-            /** Whether existing items are still being added to the index. */
-            backfilling?: (boolean|null);
-
-            /** GlobalSecondaryIndexDescription indexArn. */
-            indexArn: string;
-
-            /** GlobalSecondaryIndexDescription indexSizeBytes. */
-            indexSizeBytes: number;
-
-            /** GlobalSecondaryIndexDescription itemCount. */
-            itemCount: number;
-
-            /** GlobalSecondaryIndexDescription onDemandThroughput. */
-            onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
-
-            /** GlobalSecondaryIndexDescription warmThroughput. */
-            warmThroughput?: (covey.v1.WarmThroughput.$Properties|null);
-
-            /**
-             * Creates a new GlobalSecondaryIndexDescription instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns GlobalSecondaryIndexDescription instance
-             */
-            static create(properties: covey.v1.GlobalSecondaryIndexDescription.$Shape): covey.v1.GlobalSecondaryIndexDescription & covey.v1.GlobalSecondaryIndexDescription.$Shape;
-            static create(properties?: covey.v1.GlobalSecondaryIndexDescription.$Properties): covey.v1.GlobalSecondaryIndexDescription;
-
-            /**
-             * Encodes the specified GlobalSecondaryIndexDescription message. Does not implicitly {@link covey.v1.GlobalSecondaryIndexDescription.verify|verify} messages.
-             * @param message GlobalSecondaryIndexDescription message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.GlobalSecondaryIndexDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a GlobalSecondaryIndexDescription message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.GlobalSecondaryIndexDescription & covey.v1.GlobalSecondaryIndexDescription.$Shape} GlobalSecondaryIndexDescription
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.GlobalSecondaryIndexDescription & covey.v1.GlobalSecondaryIndexDescription.$Shape;
-        }
-
-        namespace GlobalSecondaryIndexDescription {
-
-            /** Properties of a GlobalSecondaryIndexDescription. */
-            interface $Properties {
-
-                /** GlobalSecondaryIndexDescription indexName */
-                indexName?: (string|null);
-
-                /** GlobalSecondaryIndexDescription keySchema */
-                keySchema?: (covey.v1.KeySchemaElement.$Properties[]|null);
-
-                /** GlobalSecondaryIndexDescription projection */
-                projection?: (covey.v1.Projection.$Properties|null);
-
-                /** GlobalSecondaryIndexDescription provisionedThroughput */
-                provisionedThroughput?: (covey.v1.ProvisionedThroughputDescription.$Properties|null);
-
-                /** GlobalSecondaryIndexDescription indexStatus */
-                indexStatus?: (covey.v1.IndexStatus|null);
-
-                /** Whether existing items are still being added to the index. */
-                backfilling?: (boolean|null);
-
-                /** GlobalSecondaryIndexDescription indexArn */
-                indexArn?: (string|null);
-
-                /** GlobalSecondaryIndexDescription indexSizeBytes */
-                indexSizeBytes?: (number|null);
-
-                /** GlobalSecondaryIndexDescription itemCount */
-                itemCount?: (number|null);
-
-                /** GlobalSecondaryIndexDescription onDemandThroughput */
-                onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
-
-                /** GlobalSecondaryIndexDescription warmThroughput */
-                warmThroughput?: (covey.v1.WarmThroughput.$Properties|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a GlobalSecondaryIndexDescription. */
-            type $Shape = covey.v1.GlobalSecondaryIndexDescription.$Properties;
-        }
-
-        /**
-         * Properties of a ProvisionedThroughputDescription.
-         * @deprecated Use covey.v1.ProvisionedThroughputDescription.$Properties instead.
-         */
-        interface IProvisionedThroughputDescription extends covey.v1.ProvisionedThroughputDescription.$Properties {
-        }
-
-        /** Represents a ProvisionedThroughputDescription. */
-        class ProvisionedThroughputDescription {
-
-            /**
-             * Constructs a new ProvisionedThroughputDescription.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.ProvisionedThroughputDescription.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** ProvisionedThroughputDescription readCapacityUnits. */
-            readCapacityUnits: number;
-
-            /** ProvisionedThroughputDescription writeCapacityUnits. */
-            writeCapacityUnits: number;
-
-            /** ProvisionedThroughputDescription numberOfDecreasesToday. */
-            numberOfDecreasesToday: number;
-
-            /** ProvisionedThroughputDescription lastIncreaseDateTime. */
-            lastIncreaseDateTime?: (google.protobuf.Timestamp.$Properties|null);
-
-            /** ProvisionedThroughputDescription lastDecreaseDateTime. */
-            lastDecreaseDateTime?: (google.protobuf.Timestamp.$Properties|null);
-
-            /**
-             * Creates a new ProvisionedThroughputDescription instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns ProvisionedThroughputDescription instance
-             */
-            static create(properties: covey.v1.ProvisionedThroughputDescription.$Shape): covey.v1.ProvisionedThroughputDescription & covey.v1.ProvisionedThroughputDescription.$Shape;
-            static create(properties?: covey.v1.ProvisionedThroughputDescription.$Properties): covey.v1.ProvisionedThroughputDescription;
-
-            /**
-             * Encodes the specified ProvisionedThroughputDescription message. Does not implicitly {@link covey.v1.ProvisionedThroughputDescription.verify|verify} messages.
-             * @param message ProvisionedThroughputDescription message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.ProvisionedThroughputDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a ProvisionedThroughputDescription message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.ProvisionedThroughputDescription & covey.v1.ProvisionedThroughputDescription.$Shape} ProvisionedThroughputDescription
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ProvisionedThroughputDescription & covey.v1.ProvisionedThroughputDescription.$Shape;
-        }
-
-        namespace ProvisionedThroughputDescription {
-
-            /** Properties of a ProvisionedThroughputDescription. */
-            interface $Properties {
-
-                /** ProvisionedThroughputDescription readCapacityUnits */
-                readCapacityUnits?: (number|null);
-
-                /** ProvisionedThroughputDescription writeCapacityUnits */
-                writeCapacityUnits?: (number|null);
-
-                /** ProvisionedThroughputDescription numberOfDecreasesToday */
-                numberOfDecreasesToday?: (number|null);
-
-                /** ProvisionedThroughputDescription lastIncreaseDateTime */
-                lastIncreaseDateTime?: (google.protobuf.Timestamp.$Properties|null);
-
-                /** ProvisionedThroughputDescription lastDecreaseDateTime */
-                lastDecreaseDateTime?: (google.protobuf.Timestamp.$Properties|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a ProvisionedThroughputDescription. */
-            type $Shape = covey.v1.ProvisionedThroughputDescription.$Properties;
-        }
-
-        /**
-         * Properties of a BillingModeSummary.
-         * @deprecated Use covey.v1.BillingModeSummary.$Properties instead.
-         */
-        interface IBillingModeSummary extends covey.v1.BillingModeSummary.$Properties {
-        }
-
-        /** Represents a BillingModeSummary. */
-        class BillingModeSummary {
-
-            /**
-             * Constructs a new BillingModeSummary.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.BillingModeSummary.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** BillingModeSummary billingMode. */
-            billingMode: covey.v1.BillingMode;
-
-            /** BillingModeSummary lastUpdateToPayPerRequestDateTime. */
-            lastUpdateToPayPerRequestDateTime?: (google.protobuf.Timestamp.$Properties|null);
-
-            /**
-             * Creates a new BillingModeSummary instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns BillingModeSummary instance
-             */
-            static create(properties: covey.v1.BillingModeSummary.$Shape): covey.v1.BillingModeSummary & covey.v1.BillingModeSummary.$Shape;
-            static create(properties?: covey.v1.BillingModeSummary.$Properties): covey.v1.BillingModeSummary;
-
-            /**
-             * Encodes the specified BillingModeSummary message. Does not implicitly {@link covey.v1.BillingModeSummary.verify|verify} messages.
-             * @param message BillingModeSummary message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.BillingModeSummary.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a BillingModeSummary message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.BillingModeSummary & covey.v1.BillingModeSummary.$Shape} BillingModeSummary
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.BillingModeSummary & covey.v1.BillingModeSummary.$Shape;
-        }
-
-        namespace BillingModeSummary {
-
-            /** Properties of a BillingModeSummary. */
-            interface $Properties {
-
-                /** BillingModeSummary billingMode */
-                billingMode?: (covey.v1.BillingMode|null);
-
-                /** BillingModeSummary lastUpdateToPayPerRequestDateTime */
-                lastUpdateToPayPerRequestDateTime?: (google.protobuf.Timestamp.$Properties|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a BillingModeSummary. */
-            type $Shape = covey.v1.BillingModeSummary.$Properties;
-        }
-
-        /**
-         * Properties of a TableClassSummary.
-         * @deprecated Use covey.v1.TableClassSummary.$Properties instead.
-         */
-        interface ITableClassSummary extends covey.v1.TableClassSummary.$Properties {
-        }
-
-        /** Represents a TableClassSummary. */
-        class TableClassSummary {
-
-            /**
-             * Constructs a new TableClassSummary.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.TableClassSummary.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** TableClassSummary tableClass. */
-            tableClass: covey.v1.TableClass;
-
-            /**
-             * Creates a new TableClassSummary instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns TableClassSummary instance
-             */
-            static create(properties: covey.v1.TableClassSummary.$Shape): covey.v1.TableClassSummary & covey.v1.TableClassSummary.$Shape;
-            static create(properties?: covey.v1.TableClassSummary.$Properties): covey.v1.TableClassSummary;
-
-            /**
-             * Encodes the specified TableClassSummary message. Does not implicitly {@link covey.v1.TableClassSummary.verify|verify} messages.
-             * @param message TableClassSummary message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.TableClassSummary.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a TableClassSummary message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.TableClassSummary & covey.v1.TableClassSummary.$Shape} TableClassSummary
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.TableClassSummary & covey.v1.TableClassSummary.$Shape;
-        }
-
-        namespace TableClassSummary {
-
-            /** Properties of a TableClassSummary. */
-            interface $Properties {
-
-                /** TableClassSummary tableClass */
-                tableClass?: (covey.v1.TableClass|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a TableClassSummary. */
-            type $Shape = covey.v1.TableClassSummary.$Properties;
-        }
-
-        /**
-         * Properties of a WarmThroughput.
-         * @deprecated Use covey.v1.WarmThroughput.$Properties instead.
-         */
-        interface IWarmThroughput extends covey.v1.WarmThroughput.$Properties {
-        }
-
-        /**
-         * The throughput that a table can handle immediately. Covey does not limit throughput and just reports what was
-         * requested, or DynamoDB's defaults.
-         */
-        class WarmThroughput {
-
-            /**
-             * Constructs a new WarmThroughput.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.WarmThroughput.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** WarmThroughput readUnitsPerSecond. */
-            readUnitsPerSecond: number;
-
-            /** WarmThroughput writeUnitsPerSecond. */
-            writeUnitsPerSecond: number;
-
-            /** WarmThroughput status. */
-            status: covey.v1.TableStatus;
-
-            /**
-             * Creates a new WarmThroughput instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns WarmThroughput instance
-             */
-            static create(properties: covey.v1.WarmThroughput.$Shape): covey.v1.WarmThroughput & covey.v1.WarmThroughput.$Shape;
-            static create(properties?: covey.v1.WarmThroughput.$Properties): covey.v1.WarmThroughput;
-
-            /**
-             * Encodes the specified WarmThroughput message. Does not implicitly {@link covey.v1.WarmThroughput.verify|verify} messages.
-             * @param message WarmThroughput message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.WarmThroughput.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a WarmThroughput message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.WarmThroughput & covey.v1.WarmThroughput.$Shape} WarmThroughput
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.WarmThroughput & covey.v1.WarmThroughput.$Shape;
-        }
-
-        namespace WarmThroughput {
-
-            /** Properties of a WarmThroughput. */
-            interface $Properties {
-
-                /** WarmThroughput readUnitsPerSecond */
-                readUnitsPerSecond?: (number|null);
-
-                /** WarmThroughput writeUnitsPerSecond */
-                writeUnitsPerSecond?: (number|null);
-
-                /** WarmThroughput status */
-                status?: (covey.v1.TableStatus|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a WarmThroughput. */
-            type $Shape = covey.v1.WarmThroughput.$Properties;
-        }
-
-        /**
-         * Properties of a SseDescription.
-         * @deprecated Use covey.v1.SseDescription.$Properties instead.
-         */
-        interface ISseDescription extends covey.v1.SseDescription.$Properties {
-        }
-
-        /** Present if the table was created or updated with an SSESpecification. */
-        class SseDescription {
-
-            /**
-             * Constructs a new SseDescription.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.SseDescription.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** SseDescription status. */
-            status: string;
-
-            /** SseDescription sseType. */
-            sseType: string;
-
-            /** Only recorded: Covey never uses the key. */
-            kmsMasterKeyArn?: (string|null);
-
-            /**
-             * Creates a new SseDescription instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns SseDescription instance
-             */
-            static create(properties: covey.v1.SseDescription.$Shape): covey.v1.SseDescription & covey.v1.SseDescription.$Shape;
-            static create(properties?: covey.v1.SseDescription.$Properties): covey.v1.SseDescription;
-
-            /**
-             * Encodes the specified SseDescription message. Does not implicitly {@link covey.v1.SseDescription.verify|verify} messages.
-             * @param message SseDescription message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.SseDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a SseDescription message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.SseDescription & covey.v1.SseDescription.$Shape} SseDescription
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.SseDescription & covey.v1.SseDescription.$Shape;
-        }
-
-        namespace SseDescription {
-
-            /** Properties of a SseDescription. */
-            interface $Properties {
-
-                /** SseDescription status */
-                status?: (string|null);
-
-                /** SseDescription sseType */
-                sseType?: (string|null);
-
-                /** Only recorded: Covey never uses the key. */
-                kmsMasterKeyArn?: (string|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a SseDescription. */
-            type $Shape = covey.v1.SseDescription.$Properties;
-        }
-
-        /**
-         * Properties of a TableDescription.
-         * @deprecated Use covey.v1.TableDescription.$Properties instead.
-         */
-        interface ITableDescription extends covey.v1.TableDescription.$Properties {
-        }
-
-        /** Represents a TableDescription. */
-        class TableDescription {
-
-            /**
-             * Constructs a new TableDescription.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: covey.v1.TableDescription.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** TableDescription tableName. */
-            tableName: string;
-
-            /** Never reused. */
-            tableId: string;
-
-            /** TableDescription tableArn. */
-            tableArn: string;
-
-            /** TableDescription tableStatus. */
-            tableStatus: covey.v1.TableStatus;
-
-            /** TableDescription creationDateTime. */
-            creationDateTime?: (google.protobuf.Timestamp.$Properties|null);
-
-            /** TableDescription attributeDefinitions. */
-            attributeDefinitions: covey.v1.AttributeDefinition.$Properties[];
-
-            /** TableDescription keySchema. */
-            keySchema: covey.v1.KeySchemaElement.$Properties[];
-
-            /** TableDescription localSecondaryIndexes. */
-            localSecondaryIndexes: covey.v1.LocalSecondaryIndexDescription.$Properties[];
-
-            /** TableDescription globalSecondaryIndexes. */
-            globalSecondaryIndexes: covey.v1.GlobalSecondaryIndexDescription.$Properties[];
-
-            /** TableDescription provisionedThroughput. */
-            provisionedThroughput?: (covey.v1.ProvisionedThroughputDescription.$Properties|null);
-
-            /** TableDescription billingModeSummary. */
-            billingModeSummary?: (covey.v1.BillingModeSummary.$Properties|null);
-
-            /** TableDescription tableClassSummary. */
-            tableClassSummary?: (covey.v1.TableClassSummary.$Properties|null);
-
-            /** TableDescription streamSpecification. */
-            streamSpecification?: (covey.v1.StreamSpecification.$Properties|null);
-
-            /** TableDescription latestStreamLabel. */
-            latestStreamLabel?: (string|null);
-
-            /** TableDescription latestStreamArn. */
-            latestStreamArn?: (string|null);
-
-            /** TableDescription deletionProtectionEnabled. */
-            deletionProtectionEnabled?: (boolean|null);
-
-            /** Approximate. */
-            tableSizeBytes: number;
-
-            /** Approximate. */
-            itemCount: number;
-
-            /** TableDescription warmThroughput. */
-            warmThroughput?: (covey.v1.WarmThroughput.$Properties|null);
-
-            /** TableDescription onDemandThroughput. */
-            onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
-
-            /** TableDescription sseDescription. */
-            sseDescription?: (covey.v1.SseDescription.$Properties|null);
-
-            /**
-             * Creates a new TableDescription instance using the specified properties.
-             * @param [properties] Properties to set
-             * @returns TableDescription instance
-             */
-            static create(properties: covey.v1.TableDescription.$Shape): covey.v1.TableDescription & covey.v1.TableDescription.$Shape;
-            static create(properties?: covey.v1.TableDescription.$Properties): covey.v1.TableDescription;
-
-            /**
-             * Encodes the specified TableDescription message. Does not implicitly {@link covey.v1.TableDescription.verify|verify} messages.
-             * @param message TableDescription message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: covey.v1.TableDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes a TableDescription message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {covey.v1.TableDescription & covey.v1.TableDescription.$Shape} TableDescription
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.TableDescription & covey.v1.TableDescription.$Shape;
-        }
-
-        namespace TableDescription {
-
-            /** Properties of a TableDescription. */
-            interface $Properties {
-
-                /** TableDescription tableName */
-                tableName?: (string|null);
-
-                /** Never reused. */
-                tableId?: (string|null);
-
-                /** TableDescription tableArn */
-                tableArn?: (string|null);
-
-                /** TableDescription tableStatus */
-                tableStatus?: (covey.v1.TableStatus|null);
-
-                /** TableDescription creationDateTime */
-                creationDateTime?: (google.protobuf.Timestamp.$Properties|null);
-
-                /** TableDescription attributeDefinitions */
-                attributeDefinitions?: (covey.v1.AttributeDefinition.$Properties[]|null);
-
-                /** TableDescription keySchema */
-                keySchema?: (covey.v1.KeySchemaElement.$Properties[]|null);
-
-                /** TableDescription localSecondaryIndexes */
-                localSecondaryIndexes?: (covey.v1.LocalSecondaryIndexDescription.$Properties[]|null);
-
-                /** TableDescription globalSecondaryIndexes */
-                globalSecondaryIndexes?: (covey.v1.GlobalSecondaryIndexDescription.$Properties[]|null);
-
-                /** TableDescription provisionedThroughput */
-                provisionedThroughput?: (covey.v1.ProvisionedThroughputDescription.$Properties|null);
-
-                /** TableDescription billingModeSummary */
-                billingModeSummary?: (covey.v1.BillingModeSummary.$Properties|null);
-
-                /** TableDescription tableClassSummary */
-                tableClassSummary?: (covey.v1.TableClassSummary.$Properties|null);
-
-                /** TableDescription streamSpecification */
-                streamSpecification?: (covey.v1.StreamSpecification.$Properties|null);
-
-                /** TableDescription latestStreamLabel */
-                latestStreamLabel?: (string|null);
-
-                /** TableDescription latestStreamArn */
-                latestStreamArn?: (string|null);
-
-                /** TableDescription deletionProtectionEnabled */
-                deletionProtectionEnabled?: (boolean|null);
-
-                /** Approximate. */
-                tableSizeBytes?: (number|null);
-
-                /** Approximate. */
-                itemCount?: (number|null);
-
-                /** TableDescription warmThroughput */
-                warmThroughput?: (covey.v1.WarmThroughput.$Properties|null);
-
-                /** TableDescription onDemandThroughput */
-                onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
-
-                /** TableDescription sseDescription */
-                sseDescription?: (covey.v1.SseDescription.$Properties|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of a TableDescription. */
-            type $Shape = covey.v1.TableDescription.$Properties;
         }
     }
 }

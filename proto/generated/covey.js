@@ -832,6 +832,8280 @@ export const covey = $root.covey = (() => {
             return Item;
         })();
 
+        v1.BackupStatus = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "BACKUP_STATUS_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "BACKUP_STATUS_CREATING"] = 1;
+            values[valuesById[2] = "BACKUP_STATUS_AVAILABLE"] = 2;
+            values[valuesById[3] = "BACKUP_STATUS_DELETED"] = 3;
+            return values;
+        })();
+
+        v1.BackupType = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "BACKUP_TYPE_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "BACKUP_TYPE_USER"] = 1;
+            values[valuesById[2] = "BACKUP_TYPE_SYSTEM"] = 2;
+            values[valuesById[3] = "BACKUP_TYPE_AWS_BACKUP"] = 3;
+            values[valuesById[4] = "BACKUP_TYPE_ALL"] = 4;
+            return values;
+        })();
+
+        v1.BackupDetails = (function() {
+
+            const BackupDetails = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            BackupDetails.prototype.backupArn = "";
+            BackupDetails.prototype.backupName = "";
+            BackupDetails.prototype.backupSizeBytes = null;
+            BackupDetails.prototype.backupStatus = 0;
+            BackupDetails.prototype.backupType = 0;
+            BackupDetails.prototype.backupCreationDateTime = null;
+            BackupDetails.prototype.backupExpiryDateTime = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(BackupDetails.prototype, "_backupSizeBytes", {
+                get: $util.oneOfGetter($oneOfFields = ["backupSizeBytes"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            BackupDetails.create = function(properties) {
+                return new BackupDetails(properties);
+            };
+
+            BackupDetails.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.backupArn != null && $Object.hasOwnProperty.call(message, "backupArn") && message.backupArn !== "")
+                    writer.uint32(10).string(message.backupArn);
+                if (message.backupName != null && $Object.hasOwnProperty.call(message, "backupName") && message.backupName !== "")
+                    writer.uint32(18).string(message.backupName);
+                if (message.backupSizeBytes != null && $Object.hasOwnProperty.call(message, "backupSizeBytes"))
+                    writer.uint32(24).int64(message.backupSizeBytes);
+                if (message.backupStatus != null && $Object.hasOwnProperty.call(message, "backupStatus") && message.backupStatus !== 0)
+                    writer.uint32(32).int32(message.backupStatus);
+                if (message.backupType != null && $Object.hasOwnProperty.call(message, "backupType") && message.backupType !== 0)
+                    writer.uint32(40).int32(message.backupType);
+                if (message.backupCreationDateTime != null && $Object.hasOwnProperty.call(message, "backupCreationDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.backupCreationDateTime, writer.uint32(50).fork(), _depth + 1).ldelim();
+                if (message.backupExpiryDateTime != null && $Object.hasOwnProperty.call(message, "backupExpiryDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.backupExpiryDateTime, writer.uint32(58).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            BackupDetails.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.BackupDetails();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.backupArn = value;
+                            else
+                                delete message.backupArn;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.backupName = value;
+                            else
+                                delete message.backupName;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 0)
+                                break;
+                            message.backupSizeBytes = reader.int64();
+                            message._backupSizeBytes = "backupSizeBytes";
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.backupStatus = value;
+                            else
+                                delete message.backupStatus;
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.backupType = value;
+                            else
+                                delete message.backupType;
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 2)
+                                break;
+                            message.backupCreationDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.backupCreationDateTime);
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 2)
+                                break;
+                            message.backupExpiryDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.backupExpiryDateTime);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return BackupDetails;
+        })();
+
+        v1.SourceTableDetails = (function() {
+
+            const SourceTableDetails = function (properties) {
+                this.keySchema = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            SourceTableDetails.prototype.tableName = "";
+            SourceTableDetails.prototype.tableId = "";
+            SourceTableDetails.prototype.tableArn = "";
+            SourceTableDetails.prototype.tableSizeBytes = null;
+            SourceTableDetails.prototype.keySchema = $util.emptyArray;
+            SourceTableDetails.prototype.tableCreationDateTime = null;
+            SourceTableDetails.prototype.provisionedThroughput = null;
+            SourceTableDetails.prototype.onDemandThroughput = null;
+            SourceTableDetails.prototype.itemCount = null;
+            SourceTableDetails.prototype.billingMode = 0;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(SourceTableDetails.prototype, "_tableSizeBytes", {
+                get: $util.oneOfGetter($oneOfFields = ["tableSizeBytes"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(SourceTableDetails.prototype, "_itemCount", {
+                get: $util.oneOfGetter($oneOfFields = ["itemCount"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            SourceTableDetails.create = function(properties) {
+                return new SourceTableDetails(properties);
+            };
+
+            SourceTableDetails.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableName != null && $Object.hasOwnProperty.call(message, "tableName") && message.tableName !== "")
+                    writer.uint32(10).string(message.tableName);
+                if (message.tableId != null && $Object.hasOwnProperty.call(message, "tableId") && message.tableId !== "")
+                    writer.uint32(18).string(message.tableId);
+                if (message.tableArn != null && $Object.hasOwnProperty.call(message, "tableArn") && message.tableArn !== "")
+                    writer.uint32(26).string(message.tableArn);
+                if (message.tableSizeBytes != null && $Object.hasOwnProperty.call(message, "tableSizeBytes"))
+                    writer.uint32(32).int64(message.tableSizeBytes);
+                if (message.keySchema != null && message.keySchema.length)
+                    for (let i = 0; i < message.keySchema.length; ++i)
+                        $root.covey.v1.KeySchemaElement.encode(message.keySchema[i], writer.uint32(42).fork(), _depth + 1).ldelim();
+                if (message.tableCreationDateTime != null && $Object.hasOwnProperty.call(message, "tableCreationDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.tableCreationDateTime, writer.uint32(50).fork(), _depth + 1).ldelim();
+                if (message.provisionedThroughput != null && $Object.hasOwnProperty.call(message, "provisionedThroughput"))
+                    $root.covey.v1.ProvisionedThroughput.encode(message.provisionedThroughput, writer.uint32(58).fork(), _depth + 1).ldelim();
+                if (message.onDemandThroughput != null && $Object.hasOwnProperty.call(message, "onDemandThroughput"))
+                    $root.covey.v1.OnDemandThroughput.encode(message.onDemandThroughput, writer.uint32(66).fork(), _depth + 1).ldelim();
+                if (message.itemCount != null && $Object.hasOwnProperty.call(message, "itemCount"))
+                    writer.uint32(72).int64(message.itemCount);
+                if (message.billingMode != null && $Object.hasOwnProperty.call(message, "billingMode") && message.billingMode !== 0)
+                    writer.uint32(80).int32(message.billingMode);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            SourceTableDetails.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.SourceTableDetails();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableName = value;
+                            else
+                                delete message.tableName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableId = value;
+                            else
+                                delete message.tableId;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableArn = value;
+                            else
+                                delete message.tableArn;
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 0)
+                                break;
+                            message.tableSizeBytes = reader.int64();
+                            message._tableSizeBytes = "tableSizeBytes";
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.keySchema && message.keySchema.length))
+                                message.keySchema = [];
+                            message.keySchema.push($root.covey.v1.KeySchemaElement.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 2)
+                                break;
+                            message.tableCreationDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.tableCreationDateTime);
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 2)
+                                break;
+                            message.provisionedThroughput = $root.covey.v1.ProvisionedThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughput);
+                            continue;
+                        }
+                    case 8: {
+                            if (wireType !== 2)
+                                break;
+                            message.onDemandThroughput = $root.covey.v1.OnDemandThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.onDemandThroughput);
+                            continue;
+                        }
+                    case 9: {
+                            if (wireType !== 0)
+                                break;
+                            message.itemCount = reader.int64();
+                            message._itemCount = "itemCount";
+                            continue;
+                        }
+                    case 10: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.billingMode = value;
+                            else
+                                delete message.billingMode;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return SourceTableDetails;
+        })();
+
+        v1.SourceTableFeatureDetails = (function() {
+
+            const SourceTableFeatureDetails = function (properties) {
+                this.localSecondaryIndexes = [];
+                this.globalSecondaryIndexes = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            SourceTableFeatureDetails.prototype.localSecondaryIndexes = $util.emptyArray;
+            SourceTableFeatureDetails.prototype.globalSecondaryIndexes = $util.emptyArray;
+            SourceTableFeatureDetails.prototype.streamDescription = null;
+            SourceTableFeatureDetails.prototype.timeToLiveDescription = null;
+            SourceTableFeatureDetails.prototype.sseDescription = null;
+
+            SourceTableFeatureDetails.create = function(properties) {
+                return new SourceTableFeatureDetails(properties);
+            };
+
+            SourceTableFeatureDetails.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.localSecondaryIndexes != null && message.localSecondaryIndexes.length)
+                    for (let i = 0; i < message.localSecondaryIndexes.length; ++i)
+                        $root.covey.v1.LocalSecondaryIndex.encode(message.localSecondaryIndexes[i], writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.globalSecondaryIndexes != null && message.globalSecondaryIndexes.length)
+                    for (let i = 0; i < message.globalSecondaryIndexes.length; ++i)
+                        $root.covey.v1.GlobalSecondaryIndex.encode(message.globalSecondaryIndexes[i], writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.streamDescription != null && $Object.hasOwnProperty.call(message, "streamDescription"))
+                    $root.covey.v1.StreamSpecification.encode(message.streamDescription, writer.uint32(26).fork(), _depth + 1).ldelim();
+                if (message.timeToLiveDescription != null && $Object.hasOwnProperty.call(message, "timeToLiveDescription"))
+                    $root.covey.v1.TimeToLiveDescription.encode(message.timeToLiveDescription, writer.uint32(34).fork(), _depth + 1).ldelim();
+                if (message.sseDescription != null && $Object.hasOwnProperty.call(message, "sseDescription"))
+                    $root.covey.v1.SseDescription.encode(message.sseDescription, writer.uint32(42).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            SourceTableFeatureDetails.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.SourceTableFeatureDetails();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.localSecondaryIndexes && message.localSecondaryIndexes.length))
+                                message.localSecondaryIndexes = [];
+                            message.localSecondaryIndexes.push($root.covey.v1.LocalSecondaryIndex.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.globalSecondaryIndexes && message.globalSecondaryIndexes.length))
+                                message.globalSecondaryIndexes = [];
+                            message.globalSecondaryIndexes.push($root.covey.v1.GlobalSecondaryIndex.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.streamDescription = $root.covey.v1.StreamSpecification.decode(reader, reader.size(), $undefined, _depth + 1, message.streamDescription);
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            message.timeToLiveDescription = $root.covey.v1.TimeToLiveDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.timeToLiveDescription);
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 2)
+                                break;
+                            message.sseDescription = $root.covey.v1.SseDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.sseDescription);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return SourceTableFeatureDetails;
+        })();
+
+        v1.BackupDescription = (function() {
+
+            const BackupDescription = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            BackupDescription.prototype.backupDetails = null;
+            BackupDescription.prototype.sourceTableDetails = null;
+            BackupDescription.prototype.sourceTableFeatureDetails = null;
+
+            BackupDescription.create = function(properties) {
+                return new BackupDescription(properties);
+            };
+
+            BackupDescription.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.backupDetails != null && $Object.hasOwnProperty.call(message, "backupDetails"))
+                    $root.covey.v1.BackupDetails.encode(message.backupDetails, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.sourceTableDetails != null && $Object.hasOwnProperty.call(message, "sourceTableDetails"))
+                    $root.covey.v1.SourceTableDetails.encode(message.sourceTableDetails, writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.sourceTableFeatureDetails != null && $Object.hasOwnProperty.call(message, "sourceTableFeatureDetails"))
+                    $root.covey.v1.SourceTableFeatureDetails.encode(message.sourceTableFeatureDetails, writer.uint32(26).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            BackupDescription.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.BackupDescription();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.backupDetails = $root.covey.v1.BackupDetails.decode(reader, reader.size(), $undefined, _depth + 1, message.backupDetails);
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.sourceTableDetails = $root.covey.v1.SourceTableDetails.decode(reader, reader.size(), $undefined, _depth + 1, message.sourceTableDetails);
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.sourceTableFeatureDetails = $root.covey.v1.SourceTableFeatureDetails.decode(reader, reader.size(), $undefined, _depth + 1, message.sourceTableFeatureDetails);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return BackupDescription;
+        })();
+
+        v1.BackupSummary = (function() {
+
+            const BackupSummary = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            BackupSummary.prototype.tableName = "";
+            BackupSummary.prototype.tableId = "";
+            BackupSummary.prototype.tableArn = "";
+            BackupSummary.prototype.backupArn = "";
+            BackupSummary.prototype.backupName = "";
+            BackupSummary.prototype.backupCreationDateTime = null;
+            BackupSummary.prototype.backupExpiryDateTime = null;
+            BackupSummary.prototype.backupStatus = 0;
+            BackupSummary.prototype.backupType = 0;
+            BackupSummary.prototype.backupSizeBytes = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(BackupSummary.prototype, "_backupSizeBytes", {
+                get: $util.oneOfGetter($oneOfFields = ["backupSizeBytes"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            BackupSummary.create = function(properties) {
+                return new BackupSummary(properties);
+            };
+
+            BackupSummary.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableName != null && $Object.hasOwnProperty.call(message, "tableName") && message.tableName !== "")
+                    writer.uint32(10).string(message.tableName);
+                if (message.tableId != null && $Object.hasOwnProperty.call(message, "tableId") && message.tableId !== "")
+                    writer.uint32(18).string(message.tableId);
+                if (message.tableArn != null && $Object.hasOwnProperty.call(message, "tableArn") && message.tableArn !== "")
+                    writer.uint32(26).string(message.tableArn);
+                if (message.backupArn != null && $Object.hasOwnProperty.call(message, "backupArn") && message.backupArn !== "")
+                    writer.uint32(34).string(message.backupArn);
+                if (message.backupName != null && $Object.hasOwnProperty.call(message, "backupName") && message.backupName !== "")
+                    writer.uint32(42).string(message.backupName);
+                if (message.backupCreationDateTime != null && $Object.hasOwnProperty.call(message, "backupCreationDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.backupCreationDateTime, writer.uint32(50).fork(), _depth + 1).ldelim();
+                if (message.backupExpiryDateTime != null && $Object.hasOwnProperty.call(message, "backupExpiryDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.backupExpiryDateTime, writer.uint32(58).fork(), _depth + 1).ldelim();
+                if (message.backupStatus != null && $Object.hasOwnProperty.call(message, "backupStatus") && message.backupStatus !== 0)
+                    writer.uint32(64).int32(message.backupStatus);
+                if (message.backupType != null && $Object.hasOwnProperty.call(message, "backupType") && message.backupType !== 0)
+                    writer.uint32(72).int32(message.backupType);
+                if (message.backupSizeBytes != null && $Object.hasOwnProperty.call(message, "backupSizeBytes"))
+                    writer.uint32(80).int64(message.backupSizeBytes);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            BackupSummary.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.BackupSummary();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableName = value;
+                            else
+                                delete message.tableName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableId = value;
+                            else
+                                delete message.tableId;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableArn = value;
+                            else
+                                delete message.tableArn;
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.backupArn = value;
+                            else
+                                delete message.backupArn;
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.backupName = value;
+                            else
+                                delete message.backupName;
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 2)
+                                break;
+                            message.backupCreationDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.backupCreationDateTime);
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 2)
+                                break;
+                            message.backupExpiryDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.backupExpiryDateTime);
+                            continue;
+                        }
+                    case 8: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.backupStatus = value;
+                            else
+                                delete message.backupStatus;
+                            continue;
+                        }
+                    case 9: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.backupType = value;
+                            else
+                                delete message.backupType;
+                            continue;
+                        }
+                    case 10: {
+                            if (wireType !== 0)
+                                break;
+                            message.backupSizeBytes = reader.int64();
+                            message._backupSizeBytes = "backupSizeBytes";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return BackupSummary;
+        })();
+
+        v1.CreateBackupRequest = (function() {
+
+            const CreateBackupRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            CreateBackupRequest.prototype.tableName = "";
+            CreateBackupRequest.prototype.backupName = "";
+
+            CreateBackupRequest.create = function(properties) {
+                return new CreateBackupRequest(properties);
+            };
+
+            CreateBackupRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableName != null && $Object.hasOwnProperty.call(message, "tableName") && message.tableName !== "")
+                    writer.uint32(10).string(message.tableName);
+                if (message.backupName != null && $Object.hasOwnProperty.call(message, "backupName") && message.backupName !== "")
+                    writer.uint32(18).string(message.backupName);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            CreateBackupRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.CreateBackupRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableName = value;
+                            else
+                                delete message.tableName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.backupName = value;
+                            else
+                                delete message.backupName;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return CreateBackupRequest;
+        })();
+
+        v1.CreateBackupResponse = (function() {
+
+            const CreateBackupResponse = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            CreateBackupResponse.prototype.backupDetails = null;
+
+            CreateBackupResponse.create = function(properties) {
+                return new CreateBackupResponse(properties);
+            };
+
+            CreateBackupResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.backupDetails != null && $Object.hasOwnProperty.call(message, "backupDetails"))
+                    $root.covey.v1.BackupDetails.encode(message.backupDetails, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            CreateBackupResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.CreateBackupResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.backupDetails = $root.covey.v1.BackupDetails.decode(reader, reader.size(), $undefined, _depth + 1, message.backupDetails);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return CreateBackupResponse;
+        })();
+
+        v1.DescribeBackupRequest = (function() {
+
+            const DescribeBackupRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            DescribeBackupRequest.prototype.backupArn = "";
+
+            DescribeBackupRequest.create = function(properties) {
+                return new DescribeBackupRequest(properties);
+            };
+
+            DescribeBackupRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.backupArn != null && $Object.hasOwnProperty.call(message, "backupArn") && message.backupArn !== "")
+                    writer.uint32(10).string(message.backupArn);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            DescribeBackupRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.DescribeBackupRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.backupArn = value;
+                            else
+                                delete message.backupArn;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return DescribeBackupRequest;
+        })();
+
+        v1.DescribeBackupResponse = (function() {
+
+            const DescribeBackupResponse = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            DescribeBackupResponse.prototype.backupDescription = null;
+
+            DescribeBackupResponse.create = function(properties) {
+                return new DescribeBackupResponse(properties);
+            };
+
+            DescribeBackupResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.backupDescription != null && $Object.hasOwnProperty.call(message, "backupDescription"))
+                    $root.covey.v1.BackupDescription.encode(message.backupDescription, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            DescribeBackupResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.DescribeBackupResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.backupDescription = $root.covey.v1.BackupDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.backupDescription);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return DescribeBackupResponse;
+        })();
+
+        v1.ListBackupsRequest = (function() {
+
+            const ListBackupsRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ListBackupsRequest.prototype.tableName = null;
+            ListBackupsRequest.prototype.limit = null;
+            ListBackupsRequest.prototype.timeRangeLowerBound = null;
+            ListBackupsRequest.prototype.timeRangeUpperBound = null;
+            ListBackupsRequest.prototype.exclusiveStartBackupArn = null;
+            ListBackupsRequest.prototype.backupType = 0;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ListBackupsRequest.prototype, "_tableName", {
+                get: $util.oneOfGetter($oneOfFields = ["tableName"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ListBackupsRequest.prototype, "_limit", {
+                get: $util.oneOfGetter($oneOfFields = ["limit"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ListBackupsRequest.prototype, "_exclusiveStartBackupArn", {
+                get: $util.oneOfGetter($oneOfFields = ["exclusiveStartBackupArn"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            ListBackupsRequest.create = function(properties) {
+                return new ListBackupsRequest(properties);
+            };
+
+            ListBackupsRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableName != null && $Object.hasOwnProperty.call(message, "tableName"))
+                    writer.uint32(10).string(message.tableName);
+                if (message.limit != null && $Object.hasOwnProperty.call(message, "limit"))
+                    writer.uint32(16).int32(message.limit);
+                if (message.timeRangeLowerBound != null && $Object.hasOwnProperty.call(message, "timeRangeLowerBound"))
+                    $root.google.protobuf.Timestamp.encode(message.timeRangeLowerBound, writer.uint32(26).fork(), _depth + 1).ldelim();
+                if (message.timeRangeUpperBound != null && $Object.hasOwnProperty.call(message, "timeRangeUpperBound"))
+                    $root.google.protobuf.Timestamp.encode(message.timeRangeUpperBound, writer.uint32(34).fork(), _depth + 1).ldelim();
+                if (message.exclusiveStartBackupArn != null && $Object.hasOwnProperty.call(message, "exclusiveStartBackupArn"))
+                    writer.uint32(42).string(message.exclusiveStartBackupArn);
+                if (message.backupType != null && $Object.hasOwnProperty.call(message, "backupType") && message.backupType !== 0)
+                    writer.uint32(48).int32(message.backupType);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ListBackupsRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ListBackupsRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.tableName = reader.stringVerify();
+                            message._tableName = "tableName";
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            message.limit = reader.int32();
+                            message._limit = "limit";
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.timeRangeLowerBound = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.timeRangeLowerBound);
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            message.timeRangeUpperBound = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.timeRangeUpperBound);
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 2)
+                                break;
+                            message.exclusiveStartBackupArn = reader.stringVerify();
+                            message._exclusiveStartBackupArn = "exclusiveStartBackupArn";
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.backupType = value;
+                            else
+                                delete message.backupType;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ListBackupsRequest;
+        })();
+
+        v1.ListBackupsResponse = (function() {
+
+            const ListBackupsResponse = function (properties) {
+                this.backupSummaries = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ListBackupsResponse.prototype.backupSummaries = $util.emptyArray;
+            ListBackupsResponse.prototype.lastEvaluatedBackupArn = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ListBackupsResponse.prototype, "_lastEvaluatedBackupArn", {
+                get: $util.oneOfGetter($oneOfFields = ["lastEvaluatedBackupArn"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            ListBackupsResponse.create = function(properties) {
+                return new ListBackupsResponse(properties);
+            };
+
+            ListBackupsResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.backupSummaries != null && message.backupSummaries.length)
+                    for (let i = 0; i < message.backupSummaries.length; ++i)
+                        $root.covey.v1.BackupSummary.encode(message.backupSummaries[i], writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.lastEvaluatedBackupArn != null && $Object.hasOwnProperty.call(message, "lastEvaluatedBackupArn"))
+                    writer.uint32(18).string(message.lastEvaluatedBackupArn);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ListBackupsResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ListBackupsResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.backupSummaries && message.backupSummaries.length))
+                                message.backupSummaries = [];
+                            message.backupSummaries.push($root.covey.v1.BackupSummary.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.lastEvaluatedBackupArn = reader.stringVerify();
+                            message._lastEvaluatedBackupArn = "lastEvaluatedBackupArn";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ListBackupsResponse;
+        })();
+
+        v1.DeleteBackupRequest = (function() {
+
+            const DeleteBackupRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            DeleteBackupRequest.prototype.backupArn = "";
+
+            DeleteBackupRequest.create = function(properties) {
+                return new DeleteBackupRequest(properties);
+            };
+
+            DeleteBackupRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.backupArn != null && $Object.hasOwnProperty.call(message, "backupArn") && message.backupArn !== "")
+                    writer.uint32(10).string(message.backupArn);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            DeleteBackupRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.DeleteBackupRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.backupArn = value;
+                            else
+                                delete message.backupArn;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return DeleteBackupRequest;
+        })();
+
+        v1.DeleteBackupResponse = (function() {
+
+            const DeleteBackupResponse = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            DeleteBackupResponse.prototype.backupDescription = null;
+
+            DeleteBackupResponse.create = function(properties) {
+                return new DeleteBackupResponse(properties);
+            };
+
+            DeleteBackupResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.backupDescription != null && $Object.hasOwnProperty.call(message, "backupDescription"))
+                    $root.covey.v1.BackupDescription.encode(message.backupDescription, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            DeleteBackupResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.DeleteBackupResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.backupDescription = $root.covey.v1.BackupDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.backupDescription);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return DeleteBackupResponse;
+        })();
+
+        v1.RecoveryStatus = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "RECOVERY_STATUS_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "RECOVERY_STATUS_ENABLED"] = 1;
+            values[valuesById[2] = "RECOVERY_STATUS_DISABLED"] = 2;
+            return values;
+        })();
+
+        v1.PointInTimeRecoverySpecification = (function() {
+
+            const PointInTimeRecoverySpecification = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            PointInTimeRecoverySpecification.prototype.pointInTimeRecoveryEnabled = null;
+            PointInTimeRecoverySpecification.prototype.recoveryPeriodInDays = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(PointInTimeRecoverySpecification.prototype, "_pointInTimeRecoveryEnabled", {
+                get: $util.oneOfGetter($oneOfFields = ["pointInTimeRecoveryEnabled"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(PointInTimeRecoverySpecification.prototype, "_recoveryPeriodInDays", {
+                get: $util.oneOfGetter($oneOfFields = ["recoveryPeriodInDays"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            PointInTimeRecoverySpecification.create = function(properties) {
+                return new PointInTimeRecoverySpecification(properties);
+            };
+
+            PointInTimeRecoverySpecification.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.pointInTimeRecoveryEnabled != null && $Object.hasOwnProperty.call(message, "pointInTimeRecoveryEnabled"))
+                    writer.uint32(8).bool(message.pointInTimeRecoveryEnabled);
+                if (message.recoveryPeriodInDays != null && $Object.hasOwnProperty.call(message, "recoveryPeriodInDays"))
+                    writer.uint32(16).int32(message.recoveryPeriodInDays);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            PointInTimeRecoverySpecification.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.PointInTimeRecoverySpecification();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            message.pointInTimeRecoveryEnabled = reader.bool();
+                            message._pointInTimeRecoveryEnabled = "pointInTimeRecoveryEnabled";
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            message.recoveryPeriodInDays = reader.int32();
+                            message._recoveryPeriodInDays = "recoveryPeriodInDays";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return PointInTimeRecoverySpecification;
+        })();
+
+        v1.PointInTimeRecoveryDescription = (function() {
+
+            const PointInTimeRecoveryDescription = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            PointInTimeRecoveryDescription.prototype.pointInTimeRecoveryStatus = 0;
+            PointInTimeRecoveryDescription.prototype.recoveryPeriodInDays = null;
+            PointInTimeRecoveryDescription.prototype.earliestRestorableDateTime = null;
+            PointInTimeRecoveryDescription.prototype.latestRestorableDateTime = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(PointInTimeRecoveryDescription.prototype, "_recoveryPeriodInDays", {
+                get: $util.oneOfGetter($oneOfFields = ["recoveryPeriodInDays"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            PointInTimeRecoveryDescription.create = function(properties) {
+                return new PointInTimeRecoveryDescription(properties);
+            };
+
+            PointInTimeRecoveryDescription.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.pointInTimeRecoveryStatus != null && $Object.hasOwnProperty.call(message, "pointInTimeRecoveryStatus") && message.pointInTimeRecoveryStatus !== 0)
+                    writer.uint32(8).int32(message.pointInTimeRecoveryStatus);
+                if (message.recoveryPeriodInDays != null && $Object.hasOwnProperty.call(message, "recoveryPeriodInDays"))
+                    writer.uint32(16).int32(message.recoveryPeriodInDays);
+                if (message.earliestRestorableDateTime != null && $Object.hasOwnProperty.call(message, "earliestRestorableDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.earliestRestorableDateTime, writer.uint32(26).fork(), _depth + 1).ldelim();
+                if (message.latestRestorableDateTime != null && $Object.hasOwnProperty.call(message, "latestRestorableDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.latestRestorableDateTime, writer.uint32(34).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            PointInTimeRecoveryDescription.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.PointInTimeRecoveryDescription();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.pointInTimeRecoveryStatus = value;
+                            else
+                                delete message.pointInTimeRecoveryStatus;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            message.recoveryPeriodInDays = reader.int32();
+                            message._recoveryPeriodInDays = "recoveryPeriodInDays";
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.earliestRestorableDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.earliestRestorableDateTime);
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            message.latestRestorableDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.latestRestorableDateTime);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return PointInTimeRecoveryDescription;
+        })();
+
+        v1.ContinuousBackupsDescription = (function() {
+
+            const ContinuousBackupsDescription = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ContinuousBackupsDescription.prototype.continuousBackupsStatus = 0;
+            ContinuousBackupsDescription.prototype.pointInTimeRecoveryDescription = null;
+
+            ContinuousBackupsDescription.create = function(properties) {
+                return new ContinuousBackupsDescription(properties);
+            };
+
+            ContinuousBackupsDescription.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.continuousBackupsStatus != null && $Object.hasOwnProperty.call(message, "continuousBackupsStatus") && message.continuousBackupsStatus !== 0)
+                    writer.uint32(8).int32(message.continuousBackupsStatus);
+                if (message.pointInTimeRecoveryDescription != null && $Object.hasOwnProperty.call(message, "pointInTimeRecoveryDescription"))
+                    $root.covey.v1.PointInTimeRecoveryDescription.encode(message.pointInTimeRecoveryDescription, writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ContinuousBackupsDescription.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ContinuousBackupsDescription();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.continuousBackupsStatus = value;
+                            else
+                                delete message.continuousBackupsStatus;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.pointInTimeRecoveryDescription = $root.covey.v1.PointInTimeRecoveryDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.pointInTimeRecoveryDescription);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ContinuousBackupsDescription;
+        })();
+
+        v1.UpdateContinuousBackupsRequest = (function() {
+
+            const UpdateContinuousBackupsRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            UpdateContinuousBackupsRequest.prototype.tableName = "";
+            UpdateContinuousBackupsRequest.prototype.pointInTimeRecoverySpecification = null;
+
+            UpdateContinuousBackupsRequest.create = function(properties) {
+                return new UpdateContinuousBackupsRequest(properties);
+            };
+
+            UpdateContinuousBackupsRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableName != null && $Object.hasOwnProperty.call(message, "tableName") && message.tableName !== "")
+                    writer.uint32(10).string(message.tableName);
+                if (message.pointInTimeRecoverySpecification != null && $Object.hasOwnProperty.call(message, "pointInTimeRecoverySpecification"))
+                    $root.covey.v1.PointInTimeRecoverySpecification.encode(message.pointInTimeRecoverySpecification, writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            UpdateContinuousBackupsRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.UpdateContinuousBackupsRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableName = value;
+                            else
+                                delete message.tableName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.pointInTimeRecoverySpecification = $root.covey.v1.PointInTimeRecoverySpecification.decode(reader, reader.size(), $undefined, _depth + 1, message.pointInTimeRecoverySpecification);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return UpdateContinuousBackupsRequest;
+        })();
+
+        v1.UpdateContinuousBackupsResponse = (function() {
+
+            const UpdateContinuousBackupsResponse = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            UpdateContinuousBackupsResponse.prototype.continuousBackupsDescription = null;
+
+            UpdateContinuousBackupsResponse.create = function(properties) {
+                return new UpdateContinuousBackupsResponse(properties);
+            };
+
+            UpdateContinuousBackupsResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.continuousBackupsDescription != null && $Object.hasOwnProperty.call(message, "continuousBackupsDescription"))
+                    $root.covey.v1.ContinuousBackupsDescription.encode(message.continuousBackupsDescription, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            UpdateContinuousBackupsResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.UpdateContinuousBackupsResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.continuousBackupsDescription = $root.covey.v1.ContinuousBackupsDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.continuousBackupsDescription);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return UpdateContinuousBackupsResponse;
+        })();
+
+        v1.DescribeContinuousBackupsRequest = (function() {
+
+            const DescribeContinuousBackupsRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            DescribeContinuousBackupsRequest.prototype.tableName = "";
+
+            DescribeContinuousBackupsRequest.create = function(properties) {
+                return new DescribeContinuousBackupsRequest(properties);
+            };
+
+            DescribeContinuousBackupsRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableName != null && $Object.hasOwnProperty.call(message, "tableName") && message.tableName !== "")
+                    writer.uint32(10).string(message.tableName);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            DescribeContinuousBackupsRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.DescribeContinuousBackupsRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableName = value;
+                            else
+                                delete message.tableName;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return DescribeContinuousBackupsRequest;
+        })();
+
+        v1.DescribeContinuousBackupsResponse = (function() {
+
+            const DescribeContinuousBackupsResponse = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            DescribeContinuousBackupsResponse.prototype.continuousBackupsDescription = null;
+
+            DescribeContinuousBackupsResponse.create = function(properties) {
+                return new DescribeContinuousBackupsResponse(properties);
+            };
+
+            DescribeContinuousBackupsResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.continuousBackupsDescription != null && $Object.hasOwnProperty.call(message, "continuousBackupsDescription"))
+                    $root.covey.v1.ContinuousBackupsDescription.encode(message.continuousBackupsDescription, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            DescribeContinuousBackupsResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.DescribeContinuousBackupsResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.continuousBackupsDescription = $root.covey.v1.ContinuousBackupsDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.continuousBackupsDescription);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return DescribeContinuousBackupsResponse;
+        })();
+
+        v1.GlobalSecondaryIndexList = (function() {
+
+            const GlobalSecondaryIndexList = function (properties) {
+                this.indexes = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            GlobalSecondaryIndexList.prototype.indexes = $util.emptyArray;
+
+            GlobalSecondaryIndexList.create = function(properties) {
+                return new GlobalSecondaryIndexList(properties);
+            };
+
+            GlobalSecondaryIndexList.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.indexes != null && message.indexes.length)
+                    for (let i = 0; i < message.indexes.length; ++i)
+                        $root.covey.v1.GlobalSecondaryIndex.encode(message.indexes[i], writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            GlobalSecondaryIndexList.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.GlobalSecondaryIndexList();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.indexes && message.indexes.length))
+                                message.indexes = [];
+                            message.indexes.push($root.covey.v1.GlobalSecondaryIndex.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return GlobalSecondaryIndexList;
+        })();
+
+        v1.LocalSecondaryIndexList = (function() {
+
+            const LocalSecondaryIndexList = function (properties) {
+                this.indexes = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            LocalSecondaryIndexList.prototype.indexes = $util.emptyArray;
+
+            LocalSecondaryIndexList.create = function(properties) {
+                return new LocalSecondaryIndexList(properties);
+            };
+
+            LocalSecondaryIndexList.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.indexes != null && message.indexes.length)
+                    for (let i = 0; i < message.indexes.length; ++i)
+                        $root.covey.v1.LocalSecondaryIndex.encode(message.indexes[i], writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            LocalSecondaryIndexList.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.LocalSecondaryIndexList();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.indexes && message.indexes.length))
+                                message.indexes = [];
+                            message.indexes.push($root.covey.v1.LocalSecondaryIndex.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return LocalSecondaryIndexList;
+        })();
+
+        v1.RestoreTableFromBackupRequest = (function() {
+
+            const RestoreTableFromBackupRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            RestoreTableFromBackupRequest.prototype.targetTableName = "";
+            RestoreTableFromBackupRequest.prototype.backupArn = "";
+            RestoreTableFromBackupRequest.prototype.billingModeOverride = 0;
+            RestoreTableFromBackupRequest.prototype.globalSecondaryIndexOverride = null;
+            RestoreTableFromBackupRequest.prototype.localSecondaryIndexOverride = null;
+            RestoreTableFromBackupRequest.prototype.provisionedThroughputOverride = null;
+            RestoreTableFromBackupRequest.prototype.onDemandThroughputOverride = null;
+
+            RestoreTableFromBackupRequest.create = function(properties) {
+                return new RestoreTableFromBackupRequest(properties);
+            };
+
+            RestoreTableFromBackupRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.targetTableName != null && $Object.hasOwnProperty.call(message, "targetTableName") && message.targetTableName !== "")
+                    writer.uint32(10).string(message.targetTableName);
+                if (message.backupArn != null && $Object.hasOwnProperty.call(message, "backupArn") && message.backupArn !== "")
+                    writer.uint32(18).string(message.backupArn);
+                if (message.billingModeOverride != null && $Object.hasOwnProperty.call(message, "billingModeOverride") && message.billingModeOverride !== 0)
+                    writer.uint32(24).int32(message.billingModeOverride);
+                if (message.globalSecondaryIndexOverride != null && $Object.hasOwnProperty.call(message, "globalSecondaryIndexOverride"))
+                    $root.covey.v1.GlobalSecondaryIndexList.encode(message.globalSecondaryIndexOverride, writer.uint32(34).fork(), _depth + 1).ldelim();
+                if (message.localSecondaryIndexOverride != null && $Object.hasOwnProperty.call(message, "localSecondaryIndexOverride"))
+                    $root.covey.v1.LocalSecondaryIndexList.encode(message.localSecondaryIndexOverride, writer.uint32(42).fork(), _depth + 1).ldelim();
+                if (message.provisionedThroughputOverride != null && $Object.hasOwnProperty.call(message, "provisionedThroughputOverride"))
+                    $root.covey.v1.ProvisionedThroughput.encode(message.provisionedThroughputOverride, writer.uint32(50).fork(), _depth + 1).ldelim();
+                if (message.onDemandThroughputOverride != null && $Object.hasOwnProperty.call(message, "onDemandThroughputOverride"))
+                    $root.covey.v1.OnDemandThroughput.encode(message.onDemandThroughputOverride, writer.uint32(58).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            RestoreTableFromBackupRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.RestoreTableFromBackupRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.targetTableName = value;
+                            else
+                                delete message.targetTableName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.backupArn = value;
+                            else
+                                delete message.backupArn;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.billingModeOverride = value;
+                            else
+                                delete message.billingModeOverride;
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            message.globalSecondaryIndexOverride = $root.covey.v1.GlobalSecondaryIndexList.decode(reader, reader.size(), $undefined, _depth + 1, message.globalSecondaryIndexOverride);
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 2)
+                                break;
+                            message.localSecondaryIndexOverride = $root.covey.v1.LocalSecondaryIndexList.decode(reader, reader.size(), $undefined, _depth + 1, message.localSecondaryIndexOverride);
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 2)
+                                break;
+                            message.provisionedThroughputOverride = $root.covey.v1.ProvisionedThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughputOverride);
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 2)
+                                break;
+                            message.onDemandThroughputOverride = $root.covey.v1.OnDemandThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.onDemandThroughputOverride);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return RestoreTableFromBackupRequest;
+        })();
+
+        v1.RestoreTableFromBackupResponse = (function() {
+
+            const RestoreTableFromBackupResponse = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            RestoreTableFromBackupResponse.prototype.tableDescription = null;
+
+            RestoreTableFromBackupResponse.create = function(properties) {
+                return new RestoreTableFromBackupResponse(properties);
+            };
+
+            RestoreTableFromBackupResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableDescription != null && $Object.hasOwnProperty.call(message, "tableDescription"))
+                    $root.covey.v1.TableDescription.encode(message.tableDescription, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            RestoreTableFromBackupResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.RestoreTableFromBackupResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.tableDescription = $root.covey.v1.TableDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.tableDescription);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return RestoreTableFromBackupResponse;
+        })();
+
+        v1.RestoreTableToPointInTimeRequest = (function() {
+
+            const RestoreTableToPointInTimeRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            RestoreTableToPointInTimeRequest.prototype.targetTableName = "";
+            RestoreTableToPointInTimeRequest.prototype.sourceTableName = null;
+            RestoreTableToPointInTimeRequest.prototype.sourceTableArn = null;
+            RestoreTableToPointInTimeRequest.prototype.restoreDateTime = null;
+            RestoreTableToPointInTimeRequest.prototype.useLatestRestorableTime = null;
+            RestoreTableToPointInTimeRequest.prototype.billingModeOverride = 0;
+            RestoreTableToPointInTimeRequest.prototype.globalSecondaryIndexOverride = null;
+            RestoreTableToPointInTimeRequest.prototype.localSecondaryIndexOverride = null;
+            RestoreTableToPointInTimeRequest.prototype.provisionedThroughputOverride = null;
+            RestoreTableToPointInTimeRequest.prototype.onDemandThroughputOverride = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(RestoreTableToPointInTimeRequest.prototype, "_sourceTableName", {
+                get: $util.oneOfGetter($oneOfFields = ["sourceTableName"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(RestoreTableToPointInTimeRequest.prototype, "_sourceTableArn", {
+                get: $util.oneOfGetter($oneOfFields = ["sourceTableArn"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(RestoreTableToPointInTimeRequest.prototype, "_useLatestRestorableTime", {
+                get: $util.oneOfGetter($oneOfFields = ["useLatestRestorableTime"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            RestoreTableToPointInTimeRequest.create = function(properties) {
+                return new RestoreTableToPointInTimeRequest(properties);
+            };
+
+            RestoreTableToPointInTimeRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.targetTableName != null && $Object.hasOwnProperty.call(message, "targetTableName") && message.targetTableName !== "")
+                    writer.uint32(10).string(message.targetTableName);
+                if (message.sourceTableName != null && $Object.hasOwnProperty.call(message, "sourceTableName"))
+                    writer.uint32(18).string(message.sourceTableName);
+                if (message.sourceTableArn != null && $Object.hasOwnProperty.call(message, "sourceTableArn"))
+                    writer.uint32(26).string(message.sourceTableArn);
+                if (message.restoreDateTime != null && $Object.hasOwnProperty.call(message, "restoreDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.restoreDateTime, writer.uint32(34).fork(), _depth + 1).ldelim();
+                if (message.useLatestRestorableTime != null && $Object.hasOwnProperty.call(message, "useLatestRestorableTime"))
+                    writer.uint32(40).bool(message.useLatestRestorableTime);
+                if (message.billingModeOverride != null && $Object.hasOwnProperty.call(message, "billingModeOverride") && message.billingModeOverride !== 0)
+                    writer.uint32(48).int32(message.billingModeOverride);
+                if (message.globalSecondaryIndexOverride != null && $Object.hasOwnProperty.call(message, "globalSecondaryIndexOverride"))
+                    $root.covey.v1.GlobalSecondaryIndexList.encode(message.globalSecondaryIndexOverride, writer.uint32(58).fork(), _depth + 1).ldelim();
+                if (message.localSecondaryIndexOverride != null && $Object.hasOwnProperty.call(message, "localSecondaryIndexOverride"))
+                    $root.covey.v1.LocalSecondaryIndexList.encode(message.localSecondaryIndexOverride, writer.uint32(66).fork(), _depth + 1).ldelim();
+                if (message.provisionedThroughputOverride != null && $Object.hasOwnProperty.call(message, "provisionedThroughputOverride"))
+                    $root.covey.v1.ProvisionedThroughput.encode(message.provisionedThroughputOverride, writer.uint32(74).fork(), _depth + 1).ldelim();
+                if (message.onDemandThroughputOverride != null && $Object.hasOwnProperty.call(message, "onDemandThroughputOverride"))
+                    $root.covey.v1.OnDemandThroughput.encode(message.onDemandThroughputOverride, writer.uint32(82).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            RestoreTableToPointInTimeRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.RestoreTableToPointInTimeRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.targetTableName = value;
+                            else
+                                delete message.targetTableName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.sourceTableName = reader.stringVerify();
+                            message._sourceTableName = "sourceTableName";
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.sourceTableArn = reader.stringVerify();
+                            message._sourceTableArn = "sourceTableArn";
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            message.restoreDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.restoreDateTime);
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 0)
+                                break;
+                            message.useLatestRestorableTime = reader.bool();
+                            message._useLatestRestorableTime = "useLatestRestorableTime";
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.billingModeOverride = value;
+                            else
+                                delete message.billingModeOverride;
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 2)
+                                break;
+                            message.globalSecondaryIndexOverride = $root.covey.v1.GlobalSecondaryIndexList.decode(reader, reader.size(), $undefined, _depth + 1, message.globalSecondaryIndexOverride);
+                            continue;
+                        }
+                    case 8: {
+                            if (wireType !== 2)
+                                break;
+                            message.localSecondaryIndexOverride = $root.covey.v1.LocalSecondaryIndexList.decode(reader, reader.size(), $undefined, _depth + 1, message.localSecondaryIndexOverride);
+                            continue;
+                        }
+                    case 9: {
+                            if (wireType !== 2)
+                                break;
+                            message.provisionedThroughputOverride = $root.covey.v1.ProvisionedThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughputOverride);
+                            continue;
+                        }
+                    case 10: {
+                            if (wireType !== 2)
+                                break;
+                            message.onDemandThroughputOverride = $root.covey.v1.OnDemandThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.onDemandThroughputOverride);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return RestoreTableToPointInTimeRequest;
+        })();
+
+        v1.RestoreTableToPointInTimeResponse = (function() {
+
+            const RestoreTableToPointInTimeResponse = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            RestoreTableToPointInTimeResponse.prototype.tableDescription = null;
+
+            RestoreTableToPointInTimeResponse.create = function(properties) {
+                return new RestoreTableToPointInTimeResponse(properties);
+            };
+
+            RestoreTableToPointInTimeResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableDescription != null && $Object.hasOwnProperty.call(message, "tableDescription"))
+                    $root.covey.v1.TableDescription.encode(message.tableDescription, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            RestoreTableToPointInTimeResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.RestoreTableToPointInTimeResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.tableDescription = $root.covey.v1.TableDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.tableDescription);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return RestoreTableToPointInTimeResponse;
+        })();
+
+        v1.ExportStatus = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "EXPORT_STATUS_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "EXPORT_STATUS_IN_PROGRESS"] = 1;
+            values[valuesById[2] = "EXPORT_STATUS_COMPLETED"] = 2;
+            values[valuesById[3] = "EXPORT_STATUS_FAILED"] = 3;
+            return values;
+        })();
+
+        v1.ExportFormat = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "EXPORT_FORMAT_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "EXPORT_FORMAT_DYNAMODB_JSON"] = 1;
+            values[valuesById[2] = "EXPORT_FORMAT_ION"] = 2;
+            return values;
+        })();
+
+        v1.ExportType = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "EXPORT_TYPE_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "EXPORT_TYPE_FULL_EXPORT"] = 1;
+            values[valuesById[2] = "EXPORT_TYPE_INCREMENTAL_EXPORT"] = 2;
+            return values;
+        })();
+
+        v1.ExportViewType = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "EXPORT_VIEW_TYPE_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "EXPORT_VIEW_TYPE_NEW_IMAGE"] = 1;
+            values[valuesById[2] = "EXPORT_VIEW_TYPE_NEW_AND_OLD_IMAGES"] = 2;
+            return values;
+        })();
+
+        v1.IncrementalExportSpecification = (function() {
+
+            const IncrementalExportSpecification = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            IncrementalExportSpecification.prototype.exportFromTime = null;
+            IncrementalExportSpecification.prototype.exportToTime = null;
+            IncrementalExportSpecification.prototype.exportViewType = 0;
+
+            IncrementalExportSpecification.create = function(properties) {
+                return new IncrementalExportSpecification(properties);
+            };
+
+            IncrementalExportSpecification.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.exportFromTime != null && $Object.hasOwnProperty.call(message, "exportFromTime"))
+                    $root.google.protobuf.Timestamp.encode(message.exportFromTime, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.exportToTime != null && $Object.hasOwnProperty.call(message, "exportToTime"))
+                    $root.google.protobuf.Timestamp.encode(message.exportToTime, writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.exportViewType != null && $Object.hasOwnProperty.call(message, "exportViewType") && message.exportViewType !== 0)
+                    writer.uint32(24).int32(message.exportViewType);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            IncrementalExportSpecification.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.IncrementalExportSpecification();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.exportFromTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.exportFromTime);
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.exportToTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.exportToTime);
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.exportViewType = value;
+                            else
+                                delete message.exportViewType;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return IncrementalExportSpecification;
+        })();
+
+        v1.ExportDescription = (function() {
+
+            const ExportDescription = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ExportDescription.prototype.exportArn = "";
+            ExportDescription.prototype.exportStatus = 0;
+            ExportDescription.prototype.startTime = null;
+            ExportDescription.prototype.endTime = null;
+            ExportDescription.prototype.exportManifest = null;
+            ExportDescription.prototype.tableArn = "";
+            ExportDescription.prototype.tableId = "";
+            ExportDescription.prototype.exportTime = null;
+            ExportDescription.prototype.clientToken = null;
+            ExportDescription.prototype.s3Bucket = "";
+            ExportDescription.prototype.s3Prefix = null;
+            ExportDescription.prototype.failureCode = null;
+            ExportDescription.prototype.failureMessage = null;
+            ExportDescription.prototype.exportFormat = 0;
+            ExportDescription.prototype.billedSizeBytes = null;
+            ExportDescription.prototype.itemCount = null;
+            ExportDescription.prototype.exportType = 0;
+            ExportDescription.prototype.incrementalExportSpecification = null;
+            ExportDescription.prototype.s3SseAlgorithm = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ExportDescription.prototype, "_exportManifest", {
+                get: $util.oneOfGetter($oneOfFields = ["exportManifest"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ExportDescription.prototype, "_clientToken", {
+                get: $util.oneOfGetter($oneOfFields = ["clientToken"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ExportDescription.prototype, "_s3Prefix", {
+                get: $util.oneOfGetter($oneOfFields = ["s3Prefix"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ExportDescription.prototype, "_failureCode", {
+                get: $util.oneOfGetter($oneOfFields = ["failureCode"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ExportDescription.prototype, "_failureMessage", {
+                get: $util.oneOfGetter($oneOfFields = ["failureMessage"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ExportDescription.prototype, "_billedSizeBytes", {
+                get: $util.oneOfGetter($oneOfFields = ["billedSizeBytes"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ExportDescription.prototype, "_itemCount", {
+                get: $util.oneOfGetter($oneOfFields = ["itemCount"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ExportDescription.prototype, "_s3SseAlgorithm", {
+                get: $util.oneOfGetter($oneOfFields = ["s3SseAlgorithm"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            ExportDescription.create = function(properties) {
+                return new ExportDescription(properties);
+            };
+
+            ExportDescription.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.exportArn != null && $Object.hasOwnProperty.call(message, "exportArn") && message.exportArn !== "")
+                    writer.uint32(10).string(message.exportArn);
+                if (message.exportStatus != null && $Object.hasOwnProperty.call(message, "exportStatus") && message.exportStatus !== 0)
+                    writer.uint32(16).int32(message.exportStatus);
+                if (message.startTime != null && $Object.hasOwnProperty.call(message, "startTime"))
+                    $root.google.protobuf.Timestamp.encode(message.startTime, writer.uint32(26).fork(), _depth + 1).ldelim();
+                if (message.endTime != null && $Object.hasOwnProperty.call(message, "endTime"))
+                    $root.google.protobuf.Timestamp.encode(message.endTime, writer.uint32(34).fork(), _depth + 1).ldelim();
+                if (message.exportManifest != null && $Object.hasOwnProperty.call(message, "exportManifest"))
+                    writer.uint32(42).string(message.exportManifest);
+                if (message.tableArn != null && $Object.hasOwnProperty.call(message, "tableArn") && message.tableArn !== "")
+                    writer.uint32(50).string(message.tableArn);
+                if (message.tableId != null && $Object.hasOwnProperty.call(message, "tableId") && message.tableId !== "")
+                    writer.uint32(58).string(message.tableId);
+                if (message.exportTime != null && $Object.hasOwnProperty.call(message, "exportTime"))
+                    $root.google.protobuf.Timestamp.encode(message.exportTime, writer.uint32(66).fork(), _depth + 1).ldelim();
+                if (message.clientToken != null && $Object.hasOwnProperty.call(message, "clientToken"))
+                    writer.uint32(74).string(message.clientToken);
+                if (message.s3Bucket != null && $Object.hasOwnProperty.call(message, "s3Bucket") && message.s3Bucket !== "")
+                    writer.uint32(82).string(message.s3Bucket);
+                if (message.s3Prefix != null && $Object.hasOwnProperty.call(message, "s3Prefix"))
+                    writer.uint32(90).string(message.s3Prefix);
+                if (message.failureCode != null && $Object.hasOwnProperty.call(message, "failureCode"))
+                    writer.uint32(98).string(message.failureCode);
+                if (message.failureMessage != null && $Object.hasOwnProperty.call(message, "failureMessage"))
+                    writer.uint32(106).string(message.failureMessage);
+                if (message.exportFormat != null && $Object.hasOwnProperty.call(message, "exportFormat") && message.exportFormat !== 0)
+                    writer.uint32(112).int32(message.exportFormat);
+                if (message.billedSizeBytes != null && $Object.hasOwnProperty.call(message, "billedSizeBytes"))
+                    writer.uint32(120).int64(message.billedSizeBytes);
+                if (message.itemCount != null && $Object.hasOwnProperty.call(message, "itemCount"))
+                    writer.uint32(128).int64(message.itemCount);
+                if (message.exportType != null && $Object.hasOwnProperty.call(message, "exportType") && message.exportType !== 0)
+                    writer.uint32(136).int32(message.exportType);
+                if (message.incrementalExportSpecification != null && $Object.hasOwnProperty.call(message, "incrementalExportSpecification"))
+                    $root.covey.v1.IncrementalExportSpecification.encode(message.incrementalExportSpecification, writer.uint32(146).fork(), _depth + 1).ldelim();
+                if (message.s3SseAlgorithm != null && $Object.hasOwnProperty.call(message, "s3SseAlgorithm"))
+                    writer.uint32(154).string(message.s3SseAlgorithm);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ExportDescription.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ExportDescription();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.exportArn = value;
+                            else
+                                delete message.exportArn;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.exportStatus = value;
+                            else
+                                delete message.exportStatus;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.startTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.startTime);
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            message.endTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.endTime);
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 2)
+                                break;
+                            message.exportManifest = reader.stringVerify();
+                            message._exportManifest = "exportManifest";
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableArn = value;
+                            else
+                                delete message.tableArn;
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableId = value;
+                            else
+                                delete message.tableId;
+                            continue;
+                        }
+                    case 8: {
+                            if (wireType !== 2)
+                                break;
+                            message.exportTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.exportTime);
+                            continue;
+                        }
+                    case 9: {
+                            if (wireType !== 2)
+                                break;
+                            message.clientToken = reader.stringVerify();
+                            message._clientToken = "clientToken";
+                            continue;
+                        }
+                    case 10: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.s3Bucket = value;
+                            else
+                                delete message.s3Bucket;
+                            continue;
+                        }
+                    case 11: {
+                            if (wireType !== 2)
+                                break;
+                            message.s3Prefix = reader.stringVerify();
+                            message._s3Prefix = "s3Prefix";
+                            continue;
+                        }
+                    case 12: {
+                            if (wireType !== 2)
+                                break;
+                            message.failureCode = reader.stringVerify();
+                            message._failureCode = "failureCode";
+                            continue;
+                        }
+                    case 13: {
+                            if (wireType !== 2)
+                                break;
+                            message.failureMessage = reader.stringVerify();
+                            message._failureMessage = "failureMessage";
+                            continue;
+                        }
+                    case 14: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.exportFormat = value;
+                            else
+                                delete message.exportFormat;
+                            continue;
+                        }
+                    case 15: {
+                            if (wireType !== 0)
+                                break;
+                            message.billedSizeBytes = reader.int64();
+                            message._billedSizeBytes = "billedSizeBytes";
+                            continue;
+                        }
+                    case 16: {
+                            if (wireType !== 0)
+                                break;
+                            message.itemCount = reader.int64();
+                            message._itemCount = "itemCount";
+                            continue;
+                        }
+                    case 17: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.exportType = value;
+                            else
+                                delete message.exportType;
+                            continue;
+                        }
+                    case 18: {
+                            if (wireType !== 2)
+                                break;
+                            message.incrementalExportSpecification = $root.covey.v1.IncrementalExportSpecification.decode(reader, reader.size(), $undefined, _depth + 1, message.incrementalExportSpecification);
+                            continue;
+                        }
+                    case 19: {
+                            if (wireType !== 2)
+                                break;
+                            message.s3SseAlgorithm = reader.stringVerify();
+                            message._s3SseAlgorithm = "s3SseAlgorithm";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ExportDescription;
+        })();
+
+        v1.ExportSummary = (function() {
+
+            const ExportSummary = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ExportSummary.prototype.exportArn = "";
+            ExportSummary.prototype.exportStatus = 0;
+            ExportSummary.prototype.exportType = 0;
+
+            ExportSummary.create = function(properties) {
+                return new ExportSummary(properties);
+            };
+
+            ExportSummary.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.exportArn != null && $Object.hasOwnProperty.call(message, "exportArn") && message.exportArn !== "")
+                    writer.uint32(10).string(message.exportArn);
+                if (message.exportStatus != null && $Object.hasOwnProperty.call(message, "exportStatus") && message.exportStatus !== 0)
+                    writer.uint32(16).int32(message.exportStatus);
+                if (message.exportType != null && $Object.hasOwnProperty.call(message, "exportType") && message.exportType !== 0)
+                    writer.uint32(24).int32(message.exportType);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ExportSummary.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ExportSummary();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.exportArn = value;
+                            else
+                                delete message.exportArn;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.exportStatus = value;
+                            else
+                                delete message.exportStatus;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.exportType = value;
+                            else
+                                delete message.exportType;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ExportSummary;
+        })();
+
+        v1.ExportTableToPointInTimeRequest = (function() {
+
+            const ExportTableToPointInTimeRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ExportTableToPointInTimeRequest.prototype.tableArn = "";
+            ExportTableToPointInTimeRequest.prototype.exportTime = null;
+            ExportTableToPointInTimeRequest.prototype.clientToken = null;
+            ExportTableToPointInTimeRequest.prototype.s3Bucket = "";
+            ExportTableToPointInTimeRequest.prototype.s3Prefix = null;
+            ExportTableToPointInTimeRequest.prototype.exportFormat = 0;
+            ExportTableToPointInTimeRequest.prototype.exportType = 0;
+            ExportTableToPointInTimeRequest.prototype.incrementalExportSpecification = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ExportTableToPointInTimeRequest.prototype, "_clientToken", {
+                get: $util.oneOfGetter($oneOfFields = ["clientToken"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ExportTableToPointInTimeRequest.prototype, "_s3Prefix", {
+                get: $util.oneOfGetter($oneOfFields = ["s3Prefix"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            ExportTableToPointInTimeRequest.create = function(properties) {
+                return new ExportTableToPointInTimeRequest(properties);
+            };
+
+            ExportTableToPointInTimeRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableArn != null && $Object.hasOwnProperty.call(message, "tableArn") && message.tableArn !== "")
+                    writer.uint32(10).string(message.tableArn);
+                if (message.exportTime != null && $Object.hasOwnProperty.call(message, "exportTime"))
+                    $root.google.protobuf.Timestamp.encode(message.exportTime, writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.clientToken != null && $Object.hasOwnProperty.call(message, "clientToken"))
+                    writer.uint32(26).string(message.clientToken);
+                if (message.s3Bucket != null && $Object.hasOwnProperty.call(message, "s3Bucket") && message.s3Bucket !== "")
+                    writer.uint32(34).string(message.s3Bucket);
+                if (message.s3Prefix != null && $Object.hasOwnProperty.call(message, "s3Prefix"))
+                    writer.uint32(42).string(message.s3Prefix);
+                if (message.exportFormat != null && $Object.hasOwnProperty.call(message, "exportFormat") && message.exportFormat !== 0)
+                    writer.uint32(48).int32(message.exportFormat);
+                if (message.exportType != null && $Object.hasOwnProperty.call(message, "exportType") && message.exportType !== 0)
+                    writer.uint32(56).int32(message.exportType);
+                if (message.incrementalExportSpecification != null && $Object.hasOwnProperty.call(message, "incrementalExportSpecification"))
+                    $root.covey.v1.IncrementalExportSpecification.encode(message.incrementalExportSpecification, writer.uint32(66).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ExportTableToPointInTimeRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ExportTableToPointInTimeRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableArn = value;
+                            else
+                                delete message.tableArn;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.exportTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.exportTime);
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.clientToken = reader.stringVerify();
+                            message._clientToken = "clientToken";
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.s3Bucket = value;
+                            else
+                                delete message.s3Bucket;
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 2)
+                                break;
+                            message.s3Prefix = reader.stringVerify();
+                            message._s3Prefix = "s3Prefix";
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.exportFormat = value;
+                            else
+                                delete message.exportFormat;
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.exportType = value;
+                            else
+                                delete message.exportType;
+                            continue;
+                        }
+                    case 8: {
+                            if (wireType !== 2)
+                                break;
+                            message.incrementalExportSpecification = $root.covey.v1.IncrementalExportSpecification.decode(reader, reader.size(), $undefined, _depth + 1, message.incrementalExportSpecification);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ExportTableToPointInTimeRequest;
+        })();
+
+        v1.ExportTableToPointInTimeResponse = (function() {
+
+            const ExportTableToPointInTimeResponse = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ExportTableToPointInTimeResponse.prototype.exportDescription = null;
+
+            ExportTableToPointInTimeResponse.create = function(properties) {
+                return new ExportTableToPointInTimeResponse(properties);
+            };
+
+            ExportTableToPointInTimeResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.exportDescription != null && $Object.hasOwnProperty.call(message, "exportDescription"))
+                    $root.covey.v1.ExportDescription.encode(message.exportDescription, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ExportTableToPointInTimeResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ExportTableToPointInTimeResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.exportDescription = $root.covey.v1.ExportDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.exportDescription);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ExportTableToPointInTimeResponse;
+        })();
+
+        v1.DescribeExportRequest = (function() {
+
+            const DescribeExportRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            DescribeExportRequest.prototype.exportArn = "";
+
+            DescribeExportRequest.create = function(properties) {
+                return new DescribeExportRequest(properties);
+            };
+
+            DescribeExportRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.exportArn != null && $Object.hasOwnProperty.call(message, "exportArn") && message.exportArn !== "")
+                    writer.uint32(10).string(message.exportArn);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            DescribeExportRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.DescribeExportRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.exportArn = value;
+                            else
+                                delete message.exportArn;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return DescribeExportRequest;
+        })();
+
+        v1.DescribeExportResponse = (function() {
+
+            const DescribeExportResponse = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            DescribeExportResponse.prototype.exportDescription = null;
+
+            DescribeExportResponse.create = function(properties) {
+                return new DescribeExportResponse(properties);
+            };
+
+            DescribeExportResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.exportDescription != null && $Object.hasOwnProperty.call(message, "exportDescription"))
+                    $root.covey.v1.ExportDescription.encode(message.exportDescription, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            DescribeExportResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.DescribeExportResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.exportDescription = $root.covey.v1.ExportDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.exportDescription);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return DescribeExportResponse;
+        })();
+
+        v1.ListExportsRequest = (function() {
+
+            const ListExportsRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ListExportsRequest.prototype.tableArn = null;
+            ListExportsRequest.prototype.maxResults = null;
+            ListExportsRequest.prototype.nextToken = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ListExportsRequest.prototype, "_tableArn", {
+                get: $util.oneOfGetter($oneOfFields = ["tableArn"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ListExportsRequest.prototype, "_maxResults", {
+                get: $util.oneOfGetter($oneOfFields = ["maxResults"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ListExportsRequest.prototype, "_nextToken", {
+                get: $util.oneOfGetter($oneOfFields = ["nextToken"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            ListExportsRequest.create = function(properties) {
+                return new ListExportsRequest(properties);
+            };
+
+            ListExportsRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableArn != null && $Object.hasOwnProperty.call(message, "tableArn"))
+                    writer.uint32(10).string(message.tableArn);
+                if (message.maxResults != null && $Object.hasOwnProperty.call(message, "maxResults"))
+                    writer.uint32(16).int32(message.maxResults);
+                if (message.nextToken != null && $Object.hasOwnProperty.call(message, "nextToken"))
+                    writer.uint32(26).string(message.nextToken);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ListExportsRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ListExportsRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.tableArn = reader.stringVerify();
+                            message._tableArn = "tableArn";
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            message.maxResults = reader.int32();
+                            message._maxResults = "maxResults";
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.nextToken = reader.stringVerify();
+                            message._nextToken = "nextToken";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ListExportsRequest;
+        })();
+
+        v1.ListExportsResponse = (function() {
+
+            const ListExportsResponse = function (properties) {
+                this.exportSummaries = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ListExportsResponse.prototype.exportSummaries = $util.emptyArray;
+            ListExportsResponse.prototype.nextToken = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ListExportsResponse.prototype, "_nextToken", {
+                get: $util.oneOfGetter($oneOfFields = ["nextToken"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            ListExportsResponse.create = function(properties) {
+                return new ListExportsResponse(properties);
+            };
+
+            ListExportsResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.exportSummaries != null && message.exportSummaries.length)
+                    for (let i = 0; i < message.exportSummaries.length; ++i)
+                        $root.covey.v1.ExportSummary.encode(message.exportSummaries[i], writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.nextToken != null && $Object.hasOwnProperty.call(message, "nextToken"))
+                    writer.uint32(18).string(message.nextToken);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ListExportsResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ListExportsResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.exportSummaries && message.exportSummaries.length))
+                                message.exportSummaries = [];
+                            message.exportSummaries.push($root.covey.v1.ExportSummary.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.nextToken = reader.stringVerify();
+                            message._nextToken = "nextToken";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ListExportsResponse;
+        })();
+
+        v1.ImportStatus = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "IMPORT_STATUS_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "IMPORT_STATUS_IN_PROGRESS"] = 1;
+            values[valuesById[2] = "IMPORT_STATUS_COMPLETED"] = 2;
+            values[valuesById[3] = "IMPORT_STATUS_FAILED"] = 3;
+            values[valuesById[4] = "IMPORT_STATUS_CANCELLING"] = 4;
+            values[valuesById[5] = "IMPORT_STATUS_CANCELLED"] = 5;
+            return values;
+        })();
+
+        v1.InputFormat = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "INPUT_FORMAT_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "INPUT_FORMAT_DYNAMODB_JSON"] = 1;
+            values[valuesById[2] = "INPUT_FORMAT_ION"] = 2;
+            values[valuesById[3] = "INPUT_FORMAT_CSV"] = 3;
+            return values;
+        })();
+
+        v1.InputCompressionType = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "INPUT_COMPRESSION_TYPE_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "INPUT_COMPRESSION_TYPE_NONE"] = 1;
+            values[valuesById[2] = "INPUT_COMPRESSION_TYPE_GZIP"] = 2;
+            values[valuesById[3] = "INPUT_COMPRESSION_TYPE_ZSTD"] = 3;
+            return values;
+        })();
+
+        v1.S3BucketSource = (function() {
+
+            const S3BucketSource = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            S3BucketSource.prototype.s3Bucket = "";
+            S3BucketSource.prototype.s3KeyPrefix = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(S3BucketSource.prototype, "_s3KeyPrefix", {
+                get: $util.oneOfGetter($oneOfFields = ["s3KeyPrefix"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            S3BucketSource.create = function(properties) {
+                return new S3BucketSource(properties);
+            };
+
+            S3BucketSource.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.s3Bucket != null && $Object.hasOwnProperty.call(message, "s3Bucket") && message.s3Bucket !== "")
+                    writer.uint32(10).string(message.s3Bucket);
+                if (message.s3KeyPrefix != null && $Object.hasOwnProperty.call(message, "s3KeyPrefix"))
+                    writer.uint32(18).string(message.s3KeyPrefix);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            S3BucketSource.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.S3BucketSource();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.s3Bucket = value;
+                            else
+                                delete message.s3Bucket;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.s3KeyPrefix = reader.stringVerify();
+                            message._s3KeyPrefix = "s3KeyPrefix";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return S3BucketSource;
+        })();
+
+        v1.CsvOptions = (function() {
+
+            const CsvOptions = function (properties) {
+                this.headerList = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            CsvOptions.prototype.delimiter = null;
+            CsvOptions.prototype.headerList = $util.emptyArray;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(CsvOptions.prototype, "_delimiter", {
+                get: $util.oneOfGetter($oneOfFields = ["delimiter"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            CsvOptions.create = function(properties) {
+                return new CsvOptions(properties);
+            };
+
+            CsvOptions.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.delimiter != null && $Object.hasOwnProperty.call(message, "delimiter"))
+                    writer.uint32(10).string(message.delimiter);
+                if (message.headerList != null && message.headerList.length)
+                    for (let i = 0; i < message.headerList.length; ++i)
+                        writer.uint32(18).string(message.headerList[i]);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            CsvOptions.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.CsvOptions();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.delimiter = reader.stringVerify();
+                            message._delimiter = "delimiter";
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.headerList && message.headerList.length))
+                                message.headerList = [];
+                            message.headerList.push(reader.stringVerify());
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return CsvOptions;
+        })();
+
+        v1.InputFormatOptions = (function() {
+
+            const InputFormatOptions = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            InputFormatOptions.prototype.csv = null;
+
+            InputFormatOptions.create = function(properties) {
+                return new InputFormatOptions(properties);
+            };
+
+            InputFormatOptions.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.csv != null && $Object.hasOwnProperty.call(message, "csv"))
+                    $root.covey.v1.CsvOptions.encode(message.csv, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            InputFormatOptions.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.InputFormatOptions();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.csv = $root.covey.v1.CsvOptions.decode(reader, reader.size(), $undefined, _depth + 1, message.csv);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return InputFormatOptions;
+        })();
+
+        v1.TableCreationParameters = (function() {
+
+            const TableCreationParameters = function (properties) {
+                this.attributeDefinitions = [];
+                this.keySchema = [];
+                this.globalSecondaryIndexes = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            TableCreationParameters.prototype.tableName = "";
+            TableCreationParameters.prototype.attributeDefinitions = $util.emptyArray;
+            TableCreationParameters.prototype.keySchema = $util.emptyArray;
+            TableCreationParameters.prototype.billingMode = 0;
+            TableCreationParameters.prototype.provisionedThroughput = null;
+            TableCreationParameters.prototype.onDemandThroughput = null;
+            TableCreationParameters.prototype.globalSecondaryIndexes = $util.emptyArray;
+
+            TableCreationParameters.create = function(properties) {
+                return new TableCreationParameters(properties);
+            };
+
+            TableCreationParameters.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableName != null && $Object.hasOwnProperty.call(message, "tableName") && message.tableName !== "")
+                    writer.uint32(10).string(message.tableName);
+                if (message.attributeDefinitions != null && message.attributeDefinitions.length)
+                    for (let i = 0; i < message.attributeDefinitions.length; ++i)
+                        $root.covey.v1.AttributeDefinition.encode(message.attributeDefinitions[i], writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.keySchema != null && message.keySchema.length)
+                    for (let i = 0; i < message.keySchema.length; ++i)
+                        $root.covey.v1.KeySchemaElement.encode(message.keySchema[i], writer.uint32(26).fork(), _depth + 1).ldelim();
+                if (message.billingMode != null && $Object.hasOwnProperty.call(message, "billingMode") && message.billingMode !== 0)
+                    writer.uint32(32).int32(message.billingMode);
+                if (message.provisionedThroughput != null && $Object.hasOwnProperty.call(message, "provisionedThroughput"))
+                    $root.covey.v1.ProvisionedThroughput.encode(message.provisionedThroughput, writer.uint32(42).fork(), _depth + 1).ldelim();
+                if (message.onDemandThroughput != null && $Object.hasOwnProperty.call(message, "onDemandThroughput"))
+                    $root.covey.v1.OnDemandThroughput.encode(message.onDemandThroughput, writer.uint32(50).fork(), _depth + 1).ldelim();
+                if (message.globalSecondaryIndexes != null && message.globalSecondaryIndexes.length)
+                    for (let i = 0; i < message.globalSecondaryIndexes.length; ++i)
+                        $root.covey.v1.GlobalSecondaryIndex.encode(message.globalSecondaryIndexes[i], writer.uint32(58).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            TableCreationParameters.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.TableCreationParameters();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableName = value;
+                            else
+                                delete message.tableName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.attributeDefinitions && message.attributeDefinitions.length))
+                                message.attributeDefinitions = [];
+                            message.attributeDefinitions.push($root.covey.v1.AttributeDefinition.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.keySchema && message.keySchema.length))
+                                message.keySchema = [];
+                            message.keySchema.push($root.covey.v1.KeySchemaElement.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.billingMode = value;
+                            else
+                                delete message.billingMode;
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 2)
+                                break;
+                            message.provisionedThroughput = $root.covey.v1.ProvisionedThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughput);
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 2)
+                                break;
+                            message.onDemandThroughput = $root.covey.v1.OnDemandThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.onDemandThroughput);
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.globalSecondaryIndexes && message.globalSecondaryIndexes.length))
+                                message.globalSecondaryIndexes = [];
+                            message.globalSecondaryIndexes.push($root.covey.v1.GlobalSecondaryIndex.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return TableCreationParameters;
+        })();
+
+        v1.ImportTableDescription = (function() {
+
+            const ImportTableDescription = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ImportTableDescription.prototype.importArn = "";
+            ImportTableDescription.prototype.importStatus = 0;
+            ImportTableDescription.prototype.tableArn = "";
+            ImportTableDescription.prototype.tableId = "";
+            ImportTableDescription.prototype.clientToken = null;
+            ImportTableDescription.prototype.s3BucketSource = null;
+            ImportTableDescription.prototype.errorCount = 0;
+            ImportTableDescription.prototype.inputFormat = 0;
+            ImportTableDescription.prototype.inputFormatOptions = null;
+            ImportTableDescription.prototype.inputCompressionType = 0;
+            ImportTableDescription.prototype.tableCreationParameters = null;
+            ImportTableDescription.prototype.startTime = null;
+            ImportTableDescription.prototype.endTime = null;
+            ImportTableDescription.prototype.processedSizeBytes = 0;
+            ImportTableDescription.prototype.processedItemCount = 0;
+            ImportTableDescription.prototype.importedItemCount = 0;
+            ImportTableDescription.prototype.failureCode = null;
+            ImportTableDescription.prototype.failureMessage = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ImportTableDescription.prototype, "_clientToken", {
+                get: $util.oneOfGetter($oneOfFields = ["clientToken"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ImportTableDescription.prototype, "_failureCode", {
+                get: $util.oneOfGetter($oneOfFields = ["failureCode"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ImportTableDescription.prototype, "_failureMessage", {
+                get: $util.oneOfGetter($oneOfFields = ["failureMessage"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            ImportTableDescription.create = function(properties) {
+                return new ImportTableDescription(properties);
+            };
+
+            ImportTableDescription.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.importArn != null && $Object.hasOwnProperty.call(message, "importArn") && message.importArn !== "")
+                    writer.uint32(10).string(message.importArn);
+                if (message.importStatus != null && $Object.hasOwnProperty.call(message, "importStatus") && message.importStatus !== 0)
+                    writer.uint32(16).int32(message.importStatus);
+                if (message.tableArn != null && $Object.hasOwnProperty.call(message, "tableArn") && message.tableArn !== "")
+                    writer.uint32(26).string(message.tableArn);
+                if (message.tableId != null && $Object.hasOwnProperty.call(message, "tableId") && message.tableId !== "")
+                    writer.uint32(34).string(message.tableId);
+                if (message.clientToken != null && $Object.hasOwnProperty.call(message, "clientToken"))
+                    writer.uint32(42).string(message.clientToken);
+                if (message.s3BucketSource != null && $Object.hasOwnProperty.call(message, "s3BucketSource"))
+                    $root.covey.v1.S3BucketSource.encode(message.s3BucketSource, writer.uint32(50).fork(), _depth + 1).ldelim();
+                if (message.errorCount != null && $Object.hasOwnProperty.call(message, "errorCount") && (typeof message.errorCount === "object" ? message.errorCount.low || message.errorCount.high : message.errorCount !== 0))
+                    writer.uint32(56).int64(message.errorCount);
+                if (message.inputFormat != null && $Object.hasOwnProperty.call(message, "inputFormat") && message.inputFormat !== 0)
+                    writer.uint32(64).int32(message.inputFormat);
+                if (message.inputFormatOptions != null && $Object.hasOwnProperty.call(message, "inputFormatOptions"))
+                    $root.covey.v1.InputFormatOptions.encode(message.inputFormatOptions, writer.uint32(74).fork(), _depth + 1).ldelim();
+                if (message.inputCompressionType != null && $Object.hasOwnProperty.call(message, "inputCompressionType") && message.inputCompressionType !== 0)
+                    writer.uint32(80).int32(message.inputCompressionType);
+                if (message.tableCreationParameters != null && $Object.hasOwnProperty.call(message, "tableCreationParameters"))
+                    $root.covey.v1.TableCreationParameters.encode(message.tableCreationParameters, writer.uint32(90).fork(), _depth + 1).ldelim();
+                if (message.startTime != null && $Object.hasOwnProperty.call(message, "startTime"))
+                    $root.google.protobuf.Timestamp.encode(message.startTime, writer.uint32(98).fork(), _depth + 1).ldelim();
+                if (message.endTime != null && $Object.hasOwnProperty.call(message, "endTime"))
+                    $root.google.protobuf.Timestamp.encode(message.endTime, writer.uint32(106).fork(), _depth + 1).ldelim();
+                if (message.processedSizeBytes != null && $Object.hasOwnProperty.call(message, "processedSizeBytes") && (typeof message.processedSizeBytes === "object" ? message.processedSizeBytes.low || message.processedSizeBytes.high : message.processedSizeBytes !== 0))
+                    writer.uint32(112).int64(message.processedSizeBytes);
+                if (message.processedItemCount != null && $Object.hasOwnProperty.call(message, "processedItemCount") && (typeof message.processedItemCount === "object" ? message.processedItemCount.low || message.processedItemCount.high : message.processedItemCount !== 0))
+                    writer.uint32(120).int64(message.processedItemCount);
+                if (message.importedItemCount != null && $Object.hasOwnProperty.call(message, "importedItemCount") && (typeof message.importedItemCount === "object" ? message.importedItemCount.low || message.importedItemCount.high : message.importedItemCount !== 0))
+                    writer.uint32(128).int64(message.importedItemCount);
+                if (message.failureCode != null && $Object.hasOwnProperty.call(message, "failureCode"))
+                    writer.uint32(138).string(message.failureCode);
+                if (message.failureMessage != null && $Object.hasOwnProperty.call(message, "failureMessage"))
+                    writer.uint32(146).string(message.failureMessage);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ImportTableDescription.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ImportTableDescription();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.importArn = value;
+                            else
+                                delete message.importArn;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.importStatus = value;
+                            else
+                                delete message.importStatus;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableArn = value;
+                            else
+                                delete message.tableArn;
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableId = value;
+                            else
+                                delete message.tableId;
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 2)
+                                break;
+                            message.clientToken = reader.stringVerify();
+                            message._clientToken = "clientToken";
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 2)
+                                break;
+                            message.s3BucketSource = $root.covey.v1.S3BucketSource.decode(reader, reader.size(), $undefined, _depth + 1, message.s3BucketSource);
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.errorCount = value;
+                            else
+                                delete message.errorCount;
+                            continue;
+                        }
+                    case 8: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.inputFormat = value;
+                            else
+                                delete message.inputFormat;
+                            continue;
+                        }
+                    case 9: {
+                            if (wireType !== 2)
+                                break;
+                            message.inputFormatOptions = $root.covey.v1.InputFormatOptions.decode(reader, reader.size(), $undefined, _depth + 1, message.inputFormatOptions);
+                            continue;
+                        }
+                    case 10: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.inputCompressionType = value;
+                            else
+                                delete message.inputCompressionType;
+                            continue;
+                        }
+                    case 11: {
+                            if (wireType !== 2)
+                                break;
+                            message.tableCreationParameters = $root.covey.v1.TableCreationParameters.decode(reader, reader.size(), $undefined, _depth + 1, message.tableCreationParameters);
+                            continue;
+                        }
+                    case 12: {
+                            if (wireType !== 2)
+                                break;
+                            message.startTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.startTime);
+                            continue;
+                        }
+                    case 13: {
+                            if (wireType !== 2)
+                                break;
+                            message.endTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.endTime);
+                            continue;
+                        }
+                    case 14: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.processedSizeBytes = value;
+                            else
+                                delete message.processedSizeBytes;
+                            continue;
+                        }
+                    case 15: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.processedItemCount = value;
+                            else
+                                delete message.processedItemCount;
+                            continue;
+                        }
+                    case 16: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.importedItemCount = value;
+                            else
+                                delete message.importedItemCount;
+                            continue;
+                        }
+                    case 17: {
+                            if (wireType !== 2)
+                                break;
+                            message.failureCode = reader.stringVerify();
+                            message._failureCode = "failureCode";
+                            continue;
+                        }
+                    case 18: {
+                            if (wireType !== 2)
+                                break;
+                            message.failureMessage = reader.stringVerify();
+                            message._failureMessage = "failureMessage";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ImportTableDescription;
+        })();
+
+        v1.ImportSummary = (function() {
+
+            const ImportSummary = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ImportSummary.prototype.importArn = "";
+            ImportSummary.prototype.importStatus = 0;
+            ImportSummary.prototype.tableArn = "";
+            ImportSummary.prototype.s3BucketSource = null;
+            ImportSummary.prototype.inputFormat = 0;
+            ImportSummary.prototype.startTime = null;
+            ImportSummary.prototype.endTime = null;
+
+            ImportSummary.create = function(properties) {
+                return new ImportSummary(properties);
+            };
+
+            ImportSummary.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.importArn != null && $Object.hasOwnProperty.call(message, "importArn") && message.importArn !== "")
+                    writer.uint32(10).string(message.importArn);
+                if (message.importStatus != null && $Object.hasOwnProperty.call(message, "importStatus") && message.importStatus !== 0)
+                    writer.uint32(16).int32(message.importStatus);
+                if (message.tableArn != null && $Object.hasOwnProperty.call(message, "tableArn") && message.tableArn !== "")
+                    writer.uint32(26).string(message.tableArn);
+                if (message.s3BucketSource != null && $Object.hasOwnProperty.call(message, "s3BucketSource"))
+                    $root.covey.v1.S3BucketSource.encode(message.s3BucketSource, writer.uint32(34).fork(), _depth + 1).ldelim();
+                if (message.inputFormat != null && $Object.hasOwnProperty.call(message, "inputFormat") && message.inputFormat !== 0)
+                    writer.uint32(40).int32(message.inputFormat);
+                if (message.startTime != null && $Object.hasOwnProperty.call(message, "startTime"))
+                    $root.google.protobuf.Timestamp.encode(message.startTime, writer.uint32(50).fork(), _depth + 1).ldelim();
+                if (message.endTime != null && $Object.hasOwnProperty.call(message, "endTime"))
+                    $root.google.protobuf.Timestamp.encode(message.endTime, writer.uint32(58).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ImportSummary.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ImportSummary();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.importArn = value;
+                            else
+                                delete message.importArn;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.importStatus = value;
+                            else
+                                delete message.importStatus;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableArn = value;
+                            else
+                                delete message.tableArn;
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            message.s3BucketSource = $root.covey.v1.S3BucketSource.decode(reader, reader.size(), $undefined, _depth + 1, message.s3BucketSource);
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.inputFormat = value;
+                            else
+                                delete message.inputFormat;
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 2)
+                                break;
+                            message.startTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.startTime);
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 2)
+                                break;
+                            message.endTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.endTime);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ImportSummary;
+        })();
+
+        v1.ImportTableRequest = (function() {
+
+            const ImportTableRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ImportTableRequest.prototype.clientToken = null;
+            ImportTableRequest.prototype.s3BucketSource = null;
+            ImportTableRequest.prototype.inputFormat = 0;
+            ImportTableRequest.prototype.inputFormatOptions = null;
+            ImportTableRequest.prototype.inputCompressionType = 0;
+            ImportTableRequest.prototype.tableCreationParameters = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ImportTableRequest.prototype, "_clientToken", {
+                get: $util.oneOfGetter($oneOfFields = ["clientToken"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            ImportTableRequest.create = function(properties) {
+                return new ImportTableRequest(properties);
+            };
+
+            ImportTableRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.clientToken != null && $Object.hasOwnProperty.call(message, "clientToken"))
+                    writer.uint32(10).string(message.clientToken);
+                if (message.s3BucketSource != null && $Object.hasOwnProperty.call(message, "s3BucketSource"))
+                    $root.covey.v1.S3BucketSource.encode(message.s3BucketSource, writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.inputFormat != null && $Object.hasOwnProperty.call(message, "inputFormat") && message.inputFormat !== 0)
+                    writer.uint32(24).int32(message.inputFormat);
+                if (message.inputFormatOptions != null && $Object.hasOwnProperty.call(message, "inputFormatOptions"))
+                    $root.covey.v1.InputFormatOptions.encode(message.inputFormatOptions, writer.uint32(34).fork(), _depth + 1).ldelim();
+                if (message.inputCompressionType != null && $Object.hasOwnProperty.call(message, "inputCompressionType") && message.inputCompressionType !== 0)
+                    writer.uint32(40).int32(message.inputCompressionType);
+                if (message.tableCreationParameters != null && $Object.hasOwnProperty.call(message, "tableCreationParameters"))
+                    $root.covey.v1.TableCreationParameters.encode(message.tableCreationParameters, writer.uint32(50).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ImportTableRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ImportTableRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.clientToken = reader.stringVerify();
+                            message._clientToken = "clientToken";
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.s3BucketSource = $root.covey.v1.S3BucketSource.decode(reader, reader.size(), $undefined, _depth + 1, message.s3BucketSource);
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.inputFormat = value;
+                            else
+                                delete message.inputFormat;
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            message.inputFormatOptions = $root.covey.v1.InputFormatOptions.decode(reader, reader.size(), $undefined, _depth + 1, message.inputFormatOptions);
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.inputCompressionType = value;
+                            else
+                                delete message.inputCompressionType;
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 2)
+                                break;
+                            message.tableCreationParameters = $root.covey.v1.TableCreationParameters.decode(reader, reader.size(), $undefined, _depth + 1, message.tableCreationParameters);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ImportTableRequest;
+        })();
+
+        v1.ImportTableResponse = (function() {
+
+            const ImportTableResponse = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ImportTableResponse.prototype.importTableDescription = null;
+
+            ImportTableResponse.create = function(properties) {
+                return new ImportTableResponse(properties);
+            };
+
+            ImportTableResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.importTableDescription != null && $Object.hasOwnProperty.call(message, "importTableDescription"))
+                    $root.covey.v1.ImportTableDescription.encode(message.importTableDescription, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ImportTableResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ImportTableResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.importTableDescription = $root.covey.v1.ImportTableDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.importTableDescription);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ImportTableResponse;
+        })();
+
+        v1.DescribeImportRequest = (function() {
+
+            const DescribeImportRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            DescribeImportRequest.prototype.importArn = "";
+
+            DescribeImportRequest.create = function(properties) {
+                return new DescribeImportRequest(properties);
+            };
+
+            DescribeImportRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.importArn != null && $Object.hasOwnProperty.call(message, "importArn") && message.importArn !== "")
+                    writer.uint32(10).string(message.importArn);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            DescribeImportRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.DescribeImportRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.importArn = value;
+                            else
+                                delete message.importArn;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return DescribeImportRequest;
+        })();
+
+        v1.DescribeImportResponse = (function() {
+
+            const DescribeImportResponse = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            DescribeImportResponse.prototype.importTableDescription = null;
+
+            DescribeImportResponse.create = function(properties) {
+                return new DescribeImportResponse(properties);
+            };
+
+            DescribeImportResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.importTableDescription != null && $Object.hasOwnProperty.call(message, "importTableDescription"))
+                    $root.covey.v1.ImportTableDescription.encode(message.importTableDescription, writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            DescribeImportResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.DescribeImportResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.importTableDescription = $root.covey.v1.ImportTableDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.importTableDescription);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return DescribeImportResponse;
+        })();
+
+        v1.ListImportsRequest = (function() {
+
+            const ListImportsRequest = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ListImportsRequest.prototype.tableArn = null;
+            ListImportsRequest.prototype.pageSize = null;
+            ListImportsRequest.prototype.nextToken = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ListImportsRequest.prototype, "_tableArn", {
+                get: $util.oneOfGetter($oneOfFields = ["tableArn"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ListImportsRequest.prototype, "_pageSize", {
+                get: $util.oneOfGetter($oneOfFields = ["pageSize"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ListImportsRequest.prototype, "_nextToken", {
+                get: $util.oneOfGetter($oneOfFields = ["nextToken"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            ListImportsRequest.create = function(properties) {
+                return new ListImportsRequest(properties);
+            };
+
+            ListImportsRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableArn != null && $Object.hasOwnProperty.call(message, "tableArn"))
+                    writer.uint32(10).string(message.tableArn);
+                if (message.pageSize != null && $Object.hasOwnProperty.call(message, "pageSize"))
+                    writer.uint32(16).int32(message.pageSize);
+                if (message.nextToken != null && $Object.hasOwnProperty.call(message, "nextToken"))
+                    writer.uint32(26).string(message.nextToken);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ListImportsRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ListImportsRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.tableArn = reader.stringVerify();
+                            message._tableArn = "tableArn";
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            message.pageSize = reader.int32();
+                            message._pageSize = "pageSize";
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.nextToken = reader.stringVerify();
+                            message._nextToken = "nextToken";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ListImportsRequest;
+        })();
+
+        v1.ListImportsResponse = (function() {
+
+            const ListImportsResponse = function (properties) {
+                this.importSummaryList = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ListImportsResponse.prototype.importSummaryList = $util.emptyArray;
+            ListImportsResponse.prototype.nextToken = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ListImportsResponse.prototype, "_nextToken", {
+                get: $util.oneOfGetter($oneOfFields = ["nextToken"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            ListImportsResponse.create = function(properties) {
+                return new ListImportsResponse(properties);
+            };
+
+            ListImportsResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.importSummaryList != null && message.importSummaryList.length)
+                    for (let i = 0; i < message.importSummaryList.length; ++i)
+                        $root.covey.v1.ImportSummary.encode(message.importSummaryList[i], writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.nextToken != null && $Object.hasOwnProperty.call(message, "nextToken"))
+                    writer.uint32(18).string(message.nextToken);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ListImportsResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ListImportsResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.importSummaryList && message.importSummaryList.length))
+                                message.importSummaryList = [];
+                            message.importSummaryList.push($root.covey.v1.ImportSummary.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.nextToken = reader.stringVerify();
+                            message._nextToken = "nextToken";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ListImportsResponse;
+        })();
+
+        v1.ScalarType = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "SCALAR_TYPE_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "SCALAR_TYPE_S"] = 1;
+            values[valuesById[2] = "SCALAR_TYPE_N"] = 2;
+            values[valuesById[3] = "SCALAR_TYPE_B"] = 3;
+            return values;
+        })();
+
+        v1.AttributeDefinition = (function() {
+
+            const AttributeDefinition = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            AttributeDefinition.prototype.attributeName = "";
+            AttributeDefinition.prototype.attributeType = 0;
+
+            AttributeDefinition.create = function(properties) {
+                return new AttributeDefinition(properties);
+            };
+
+            AttributeDefinition.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.attributeName != null && $Object.hasOwnProperty.call(message, "attributeName") && message.attributeName !== "")
+                    writer.uint32(10).string(message.attributeName);
+                if (message.attributeType != null && $Object.hasOwnProperty.call(message, "attributeType") && message.attributeType !== 0)
+                    writer.uint32(16).int32(message.attributeType);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            AttributeDefinition.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.AttributeDefinition();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.attributeName = value;
+                            else
+                                delete message.attributeName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.attributeType = value;
+                            else
+                                delete message.attributeType;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return AttributeDefinition;
+        })();
+
+        v1.KeyType = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "KEY_TYPE_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "KEY_TYPE_HASH"] = 1;
+            values[valuesById[2] = "KEY_TYPE_RANGE"] = 2;
+            return values;
+        })();
+
+        v1.KeySchemaElement = (function() {
+
+            const KeySchemaElement = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            KeySchemaElement.prototype.attributeName = "";
+            KeySchemaElement.prototype.keyType = 0;
+
+            KeySchemaElement.create = function(properties) {
+                return new KeySchemaElement(properties);
+            };
+
+            KeySchemaElement.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.attributeName != null && $Object.hasOwnProperty.call(message, "attributeName") && message.attributeName !== "")
+                    writer.uint32(10).string(message.attributeName);
+                if (message.keyType != null && $Object.hasOwnProperty.call(message, "keyType") && message.keyType !== 0)
+                    writer.uint32(16).int32(message.keyType);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            KeySchemaElement.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.KeySchemaElement();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.attributeName = value;
+                            else
+                                delete message.attributeName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.keyType = value;
+                            else
+                                delete message.keyType;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return KeySchemaElement;
+        })();
+
+        v1.ProjectionType = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "PROJECTION_TYPE_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "PROJECTION_TYPE_ALL"] = 1;
+            values[valuesById[2] = "PROJECTION_TYPE_KEYS_ONLY"] = 2;
+            values[valuesById[3] = "PROJECTION_TYPE_INCLUDE"] = 3;
+            return values;
+        })();
+
+        v1.Projection = (function() {
+
+            const Projection = function (properties) {
+                this.nonKeyAttributes = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            Projection.prototype.projectionType = 0;
+            Projection.prototype.nonKeyAttributes = $util.emptyArray;
+
+            Projection.create = function(properties) {
+                return new Projection(properties);
+            };
+
+            Projection.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.projectionType != null && $Object.hasOwnProperty.call(message, "projectionType") && message.projectionType !== 0)
+                    writer.uint32(8).int32(message.projectionType);
+                if (message.nonKeyAttributes != null && message.nonKeyAttributes.length)
+                    for (let i = 0; i < message.nonKeyAttributes.length; ++i)
+                        writer.uint32(18).string(message.nonKeyAttributes[i]);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            Projection.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.Projection();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.projectionType = value;
+                            else
+                                delete message.projectionType;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.nonKeyAttributes && message.nonKeyAttributes.length))
+                                message.nonKeyAttributes = [];
+                            message.nonKeyAttributes.push(reader.stringVerify());
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return Projection;
+        })();
+
+        v1.ProvisionedThroughput = (function() {
+
+            const ProvisionedThroughput = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ProvisionedThroughput.prototype.readCapacityUnits = 0;
+            ProvisionedThroughput.prototype.writeCapacityUnits = 0;
+
+            ProvisionedThroughput.create = function(properties) {
+                return new ProvisionedThroughput(properties);
+            };
+
+            ProvisionedThroughput.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.readCapacityUnits != null && $Object.hasOwnProperty.call(message, "readCapacityUnits") && (typeof message.readCapacityUnits === "object" ? message.readCapacityUnits.low || message.readCapacityUnits.high : message.readCapacityUnits !== 0))
+                    writer.uint32(8).int64(message.readCapacityUnits);
+                if (message.writeCapacityUnits != null && $Object.hasOwnProperty.call(message, "writeCapacityUnits") && (typeof message.writeCapacityUnits === "object" ? message.writeCapacityUnits.low || message.writeCapacityUnits.high : message.writeCapacityUnits !== 0))
+                    writer.uint32(16).int64(message.writeCapacityUnits);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ProvisionedThroughput.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ProvisionedThroughput();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.readCapacityUnits = value;
+                            else
+                                delete message.readCapacityUnits;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.writeCapacityUnits = value;
+                            else
+                                delete message.writeCapacityUnits;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ProvisionedThroughput;
+        })();
+
+        v1.BillingMode = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "BILLING_MODE_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "BILLING_MODE_PROVISIONED"] = 1;
+            values[valuesById[2] = "BILLING_MODE_PAY_PER_REQUEST"] = 2;
+            return values;
+        })();
+
+        v1.TableClass = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "TABLE_CLASS_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "TABLE_CLASS_STANDARD"] = 1;
+            values[valuesById[2] = "TABLE_CLASS_STANDARD_INFREQUENT_ACCESS"] = 2;
+            return values;
+        })();
+
+        v1.OnDemandThroughput = (function() {
+
+            const OnDemandThroughput = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            OnDemandThroughput.prototype.maxReadRequestUnits = null;
+            OnDemandThroughput.prototype.maxWriteRequestUnits = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(OnDemandThroughput.prototype, "_maxReadRequestUnits", {
+                get: $util.oneOfGetter($oneOfFields = ["maxReadRequestUnits"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(OnDemandThroughput.prototype, "_maxWriteRequestUnits", {
+                get: $util.oneOfGetter($oneOfFields = ["maxWriteRequestUnits"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            OnDemandThroughput.create = function(properties) {
+                return new OnDemandThroughput(properties);
+            };
+
+            OnDemandThroughput.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.maxReadRequestUnits != null && $Object.hasOwnProperty.call(message, "maxReadRequestUnits"))
+                    writer.uint32(8).int64(message.maxReadRequestUnits);
+                if (message.maxWriteRequestUnits != null && $Object.hasOwnProperty.call(message, "maxWriteRequestUnits"))
+                    writer.uint32(16).int64(message.maxWriteRequestUnits);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            OnDemandThroughput.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.OnDemandThroughput();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            message.maxReadRequestUnits = reader.int64();
+                            message._maxReadRequestUnits = "maxReadRequestUnits";
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            message.maxWriteRequestUnits = reader.int64();
+                            message._maxWriteRequestUnits = "maxWriteRequestUnits";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return OnDemandThroughput;
+        })();
+
+        v1.WarmThroughputSpecification = (function() {
+
+            const WarmThroughputSpecification = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            WarmThroughputSpecification.prototype.readUnitsPerSecond = null;
+            WarmThroughputSpecification.prototype.writeUnitsPerSecond = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(WarmThroughputSpecification.prototype, "_readUnitsPerSecond", {
+                get: $util.oneOfGetter($oneOfFields = ["readUnitsPerSecond"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(WarmThroughputSpecification.prototype, "_writeUnitsPerSecond", {
+                get: $util.oneOfGetter($oneOfFields = ["writeUnitsPerSecond"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            WarmThroughputSpecification.create = function(properties) {
+                return new WarmThroughputSpecification(properties);
+            };
+
+            WarmThroughputSpecification.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.readUnitsPerSecond != null && $Object.hasOwnProperty.call(message, "readUnitsPerSecond"))
+                    writer.uint32(8).int64(message.readUnitsPerSecond);
+                if (message.writeUnitsPerSecond != null && $Object.hasOwnProperty.call(message, "writeUnitsPerSecond"))
+                    writer.uint32(16).int64(message.writeUnitsPerSecond);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            WarmThroughputSpecification.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.WarmThroughputSpecification();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            message.readUnitsPerSecond = reader.int64();
+                            message._readUnitsPerSecond = "readUnitsPerSecond";
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            message.writeUnitsPerSecond = reader.int64();
+                            message._writeUnitsPerSecond = "writeUnitsPerSecond";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return WarmThroughputSpecification;
+        })();
+
+        v1.LocalSecondaryIndex = (function() {
+
+            const LocalSecondaryIndex = function (properties) {
+                this.keySchema = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            LocalSecondaryIndex.prototype.indexName = "";
+            LocalSecondaryIndex.prototype.keySchema = $util.emptyArray;
+            LocalSecondaryIndex.prototype.projection = null;
+
+            LocalSecondaryIndex.create = function(properties) {
+                return new LocalSecondaryIndex(properties);
+            };
+
+            LocalSecondaryIndex.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.indexName != null && $Object.hasOwnProperty.call(message, "indexName") && message.indexName !== "")
+                    writer.uint32(10).string(message.indexName);
+                if (message.keySchema != null && message.keySchema.length)
+                    for (let i = 0; i < message.keySchema.length; ++i)
+                        $root.covey.v1.KeySchemaElement.encode(message.keySchema[i], writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.projection != null && $Object.hasOwnProperty.call(message, "projection"))
+                    $root.covey.v1.Projection.encode(message.projection, writer.uint32(26).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            LocalSecondaryIndex.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.LocalSecondaryIndex();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.indexName = value;
+                            else
+                                delete message.indexName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.keySchema && message.keySchema.length))
+                                message.keySchema = [];
+                            message.keySchema.push($root.covey.v1.KeySchemaElement.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.projection = $root.covey.v1.Projection.decode(reader, reader.size(), $undefined, _depth + 1, message.projection);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return LocalSecondaryIndex;
+        })();
+
+        v1.GlobalSecondaryIndex = (function() {
+
+            const GlobalSecondaryIndex = function (properties) {
+                this.keySchema = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            GlobalSecondaryIndex.prototype.indexName = "";
+            GlobalSecondaryIndex.prototype.keySchema = $util.emptyArray;
+            GlobalSecondaryIndex.prototype.projection = null;
+            GlobalSecondaryIndex.prototype.provisionedThroughput = null;
+            GlobalSecondaryIndex.prototype.onDemandThroughput = null;
+            GlobalSecondaryIndex.prototype.warmThroughput = null;
+
+            GlobalSecondaryIndex.create = function(properties) {
+                return new GlobalSecondaryIndex(properties);
+            };
+
+            GlobalSecondaryIndex.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.indexName != null && $Object.hasOwnProperty.call(message, "indexName") && message.indexName !== "")
+                    writer.uint32(10).string(message.indexName);
+                if (message.keySchema != null && message.keySchema.length)
+                    for (let i = 0; i < message.keySchema.length; ++i)
+                        $root.covey.v1.KeySchemaElement.encode(message.keySchema[i], writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.projection != null && $Object.hasOwnProperty.call(message, "projection"))
+                    $root.covey.v1.Projection.encode(message.projection, writer.uint32(26).fork(), _depth + 1).ldelim();
+                if (message.provisionedThroughput != null && $Object.hasOwnProperty.call(message, "provisionedThroughput"))
+                    $root.covey.v1.ProvisionedThroughput.encode(message.provisionedThroughput, writer.uint32(34).fork(), _depth + 1).ldelim();
+                if (message.onDemandThroughput != null && $Object.hasOwnProperty.call(message, "onDemandThroughput"))
+                    $root.covey.v1.OnDemandThroughput.encode(message.onDemandThroughput, writer.uint32(42).fork(), _depth + 1).ldelim();
+                if (message.warmThroughput != null && $Object.hasOwnProperty.call(message, "warmThroughput"))
+                    $root.covey.v1.WarmThroughputSpecification.encode(message.warmThroughput, writer.uint32(50).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            GlobalSecondaryIndex.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.GlobalSecondaryIndex();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.indexName = value;
+                            else
+                                delete message.indexName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.keySchema && message.keySchema.length))
+                                message.keySchema = [];
+                            message.keySchema.push($root.covey.v1.KeySchemaElement.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.projection = $root.covey.v1.Projection.decode(reader, reader.size(), $undefined, _depth + 1, message.projection);
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            message.provisionedThroughput = $root.covey.v1.ProvisionedThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughput);
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 2)
+                                break;
+                            message.onDemandThroughput = $root.covey.v1.OnDemandThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.onDemandThroughput);
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 2)
+                                break;
+                            message.warmThroughput = $root.covey.v1.WarmThroughputSpecification.decode(reader, reader.size(), $undefined, _depth + 1, message.warmThroughput);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return GlobalSecondaryIndex;
+        })();
+
+        v1.StreamViewType = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "STREAM_VIEW_TYPE_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "STREAM_VIEW_TYPE_KEYS_ONLY"] = 1;
+            values[valuesById[2] = "STREAM_VIEW_TYPE_NEW_IMAGE"] = 2;
+            values[valuesById[3] = "STREAM_VIEW_TYPE_OLD_IMAGE"] = 3;
+            values[valuesById[4] = "STREAM_VIEW_TYPE_NEW_AND_OLD_IMAGES"] = 4;
+            return values;
+        })();
+
+        v1.StreamSpecification = (function() {
+
+            const StreamSpecification = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            StreamSpecification.prototype.streamEnabled = null;
+            StreamSpecification.prototype.streamViewType = 0;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(StreamSpecification.prototype, "_streamEnabled", {
+                get: $util.oneOfGetter($oneOfFields = ["streamEnabled"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            StreamSpecification.create = function(properties) {
+                return new StreamSpecification(properties);
+            };
+
+            StreamSpecification.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.streamEnabled != null && $Object.hasOwnProperty.call(message, "streamEnabled"))
+                    writer.uint32(8).bool(message.streamEnabled);
+                if (message.streamViewType != null && $Object.hasOwnProperty.call(message, "streamViewType") && message.streamViewType !== 0)
+                    writer.uint32(16).int32(message.streamViewType);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            StreamSpecification.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.StreamSpecification();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            message.streamEnabled = reader.bool();
+                            message._streamEnabled = "streamEnabled";
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.streamViewType = value;
+                            else
+                                delete message.streamViewType;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return StreamSpecification;
+        })();
+
+        v1.Tag = (function() {
+
+            const Tag = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            Tag.prototype.key = "";
+            Tag.prototype.value = "";
+
+            Tag.create = function(properties) {
+                return new Tag(properties);
+            };
+
+            Tag.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key !== "")
+                    writer.uint32(10).string(message.key);
+                if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value !== "")
+                    writer.uint32(18).string(message.value);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            Tag.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.Tag();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.key = value;
+                            else
+                                delete message.key;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.value = value;
+                            else
+                                delete message.value;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return Tag;
+        })();
+
+        v1.TableStatus = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "TABLE_STATUS_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "TABLE_STATUS_CREATING"] = 1;
+            values[valuesById[2] = "TABLE_STATUS_ACTIVE"] = 2;
+            values[valuesById[3] = "TABLE_STATUS_UPDATING"] = 3;
+            values[valuesById[4] = "TABLE_STATUS_DELETING"] = 4;
+            return values;
+        })();
+
+        v1.IndexStatus = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "INDEX_STATUS_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "INDEX_STATUS_CREATING"] = 1;
+            values[valuesById[2] = "INDEX_STATUS_ACTIVE"] = 2;
+            values[valuesById[3] = "INDEX_STATUS_UPDATING"] = 3;
+            values[valuesById[4] = "INDEX_STATUS_DELETING"] = 4;
+            return values;
+        })();
+
+        v1.LocalSecondaryIndexDescription = (function() {
+
+            const LocalSecondaryIndexDescription = function (properties) {
+                this.keySchema = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            LocalSecondaryIndexDescription.prototype.indexName = "";
+            LocalSecondaryIndexDescription.prototype.keySchema = $util.emptyArray;
+            LocalSecondaryIndexDescription.prototype.projection = null;
+            LocalSecondaryIndexDescription.prototype.indexArn = "";
+            LocalSecondaryIndexDescription.prototype.indexSizeBytes = 0;
+            LocalSecondaryIndexDescription.prototype.itemCount = 0;
+
+            LocalSecondaryIndexDescription.create = function(properties) {
+                return new LocalSecondaryIndexDescription(properties);
+            };
+
+            LocalSecondaryIndexDescription.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.indexName != null && $Object.hasOwnProperty.call(message, "indexName") && message.indexName !== "")
+                    writer.uint32(10).string(message.indexName);
+                if (message.keySchema != null && message.keySchema.length)
+                    for (let i = 0; i < message.keySchema.length; ++i)
+                        $root.covey.v1.KeySchemaElement.encode(message.keySchema[i], writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.projection != null && $Object.hasOwnProperty.call(message, "projection"))
+                    $root.covey.v1.Projection.encode(message.projection, writer.uint32(26).fork(), _depth + 1).ldelim();
+                if (message.indexArn != null && $Object.hasOwnProperty.call(message, "indexArn") && message.indexArn !== "")
+                    writer.uint32(34).string(message.indexArn);
+                if (message.indexSizeBytes != null && $Object.hasOwnProperty.call(message, "indexSizeBytes") && (typeof message.indexSizeBytes === "object" ? message.indexSizeBytes.low || message.indexSizeBytes.high : message.indexSizeBytes !== 0))
+                    writer.uint32(40).int64(message.indexSizeBytes);
+                if (message.itemCount != null && $Object.hasOwnProperty.call(message, "itemCount") && (typeof message.itemCount === "object" ? message.itemCount.low || message.itemCount.high : message.itemCount !== 0))
+                    writer.uint32(48).int64(message.itemCount);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            LocalSecondaryIndexDescription.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.LocalSecondaryIndexDescription();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.indexName = value;
+                            else
+                                delete message.indexName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.keySchema && message.keySchema.length))
+                                message.keySchema = [];
+                            message.keySchema.push($root.covey.v1.KeySchemaElement.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.projection = $root.covey.v1.Projection.decode(reader, reader.size(), $undefined, _depth + 1, message.projection);
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.indexArn = value;
+                            else
+                                delete message.indexArn;
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.indexSizeBytes = value;
+                            else
+                                delete message.indexSizeBytes;
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.itemCount = value;
+                            else
+                                delete message.itemCount;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return LocalSecondaryIndexDescription;
+        })();
+
+        v1.GlobalSecondaryIndexDescription = (function() {
+
+            const GlobalSecondaryIndexDescription = function (properties) {
+                this.keySchema = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            GlobalSecondaryIndexDescription.prototype.indexName = "";
+            GlobalSecondaryIndexDescription.prototype.keySchema = $util.emptyArray;
+            GlobalSecondaryIndexDescription.prototype.projection = null;
+            GlobalSecondaryIndexDescription.prototype.provisionedThroughput = null;
+            GlobalSecondaryIndexDescription.prototype.indexStatus = 0;
+            GlobalSecondaryIndexDescription.prototype.backfilling = null;
+            GlobalSecondaryIndexDescription.prototype.indexArn = "";
+            GlobalSecondaryIndexDescription.prototype.indexSizeBytes = 0;
+            GlobalSecondaryIndexDescription.prototype.itemCount = 0;
+            GlobalSecondaryIndexDescription.prototype.onDemandThroughput = null;
+            GlobalSecondaryIndexDescription.prototype.warmThroughput = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(GlobalSecondaryIndexDescription.prototype, "_backfilling", {
+                get: $util.oneOfGetter($oneOfFields = ["backfilling"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            GlobalSecondaryIndexDescription.create = function(properties) {
+                return new GlobalSecondaryIndexDescription(properties);
+            };
+
+            GlobalSecondaryIndexDescription.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.indexName != null && $Object.hasOwnProperty.call(message, "indexName") && message.indexName !== "")
+                    writer.uint32(10).string(message.indexName);
+                if (message.keySchema != null && message.keySchema.length)
+                    for (let i = 0; i < message.keySchema.length; ++i)
+                        $root.covey.v1.KeySchemaElement.encode(message.keySchema[i], writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.projection != null && $Object.hasOwnProperty.call(message, "projection"))
+                    $root.covey.v1.Projection.encode(message.projection, writer.uint32(26).fork(), _depth + 1).ldelim();
+                if (message.provisionedThroughput != null && $Object.hasOwnProperty.call(message, "provisionedThroughput"))
+                    $root.covey.v1.ProvisionedThroughputDescription.encode(message.provisionedThroughput, writer.uint32(34).fork(), _depth + 1).ldelim();
+                if (message.indexStatus != null && $Object.hasOwnProperty.call(message, "indexStatus") && message.indexStatus !== 0)
+                    writer.uint32(40).int32(message.indexStatus);
+                if (message.backfilling != null && $Object.hasOwnProperty.call(message, "backfilling"))
+                    writer.uint32(48).bool(message.backfilling);
+                if (message.indexArn != null && $Object.hasOwnProperty.call(message, "indexArn") && message.indexArn !== "")
+                    writer.uint32(58).string(message.indexArn);
+                if (message.indexSizeBytes != null && $Object.hasOwnProperty.call(message, "indexSizeBytes") && (typeof message.indexSizeBytes === "object" ? message.indexSizeBytes.low || message.indexSizeBytes.high : message.indexSizeBytes !== 0))
+                    writer.uint32(64).int64(message.indexSizeBytes);
+                if (message.itemCount != null && $Object.hasOwnProperty.call(message, "itemCount") && (typeof message.itemCount === "object" ? message.itemCount.low || message.itemCount.high : message.itemCount !== 0))
+                    writer.uint32(72).int64(message.itemCount);
+                if (message.onDemandThroughput != null && $Object.hasOwnProperty.call(message, "onDemandThroughput"))
+                    $root.covey.v1.OnDemandThroughput.encode(message.onDemandThroughput, writer.uint32(82).fork(), _depth + 1).ldelim();
+                if (message.warmThroughput != null && $Object.hasOwnProperty.call(message, "warmThroughput"))
+                    $root.covey.v1.WarmThroughput.encode(message.warmThroughput, writer.uint32(90).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            GlobalSecondaryIndexDescription.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.GlobalSecondaryIndexDescription();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.indexName = value;
+                            else
+                                delete message.indexName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.keySchema && message.keySchema.length))
+                                message.keySchema = [];
+                            message.keySchema.push($root.covey.v1.KeySchemaElement.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.projection = $root.covey.v1.Projection.decode(reader, reader.size(), $undefined, _depth + 1, message.projection);
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            message.provisionedThroughput = $root.covey.v1.ProvisionedThroughputDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughput);
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.indexStatus = value;
+                            else
+                                delete message.indexStatus;
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 0)
+                                break;
+                            message.backfilling = reader.bool();
+                            message._backfilling = "backfilling";
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.indexArn = value;
+                            else
+                                delete message.indexArn;
+                            continue;
+                        }
+                    case 8: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.indexSizeBytes = value;
+                            else
+                                delete message.indexSizeBytes;
+                            continue;
+                        }
+                    case 9: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.itemCount = value;
+                            else
+                                delete message.itemCount;
+                            continue;
+                        }
+                    case 10: {
+                            if (wireType !== 2)
+                                break;
+                            message.onDemandThroughput = $root.covey.v1.OnDemandThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.onDemandThroughput);
+                            continue;
+                        }
+                    case 11: {
+                            if (wireType !== 2)
+                                break;
+                            message.warmThroughput = $root.covey.v1.WarmThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.warmThroughput);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return GlobalSecondaryIndexDescription;
+        })();
+
+        v1.ProvisionedThroughputDescription = (function() {
+
+            const ProvisionedThroughputDescription = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ProvisionedThroughputDescription.prototype.readCapacityUnits = 0;
+            ProvisionedThroughputDescription.prototype.writeCapacityUnits = 0;
+            ProvisionedThroughputDescription.prototype.numberOfDecreasesToday = 0;
+            ProvisionedThroughputDescription.prototype.lastIncreaseDateTime = null;
+            ProvisionedThroughputDescription.prototype.lastDecreaseDateTime = null;
+
+            ProvisionedThroughputDescription.create = function(properties) {
+                return new ProvisionedThroughputDescription(properties);
+            };
+
+            ProvisionedThroughputDescription.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.readCapacityUnits != null && $Object.hasOwnProperty.call(message, "readCapacityUnits") && (typeof message.readCapacityUnits === "object" ? message.readCapacityUnits.low || message.readCapacityUnits.high : message.readCapacityUnits !== 0))
+                    writer.uint32(8).int64(message.readCapacityUnits);
+                if (message.writeCapacityUnits != null && $Object.hasOwnProperty.call(message, "writeCapacityUnits") && (typeof message.writeCapacityUnits === "object" ? message.writeCapacityUnits.low || message.writeCapacityUnits.high : message.writeCapacityUnits !== 0))
+                    writer.uint32(16).int64(message.writeCapacityUnits);
+                if (message.numberOfDecreasesToday != null && $Object.hasOwnProperty.call(message, "numberOfDecreasesToday") && (typeof message.numberOfDecreasesToday === "object" ? message.numberOfDecreasesToday.low || message.numberOfDecreasesToday.high : message.numberOfDecreasesToday !== 0))
+                    writer.uint32(24).int64(message.numberOfDecreasesToday);
+                if (message.lastIncreaseDateTime != null && $Object.hasOwnProperty.call(message, "lastIncreaseDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.lastIncreaseDateTime, writer.uint32(34).fork(), _depth + 1).ldelim();
+                if (message.lastDecreaseDateTime != null && $Object.hasOwnProperty.call(message, "lastDecreaseDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.lastDecreaseDateTime, writer.uint32(42).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ProvisionedThroughputDescription.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ProvisionedThroughputDescription();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.readCapacityUnits = value;
+                            else
+                                delete message.readCapacityUnits;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.writeCapacityUnits = value;
+                            else
+                                delete message.writeCapacityUnits;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.numberOfDecreasesToday = value;
+                            else
+                                delete message.numberOfDecreasesToday;
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            message.lastIncreaseDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.lastIncreaseDateTime);
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 2)
+                                break;
+                            message.lastDecreaseDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.lastDecreaseDateTime);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ProvisionedThroughputDescription;
+        })();
+
+        v1.BillingModeSummary = (function() {
+
+            const BillingModeSummary = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            BillingModeSummary.prototype.billingMode = 0;
+            BillingModeSummary.prototype.lastUpdateToPayPerRequestDateTime = null;
+
+            BillingModeSummary.create = function(properties) {
+                return new BillingModeSummary(properties);
+            };
+
+            BillingModeSummary.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.billingMode != null && $Object.hasOwnProperty.call(message, "billingMode") && message.billingMode !== 0)
+                    writer.uint32(8).int32(message.billingMode);
+                if (message.lastUpdateToPayPerRequestDateTime != null && $Object.hasOwnProperty.call(message, "lastUpdateToPayPerRequestDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.lastUpdateToPayPerRequestDateTime, writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            BillingModeSummary.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.BillingModeSummary();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.billingMode = value;
+                            else
+                                delete message.billingMode;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.lastUpdateToPayPerRequestDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.lastUpdateToPayPerRequestDateTime);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return BillingModeSummary;
+        })();
+
+        v1.TableClassSummary = (function() {
+
+            const TableClassSummary = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            TableClassSummary.prototype.tableClass = 0;
+
+            TableClassSummary.create = function(properties) {
+                return new TableClassSummary(properties);
+            };
+
+            TableClassSummary.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableClass != null && $Object.hasOwnProperty.call(message, "tableClass") && message.tableClass !== 0)
+                    writer.uint32(8).int32(message.tableClass);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            TableClassSummary.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.TableClassSummary();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.tableClass = value;
+                            else
+                                delete message.tableClass;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return TableClassSummary;
+        })();
+
+        v1.WarmThroughput = (function() {
+
+            const WarmThroughput = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            WarmThroughput.prototype.readUnitsPerSecond = 0;
+            WarmThroughput.prototype.writeUnitsPerSecond = 0;
+            WarmThroughput.prototype.status = 0;
+
+            WarmThroughput.create = function(properties) {
+                return new WarmThroughput(properties);
+            };
+
+            WarmThroughput.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.readUnitsPerSecond != null && $Object.hasOwnProperty.call(message, "readUnitsPerSecond") && (typeof message.readUnitsPerSecond === "object" ? message.readUnitsPerSecond.low || message.readUnitsPerSecond.high : message.readUnitsPerSecond !== 0))
+                    writer.uint32(8).int64(message.readUnitsPerSecond);
+                if (message.writeUnitsPerSecond != null && $Object.hasOwnProperty.call(message, "writeUnitsPerSecond") && (typeof message.writeUnitsPerSecond === "object" ? message.writeUnitsPerSecond.low || message.writeUnitsPerSecond.high : message.writeUnitsPerSecond !== 0))
+                    writer.uint32(16).int64(message.writeUnitsPerSecond);
+                if (message.status != null && $Object.hasOwnProperty.call(message, "status") && message.status !== 0)
+                    writer.uint32(24).int32(message.status);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            WarmThroughput.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.WarmThroughput();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.readUnitsPerSecond = value;
+                            else
+                                delete message.readUnitsPerSecond;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.writeUnitsPerSecond = value;
+                            else
+                                delete message.writeUnitsPerSecond;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.status = value;
+                            else
+                                delete message.status;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return WarmThroughput;
+        })();
+
+        v1.SseDescription = (function() {
+
+            const SseDescription = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            SseDescription.prototype.status = "";
+            SseDescription.prototype.sseType = "";
+            SseDescription.prototype.kmsMasterKeyArn = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(SseDescription.prototype, "_kmsMasterKeyArn", {
+                get: $util.oneOfGetter($oneOfFields = ["kmsMasterKeyArn"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            SseDescription.create = function(properties) {
+                return new SseDescription(properties);
+            };
+
+            SseDescription.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.status != null && $Object.hasOwnProperty.call(message, "status") && message.status !== "")
+                    writer.uint32(10).string(message.status);
+                if (message.sseType != null && $Object.hasOwnProperty.call(message, "sseType") && message.sseType !== "")
+                    writer.uint32(18).string(message.sseType);
+                if (message.kmsMasterKeyArn != null && $Object.hasOwnProperty.call(message, "kmsMasterKeyArn"))
+                    writer.uint32(26).string(message.kmsMasterKeyArn);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            SseDescription.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.SseDescription();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.status = value;
+                            else
+                                delete message.status;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.sseType = value;
+                            else
+                                delete message.sseType;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.kmsMasterKeyArn = reader.stringVerify();
+                            message._kmsMasterKeyArn = "kmsMasterKeyArn";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return SseDescription;
+        })();
+
+        v1.TimeToLiveStatus = (function() {
+            const valuesById = $Object.create(null), values = $Object.create(valuesById);
+            values[valuesById[0] = "TIME_TO_LIVE_STATUS_UNSPECIFIED"] = 0;
+            values[valuesById[1] = "TIME_TO_LIVE_STATUS_ENABLING"] = 1;
+            values[valuesById[2] = "TIME_TO_LIVE_STATUS_ENABLED"] = 2;
+            values[valuesById[3] = "TIME_TO_LIVE_STATUS_DISABLING"] = 3;
+            values[valuesById[4] = "TIME_TO_LIVE_STATUS_DISABLED"] = 4;
+            return values;
+        })();
+
+        v1.TimeToLiveDescription = (function() {
+
+            const TimeToLiveDescription = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            TimeToLiveDescription.prototype.timeToLiveStatus = 0;
+            TimeToLiveDescription.prototype.attributeName = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(TimeToLiveDescription.prototype, "_attributeName", {
+                get: $util.oneOfGetter($oneOfFields = ["attributeName"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            TimeToLiveDescription.create = function(properties) {
+                return new TimeToLiveDescription(properties);
+            };
+
+            TimeToLiveDescription.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.timeToLiveStatus != null && $Object.hasOwnProperty.call(message, "timeToLiveStatus") && message.timeToLiveStatus !== 0)
+                    writer.uint32(8).int32(message.timeToLiveStatus);
+                if (message.attributeName != null && $Object.hasOwnProperty.call(message, "attributeName"))
+                    writer.uint32(18).string(message.attributeName);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            TimeToLiveDescription.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.TimeToLiveDescription();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.timeToLiveStatus = value;
+                            else
+                                delete message.timeToLiveStatus;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.attributeName = reader.stringVerify();
+                            message._attributeName = "attributeName";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return TimeToLiveDescription;
+        })();
+
+        v1.RestoreSummary = (function() {
+
+            const RestoreSummary = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            RestoreSummary.prototype.sourceBackupArn = null;
+            RestoreSummary.prototype.sourceTableArn = null;
+            RestoreSummary.prototype.restoreDateTime = null;
+            RestoreSummary.prototype.restoreInProgress = false;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(RestoreSummary.prototype, "_sourceBackupArn", {
+                get: $util.oneOfGetter($oneOfFields = ["sourceBackupArn"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(RestoreSummary.prototype, "_sourceTableArn", {
+                get: $util.oneOfGetter($oneOfFields = ["sourceTableArn"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            RestoreSummary.create = function(properties) {
+                return new RestoreSummary(properties);
+            };
+
+            RestoreSummary.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.sourceBackupArn != null && $Object.hasOwnProperty.call(message, "sourceBackupArn"))
+                    writer.uint32(10).string(message.sourceBackupArn);
+                if (message.sourceTableArn != null && $Object.hasOwnProperty.call(message, "sourceTableArn"))
+                    writer.uint32(18).string(message.sourceTableArn);
+                if (message.restoreDateTime != null && $Object.hasOwnProperty.call(message, "restoreDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.restoreDateTime, writer.uint32(26).fork(), _depth + 1).ldelim();
+                if (message.restoreInProgress != null && $Object.hasOwnProperty.call(message, "restoreInProgress") && message.restoreInProgress !== false)
+                    writer.uint32(32).bool(message.restoreInProgress);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            RestoreSummary.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.RestoreSummary();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            message.sourceBackupArn = reader.stringVerify();
+                            message._sourceBackupArn = "sourceBackupArn";
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.sourceTableArn = reader.stringVerify();
+                            message._sourceTableArn = "sourceTableArn";
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.restoreDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.restoreDateTime);
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.bool())
+                                message.restoreInProgress = value;
+                            else
+                                delete message.restoreInProgress;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return RestoreSummary;
+        })();
+
+        v1.TableDescription = (function() {
+
+            const TableDescription = function (properties) {
+                this.attributeDefinitions = [];
+                this.keySchema = [];
+                this.localSecondaryIndexes = [];
+                this.globalSecondaryIndexes = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            TableDescription.prototype.tableName = "";
+            TableDescription.prototype.tableId = "";
+            TableDescription.prototype.tableArn = "";
+            TableDescription.prototype.tableStatus = 0;
+            TableDescription.prototype.creationDateTime = null;
+            TableDescription.prototype.attributeDefinitions = $util.emptyArray;
+            TableDescription.prototype.keySchema = $util.emptyArray;
+            TableDescription.prototype.localSecondaryIndexes = $util.emptyArray;
+            TableDescription.prototype.globalSecondaryIndexes = $util.emptyArray;
+            TableDescription.prototype.provisionedThroughput = null;
+            TableDescription.prototype.billingModeSummary = null;
+            TableDescription.prototype.tableClassSummary = null;
+            TableDescription.prototype.streamSpecification = null;
+            TableDescription.prototype.latestStreamLabel = null;
+            TableDescription.prototype.latestStreamArn = null;
+            TableDescription.prototype.deletionProtectionEnabled = null;
+            TableDescription.prototype.tableSizeBytes = 0;
+            TableDescription.prototype.itemCount = 0;
+            TableDescription.prototype.warmThroughput = null;
+            TableDescription.prototype.onDemandThroughput = null;
+            TableDescription.prototype.sseDescription = null;
+            TableDescription.prototype.restoreSummary = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(TableDescription.prototype, "_latestStreamLabel", {
+                get: $util.oneOfGetter($oneOfFields = ["latestStreamLabel"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(TableDescription.prototype, "_latestStreamArn", {
+                get: $util.oneOfGetter($oneOfFields = ["latestStreamArn"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(TableDescription.prototype, "_deletionProtectionEnabled", {
+                get: $util.oneOfGetter($oneOfFields = ["deletionProtectionEnabled"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            TableDescription.create = function(properties) {
+                return new TableDescription(properties);
+            };
+
+            TableDescription.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.tableName != null && $Object.hasOwnProperty.call(message, "tableName") && message.tableName !== "")
+                    writer.uint32(10).string(message.tableName);
+                if (message.tableId != null && $Object.hasOwnProperty.call(message, "tableId") && message.tableId !== "")
+                    writer.uint32(18).string(message.tableId);
+                if (message.tableArn != null && $Object.hasOwnProperty.call(message, "tableArn") && message.tableArn !== "")
+                    writer.uint32(26).string(message.tableArn);
+                if (message.tableStatus != null && $Object.hasOwnProperty.call(message, "tableStatus") && message.tableStatus !== 0)
+                    writer.uint32(32).int32(message.tableStatus);
+                if (message.creationDateTime != null && $Object.hasOwnProperty.call(message, "creationDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.creationDateTime, writer.uint32(42).fork(), _depth + 1).ldelim();
+                if (message.attributeDefinitions != null && message.attributeDefinitions.length)
+                    for (let i = 0; i < message.attributeDefinitions.length; ++i)
+                        $root.covey.v1.AttributeDefinition.encode(message.attributeDefinitions[i], writer.uint32(50).fork(), _depth + 1).ldelim();
+                if (message.keySchema != null && message.keySchema.length)
+                    for (let i = 0; i < message.keySchema.length; ++i)
+                        $root.covey.v1.KeySchemaElement.encode(message.keySchema[i], writer.uint32(58).fork(), _depth + 1).ldelim();
+                if (message.localSecondaryIndexes != null && message.localSecondaryIndexes.length)
+                    for (let i = 0; i < message.localSecondaryIndexes.length; ++i)
+                        $root.covey.v1.LocalSecondaryIndexDescription.encode(message.localSecondaryIndexes[i], writer.uint32(66).fork(), _depth + 1).ldelim();
+                if (message.globalSecondaryIndexes != null && message.globalSecondaryIndexes.length)
+                    for (let i = 0; i < message.globalSecondaryIndexes.length; ++i)
+                        $root.covey.v1.GlobalSecondaryIndexDescription.encode(message.globalSecondaryIndexes[i], writer.uint32(74).fork(), _depth + 1).ldelim();
+                if (message.provisionedThroughput != null && $Object.hasOwnProperty.call(message, "provisionedThroughput"))
+                    $root.covey.v1.ProvisionedThroughputDescription.encode(message.provisionedThroughput, writer.uint32(82).fork(), _depth + 1).ldelim();
+                if (message.billingModeSummary != null && $Object.hasOwnProperty.call(message, "billingModeSummary"))
+                    $root.covey.v1.BillingModeSummary.encode(message.billingModeSummary, writer.uint32(90).fork(), _depth + 1).ldelim();
+                if (message.tableClassSummary != null && $Object.hasOwnProperty.call(message, "tableClassSummary"))
+                    $root.covey.v1.TableClassSummary.encode(message.tableClassSummary, writer.uint32(98).fork(), _depth + 1).ldelim();
+                if (message.streamSpecification != null && $Object.hasOwnProperty.call(message, "streamSpecification"))
+                    $root.covey.v1.StreamSpecification.encode(message.streamSpecification, writer.uint32(106).fork(), _depth + 1).ldelim();
+                if (message.latestStreamLabel != null && $Object.hasOwnProperty.call(message, "latestStreamLabel"))
+                    writer.uint32(114).string(message.latestStreamLabel);
+                if (message.latestStreamArn != null && $Object.hasOwnProperty.call(message, "latestStreamArn"))
+                    writer.uint32(122).string(message.latestStreamArn);
+                if (message.deletionProtectionEnabled != null && $Object.hasOwnProperty.call(message, "deletionProtectionEnabled"))
+                    writer.uint32(128).bool(message.deletionProtectionEnabled);
+                if (message.tableSizeBytes != null && $Object.hasOwnProperty.call(message, "tableSizeBytes") && (typeof message.tableSizeBytes === "object" ? message.tableSizeBytes.low || message.tableSizeBytes.high : message.tableSizeBytes !== 0))
+                    writer.uint32(136).int64(message.tableSizeBytes);
+                if (message.itemCount != null && $Object.hasOwnProperty.call(message, "itemCount") && (typeof message.itemCount === "object" ? message.itemCount.low || message.itemCount.high : message.itemCount !== 0))
+                    writer.uint32(144).int64(message.itemCount);
+                if (message.warmThroughput != null && $Object.hasOwnProperty.call(message, "warmThroughput"))
+                    $root.covey.v1.WarmThroughput.encode(message.warmThroughput, writer.uint32(154).fork(), _depth + 1).ldelim();
+                if (message.onDemandThroughput != null && $Object.hasOwnProperty.call(message, "onDemandThroughput"))
+                    $root.covey.v1.OnDemandThroughput.encode(message.onDemandThroughput, writer.uint32(162).fork(), _depth + 1).ldelim();
+                if (message.sseDescription != null && $Object.hasOwnProperty.call(message, "sseDescription"))
+                    $root.covey.v1.SseDescription.encode(message.sseDescription, writer.uint32(170).fork(), _depth + 1).ldelim();
+                if (message.restoreSummary != null && $Object.hasOwnProperty.call(message, "restoreSummary"))
+                    $root.covey.v1.RestoreSummary.encode(message.restoreSummary, writer.uint32(178).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            TableDescription.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.TableDescription();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableName = value;
+                            else
+                                delete message.tableName;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableId = value;
+                            else
+                                delete message.tableId;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.tableArn = value;
+                            else
+                                delete message.tableArn;
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.tableStatus = value;
+                            else
+                                delete message.tableStatus;
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 2)
+                                break;
+                            message.creationDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.creationDateTime);
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.attributeDefinitions && message.attributeDefinitions.length))
+                                message.attributeDefinitions = [];
+                            message.attributeDefinitions.push($root.covey.v1.AttributeDefinition.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.keySchema && message.keySchema.length))
+                                message.keySchema = [];
+                            message.keySchema.push($root.covey.v1.KeySchemaElement.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 8: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.localSecondaryIndexes && message.localSecondaryIndexes.length))
+                                message.localSecondaryIndexes = [];
+                            message.localSecondaryIndexes.push($root.covey.v1.LocalSecondaryIndexDescription.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 9: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.globalSecondaryIndexes && message.globalSecondaryIndexes.length))
+                                message.globalSecondaryIndexes = [];
+                            message.globalSecondaryIndexes.push($root.covey.v1.GlobalSecondaryIndexDescription.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 10: {
+                            if (wireType !== 2)
+                                break;
+                            message.provisionedThroughput = $root.covey.v1.ProvisionedThroughputDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughput);
+                            continue;
+                        }
+                    case 11: {
+                            if (wireType !== 2)
+                                break;
+                            message.billingModeSummary = $root.covey.v1.BillingModeSummary.decode(reader, reader.size(), $undefined, _depth + 1, message.billingModeSummary);
+                            continue;
+                        }
+                    case 12: {
+                            if (wireType !== 2)
+                                break;
+                            message.tableClassSummary = $root.covey.v1.TableClassSummary.decode(reader, reader.size(), $undefined, _depth + 1, message.tableClassSummary);
+                            continue;
+                        }
+                    case 13: {
+                            if (wireType !== 2)
+                                break;
+                            message.streamSpecification = $root.covey.v1.StreamSpecification.decode(reader, reader.size(), $undefined, _depth + 1, message.streamSpecification);
+                            continue;
+                        }
+                    case 14: {
+                            if (wireType !== 2)
+                                break;
+                            message.latestStreamLabel = reader.stringVerify();
+                            message._latestStreamLabel = "latestStreamLabel";
+                            continue;
+                        }
+                    case 15: {
+                            if (wireType !== 2)
+                                break;
+                            message.latestStreamArn = reader.stringVerify();
+                            message._latestStreamArn = "latestStreamArn";
+                            continue;
+                        }
+                    case 16: {
+                            if (wireType !== 0)
+                                break;
+                            message.deletionProtectionEnabled = reader.bool();
+                            message._deletionProtectionEnabled = "deletionProtectionEnabled";
+                            continue;
+                        }
+                    case 17: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.tableSizeBytes = value;
+                            else
+                                delete message.tableSizeBytes;
+                            continue;
+                        }
+                    case 18: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.itemCount = value;
+                            else
+                                delete message.itemCount;
+                            continue;
+                        }
+                    case 19: {
+                            if (wireType !== 2)
+                                break;
+                            message.warmThroughput = $root.covey.v1.WarmThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.warmThroughput);
+                            continue;
+                        }
+                    case 20: {
+                            if (wireType !== 2)
+                                break;
+                            message.onDemandThroughput = $root.covey.v1.OnDemandThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.onDemandThroughput);
+                            continue;
+                        }
+                    case 21: {
+                            if (wireType !== 2)
+                                break;
+                            message.sseDescription = $root.covey.v1.SseDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.sseDescription);
+                            continue;
+                        }
+                    case 22: {
+                            if (wireType !== 2)
+                                break;
+                            message.restoreSummary = $root.covey.v1.RestoreSummary.decode(reader, reader.size(), $undefined, _depth + 1, message.restoreSummary);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return TableDescription;
+        })();
+
         v1.GetTopologyRequest = (function() {
 
             const GetTopologyRequest = function (properties) {
@@ -11488,120 +19762,6 @@ export const covey = $root.covey = (() => {
             return DescribeTimeToLiveRequest;
         })();
 
-        v1.TimeToLiveStatus = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "TIME_TO_LIVE_STATUS_UNSPECIFIED"] = 0;
-            values[valuesById[1] = "TIME_TO_LIVE_STATUS_ENABLING"] = 1;
-            values[valuesById[2] = "TIME_TO_LIVE_STATUS_ENABLED"] = 2;
-            values[valuesById[3] = "TIME_TO_LIVE_STATUS_DISABLING"] = 3;
-            values[valuesById[4] = "TIME_TO_LIVE_STATUS_DISABLED"] = 4;
-            return values;
-        })();
-
-        v1.TimeToLiveDescription = (function() {
-
-            const TimeToLiveDescription = function (properties) {
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            TimeToLiveDescription.prototype.timeToLiveStatus = 0;
-            TimeToLiveDescription.prototype.attributeName = null;
-
-            let $oneOfFields;
-
-            // Virtual OneOf for proto3 optional field
-            $Object.defineProperty(TimeToLiveDescription.prototype, "_attributeName", {
-                get: $util.oneOfGetter($oneOfFields = ["attributeName"]),
-                set: $util.oneOfSetter($oneOfFields)
-            });
-
-            TimeToLiveDescription.create = function(properties) {
-                return new TimeToLiveDescription(properties);
-            };
-
-            TimeToLiveDescription.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.timeToLiveStatus != null && $Object.hasOwnProperty.call(message, "timeToLiveStatus") && message.timeToLiveStatus !== 0)
-                    writer.uint32(8).int32(message.timeToLiveStatus);
-                if (message.attributeName != null && $Object.hasOwnProperty.call(message, "attributeName"))
-                    writer.uint32(18).string(message.attributeName);
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            TimeToLiveDescription.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.TimeToLiveDescription();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 0)
-                                break;
-                            if (value = reader.int32())
-                                message.timeToLiveStatus = value;
-                            else
-                                delete message.timeToLiveStatus;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 2)
-                                break;
-                            message.attributeName = reader.stringVerify();
-                            message._attributeName = "attributeName";
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return TimeToLiveDescription;
-        })();
-
         v1.DescribeTimeToLiveResponse = (function() {
 
             const DescribeTimeToLiveResponse = function (properties) {
@@ -14674,2332 +22834,6 @@ export const covey = $root.covey = (() => {
             };
 
             return FollowStreamResponse;
-        })();
-
-        v1.ScalarType = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "SCALAR_TYPE_UNSPECIFIED"] = 0;
-            values[valuesById[1] = "SCALAR_TYPE_S"] = 1;
-            values[valuesById[2] = "SCALAR_TYPE_N"] = 2;
-            values[valuesById[3] = "SCALAR_TYPE_B"] = 3;
-            return values;
-        })();
-
-        v1.AttributeDefinition = (function() {
-
-            const AttributeDefinition = function (properties) {
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            AttributeDefinition.prototype.attributeName = "";
-            AttributeDefinition.prototype.attributeType = 0;
-
-            AttributeDefinition.create = function(properties) {
-                return new AttributeDefinition(properties);
-            };
-
-            AttributeDefinition.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.attributeName != null && $Object.hasOwnProperty.call(message, "attributeName") && message.attributeName !== "")
-                    writer.uint32(10).string(message.attributeName);
-                if (message.attributeType != null && $Object.hasOwnProperty.call(message, "attributeType") && message.attributeType !== 0)
-                    writer.uint32(16).int32(message.attributeType);
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            AttributeDefinition.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.AttributeDefinition();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.attributeName = value;
-                            else
-                                delete message.attributeName;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 0)
-                                break;
-                            if (value = reader.int32())
-                                message.attributeType = value;
-                            else
-                                delete message.attributeType;
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return AttributeDefinition;
-        })();
-
-        v1.KeyType = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "KEY_TYPE_UNSPECIFIED"] = 0;
-            values[valuesById[1] = "KEY_TYPE_HASH"] = 1;
-            values[valuesById[2] = "KEY_TYPE_RANGE"] = 2;
-            return values;
-        })();
-
-        v1.KeySchemaElement = (function() {
-
-            const KeySchemaElement = function (properties) {
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            KeySchemaElement.prototype.attributeName = "";
-            KeySchemaElement.prototype.keyType = 0;
-
-            KeySchemaElement.create = function(properties) {
-                return new KeySchemaElement(properties);
-            };
-
-            KeySchemaElement.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.attributeName != null && $Object.hasOwnProperty.call(message, "attributeName") && message.attributeName !== "")
-                    writer.uint32(10).string(message.attributeName);
-                if (message.keyType != null && $Object.hasOwnProperty.call(message, "keyType") && message.keyType !== 0)
-                    writer.uint32(16).int32(message.keyType);
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            KeySchemaElement.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.KeySchemaElement();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.attributeName = value;
-                            else
-                                delete message.attributeName;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 0)
-                                break;
-                            if (value = reader.int32())
-                                message.keyType = value;
-                            else
-                                delete message.keyType;
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return KeySchemaElement;
-        })();
-
-        v1.ProjectionType = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "PROJECTION_TYPE_UNSPECIFIED"] = 0;
-            values[valuesById[1] = "PROJECTION_TYPE_ALL"] = 1;
-            values[valuesById[2] = "PROJECTION_TYPE_KEYS_ONLY"] = 2;
-            values[valuesById[3] = "PROJECTION_TYPE_INCLUDE"] = 3;
-            return values;
-        })();
-
-        v1.Projection = (function() {
-
-            const Projection = function (properties) {
-                this.nonKeyAttributes = [];
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            Projection.prototype.projectionType = 0;
-            Projection.prototype.nonKeyAttributes = $util.emptyArray;
-
-            Projection.create = function(properties) {
-                return new Projection(properties);
-            };
-
-            Projection.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.projectionType != null && $Object.hasOwnProperty.call(message, "projectionType") && message.projectionType !== 0)
-                    writer.uint32(8).int32(message.projectionType);
-                if (message.nonKeyAttributes != null && message.nonKeyAttributes.length)
-                    for (let i = 0; i < message.nonKeyAttributes.length; ++i)
-                        writer.uint32(18).string(message.nonKeyAttributes[i]);
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            Projection.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.Projection();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 0)
-                                break;
-                            if (value = reader.int32())
-                                message.projectionType = value;
-                            else
-                                delete message.projectionType;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 2)
-                                break;
-                            if (!(message.nonKeyAttributes && message.nonKeyAttributes.length))
-                                message.nonKeyAttributes = [];
-                            message.nonKeyAttributes.push(reader.stringVerify());
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return Projection;
-        })();
-
-        v1.ProvisionedThroughput = (function() {
-
-            const ProvisionedThroughput = function (properties) {
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            ProvisionedThroughput.prototype.readCapacityUnits = 0;
-            ProvisionedThroughput.prototype.writeCapacityUnits = 0;
-
-            ProvisionedThroughput.create = function(properties) {
-                return new ProvisionedThroughput(properties);
-            };
-
-            ProvisionedThroughput.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.readCapacityUnits != null && $Object.hasOwnProperty.call(message, "readCapacityUnits") && (typeof message.readCapacityUnits === "object" ? message.readCapacityUnits.low || message.readCapacityUnits.high : message.readCapacityUnits !== 0))
-                    writer.uint32(8).int64(message.readCapacityUnits);
-                if (message.writeCapacityUnits != null && $Object.hasOwnProperty.call(message, "writeCapacityUnits") && (typeof message.writeCapacityUnits === "object" ? message.writeCapacityUnits.low || message.writeCapacityUnits.high : message.writeCapacityUnits !== 0))
-                    writer.uint32(16).int64(message.writeCapacityUnits);
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            ProvisionedThroughput.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.ProvisionedThroughput();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 0)
-                                break;
-                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                                message.readCapacityUnits = value;
-                            else
-                                delete message.readCapacityUnits;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 0)
-                                break;
-                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                                message.writeCapacityUnits = value;
-                            else
-                                delete message.writeCapacityUnits;
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return ProvisionedThroughput;
-        })();
-
-        v1.BillingMode = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "BILLING_MODE_UNSPECIFIED"] = 0;
-            values[valuesById[1] = "BILLING_MODE_PROVISIONED"] = 1;
-            values[valuesById[2] = "BILLING_MODE_PAY_PER_REQUEST"] = 2;
-            return values;
-        })();
-
-        v1.TableClass = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "TABLE_CLASS_UNSPECIFIED"] = 0;
-            values[valuesById[1] = "TABLE_CLASS_STANDARD"] = 1;
-            values[valuesById[2] = "TABLE_CLASS_STANDARD_INFREQUENT_ACCESS"] = 2;
-            return values;
-        })();
-
-        v1.OnDemandThroughput = (function() {
-
-            const OnDemandThroughput = function (properties) {
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            OnDemandThroughput.prototype.maxReadRequestUnits = null;
-            OnDemandThroughput.prototype.maxWriteRequestUnits = null;
-
-            let $oneOfFields;
-
-            // Virtual OneOf for proto3 optional field
-            $Object.defineProperty(OnDemandThroughput.prototype, "_maxReadRequestUnits", {
-                get: $util.oneOfGetter($oneOfFields = ["maxReadRequestUnits"]),
-                set: $util.oneOfSetter($oneOfFields)
-            });
-
-            // Virtual OneOf for proto3 optional field
-            $Object.defineProperty(OnDemandThroughput.prototype, "_maxWriteRequestUnits", {
-                get: $util.oneOfGetter($oneOfFields = ["maxWriteRequestUnits"]),
-                set: $util.oneOfSetter($oneOfFields)
-            });
-
-            OnDemandThroughput.create = function(properties) {
-                return new OnDemandThroughput(properties);
-            };
-
-            OnDemandThroughput.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.maxReadRequestUnits != null && $Object.hasOwnProperty.call(message, "maxReadRequestUnits"))
-                    writer.uint32(8).int64(message.maxReadRequestUnits);
-                if (message.maxWriteRequestUnits != null && $Object.hasOwnProperty.call(message, "maxWriteRequestUnits"))
-                    writer.uint32(16).int64(message.maxWriteRequestUnits);
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            OnDemandThroughput.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.OnDemandThroughput();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 0)
-                                break;
-                            message.maxReadRequestUnits = reader.int64();
-                            message._maxReadRequestUnits = "maxReadRequestUnits";
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 0)
-                                break;
-                            message.maxWriteRequestUnits = reader.int64();
-                            message._maxWriteRequestUnits = "maxWriteRequestUnits";
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return OnDemandThroughput;
-        })();
-
-        v1.WarmThroughputSpecification = (function() {
-
-            const WarmThroughputSpecification = function (properties) {
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            WarmThroughputSpecification.prototype.readUnitsPerSecond = null;
-            WarmThroughputSpecification.prototype.writeUnitsPerSecond = null;
-
-            let $oneOfFields;
-
-            // Virtual OneOf for proto3 optional field
-            $Object.defineProperty(WarmThroughputSpecification.prototype, "_readUnitsPerSecond", {
-                get: $util.oneOfGetter($oneOfFields = ["readUnitsPerSecond"]),
-                set: $util.oneOfSetter($oneOfFields)
-            });
-
-            // Virtual OneOf for proto3 optional field
-            $Object.defineProperty(WarmThroughputSpecification.prototype, "_writeUnitsPerSecond", {
-                get: $util.oneOfGetter($oneOfFields = ["writeUnitsPerSecond"]),
-                set: $util.oneOfSetter($oneOfFields)
-            });
-
-            WarmThroughputSpecification.create = function(properties) {
-                return new WarmThroughputSpecification(properties);
-            };
-
-            WarmThroughputSpecification.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.readUnitsPerSecond != null && $Object.hasOwnProperty.call(message, "readUnitsPerSecond"))
-                    writer.uint32(8).int64(message.readUnitsPerSecond);
-                if (message.writeUnitsPerSecond != null && $Object.hasOwnProperty.call(message, "writeUnitsPerSecond"))
-                    writer.uint32(16).int64(message.writeUnitsPerSecond);
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            WarmThroughputSpecification.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.WarmThroughputSpecification();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 0)
-                                break;
-                            message.readUnitsPerSecond = reader.int64();
-                            message._readUnitsPerSecond = "readUnitsPerSecond";
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 0)
-                                break;
-                            message.writeUnitsPerSecond = reader.int64();
-                            message._writeUnitsPerSecond = "writeUnitsPerSecond";
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return WarmThroughputSpecification;
-        })();
-
-        v1.LocalSecondaryIndex = (function() {
-
-            const LocalSecondaryIndex = function (properties) {
-                this.keySchema = [];
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            LocalSecondaryIndex.prototype.indexName = "";
-            LocalSecondaryIndex.prototype.keySchema = $util.emptyArray;
-            LocalSecondaryIndex.prototype.projection = null;
-
-            LocalSecondaryIndex.create = function(properties) {
-                return new LocalSecondaryIndex(properties);
-            };
-
-            LocalSecondaryIndex.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.indexName != null && $Object.hasOwnProperty.call(message, "indexName") && message.indexName !== "")
-                    writer.uint32(10).string(message.indexName);
-                if (message.keySchema != null && message.keySchema.length)
-                    for (let i = 0; i < message.keySchema.length; ++i)
-                        $root.covey.v1.KeySchemaElement.encode(message.keySchema[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-                if (message.projection != null && $Object.hasOwnProperty.call(message, "projection"))
-                    $root.covey.v1.Projection.encode(message.projection, writer.uint32(26).fork(), _depth + 1).ldelim();
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            LocalSecondaryIndex.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.LocalSecondaryIndex();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.indexName = value;
-                            else
-                                delete message.indexName;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 2)
-                                break;
-                            if (!(message.keySchema && message.keySchema.length))
-                                message.keySchema = [];
-                            message.keySchema.push($root.covey.v1.KeySchemaElement.decode(reader, reader.size(), $undefined, _depth + 1));
-                            continue;
-                        }
-                    case 3: {
-                            if (wireType !== 2)
-                                break;
-                            message.projection = $root.covey.v1.Projection.decode(reader, reader.size(), $undefined, _depth + 1, message.projection);
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return LocalSecondaryIndex;
-        })();
-
-        v1.GlobalSecondaryIndex = (function() {
-
-            const GlobalSecondaryIndex = function (properties) {
-                this.keySchema = [];
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            GlobalSecondaryIndex.prototype.indexName = "";
-            GlobalSecondaryIndex.prototype.keySchema = $util.emptyArray;
-            GlobalSecondaryIndex.prototype.projection = null;
-            GlobalSecondaryIndex.prototype.provisionedThroughput = null;
-            GlobalSecondaryIndex.prototype.onDemandThroughput = null;
-            GlobalSecondaryIndex.prototype.warmThroughput = null;
-
-            GlobalSecondaryIndex.create = function(properties) {
-                return new GlobalSecondaryIndex(properties);
-            };
-
-            GlobalSecondaryIndex.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.indexName != null && $Object.hasOwnProperty.call(message, "indexName") && message.indexName !== "")
-                    writer.uint32(10).string(message.indexName);
-                if (message.keySchema != null && message.keySchema.length)
-                    for (let i = 0; i < message.keySchema.length; ++i)
-                        $root.covey.v1.KeySchemaElement.encode(message.keySchema[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-                if (message.projection != null && $Object.hasOwnProperty.call(message, "projection"))
-                    $root.covey.v1.Projection.encode(message.projection, writer.uint32(26).fork(), _depth + 1).ldelim();
-                if (message.provisionedThroughput != null && $Object.hasOwnProperty.call(message, "provisionedThroughput"))
-                    $root.covey.v1.ProvisionedThroughput.encode(message.provisionedThroughput, writer.uint32(34).fork(), _depth + 1).ldelim();
-                if (message.onDemandThroughput != null && $Object.hasOwnProperty.call(message, "onDemandThroughput"))
-                    $root.covey.v1.OnDemandThroughput.encode(message.onDemandThroughput, writer.uint32(42).fork(), _depth + 1).ldelim();
-                if (message.warmThroughput != null && $Object.hasOwnProperty.call(message, "warmThroughput"))
-                    $root.covey.v1.WarmThroughputSpecification.encode(message.warmThroughput, writer.uint32(50).fork(), _depth + 1).ldelim();
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            GlobalSecondaryIndex.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.GlobalSecondaryIndex();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.indexName = value;
-                            else
-                                delete message.indexName;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 2)
-                                break;
-                            if (!(message.keySchema && message.keySchema.length))
-                                message.keySchema = [];
-                            message.keySchema.push($root.covey.v1.KeySchemaElement.decode(reader, reader.size(), $undefined, _depth + 1));
-                            continue;
-                        }
-                    case 3: {
-                            if (wireType !== 2)
-                                break;
-                            message.projection = $root.covey.v1.Projection.decode(reader, reader.size(), $undefined, _depth + 1, message.projection);
-                            continue;
-                        }
-                    case 4: {
-                            if (wireType !== 2)
-                                break;
-                            message.provisionedThroughput = $root.covey.v1.ProvisionedThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughput);
-                            continue;
-                        }
-                    case 5: {
-                            if (wireType !== 2)
-                                break;
-                            message.onDemandThroughput = $root.covey.v1.OnDemandThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.onDemandThroughput);
-                            continue;
-                        }
-                    case 6: {
-                            if (wireType !== 2)
-                                break;
-                            message.warmThroughput = $root.covey.v1.WarmThroughputSpecification.decode(reader, reader.size(), $undefined, _depth + 1, message.warmThroughput);
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return GlobalSecondaryIndex;
-        })();
-
-        v1.StreamViewType = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "STREAM_VIEW_TYPE_UNSPECIFIED"] = 0;
-            values[valuesById[1] = "STREAM_VIEW_TYPE_KEYS_ONLY"] = 1;
-            values[valuesById[2] = "STREAM_VIEW_TYPE_NEW_IMAGE"] = 2;
-            values[valuesById[3] = "STREAM_VIEW_TYPE_OLD_IMAGE"] = 3;
-            values[valuesById[4] = "STREAM_VIEW_TYPE_NEW_AND_OLD_IMAGES"] = 4;
-            return values;
-        })();
-
-        v1.StreamSpecification = (function() {
-
-            const StreamSpecification = function (properties) {
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            StreamSpecification.prototype.streamEnabled = null;
-            StreamSpecification.prototype.streamViewType = 0;
-
-            let $oneOfFields;
-
-            // Virtual OneOf for proto3 optional field
-            $Object.defineProperty(StreamSpecification.prototype, "_streamEnabled", {
-                get: $util.oneOfGetter($oneOfFields = ["streamEnabled"]),
-                set: $util.oneOfSetter($oneOfFields)
-            });
-
-            StreamSpecification.create = function(properties) {
-                return new StreamSpecification(properties);
-            };
-
-            StreamSpecification.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.streamEnabled != null && $Object.hasOwnProperty.call(message, "streamEnabled"))
-                    writer.uint32(8).bool(message.streamEnabled);
-                if (message.streamViewType != null && $Object.hasOwnProperty.call(message, "streamViewType") && message.streamViewType !== 0)
-                    writer.uint32(16).int32(message.streamViewType);
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            StreamSpecification.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.StreamSpecification();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 0)
-                                break;
-                            message.streamEnabled = reader.bool();
-                            message._streamEnabled = "streamEnabled";
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 0)
-                                break;
-                            if (value = reader.int32())
-                                message.streamViewType = value;
-                            else
-                                delete message.streamViewType;
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return StreamSpecification;
-        })();
-
-        v1.Tag = (function() {
-
-            const Tag = function (properties) {
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            Tag.prototype.key = "";
-            Tag.prototype.value = "";
-
-            Tag.create = function(properties) {
-                return new Tag(properties);
-            };
-
-            Tag.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key !== "")
-                    writer.uint32(10).string(message.key);
-                if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value !== "")
-                    writer.uint32(18).string(message.value);
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            Tag.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.Tag();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.key = value;
-                            else
-                                delete message.key;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.value = value;
-                            else
-                                delete message.value;
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return Tag;
-        })();
-
-        v1.TableStatus = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "TABLE_STATUS_UNSPECIFIED"] = 0;
-            values[valuesById[1] = "TABLE_STATUS_CREATING"] = 1;
-            values[valuesById[2] = "TABLE_STATUS_ACTIVE"] = 2;
-            values[valuesById[3] = "TABLE_STATUS_UPDATING"] = 3;
-            values[valuesById[4] = "TABLE_STATUS_DELETING"] = 4;
-            return values;
-        })();
-
-        v1.IndexStatus = (function() {
-            const valuesById = $Object.create(null), values = $Object.create(valuesById);
-            values[valuesById[0] = "INDEX_STATUS_UNSPECIFIED"] = 0;
-            values[valuesById[1] = "INDEX_STATUS_CREATING"] = 1;
-            values[valuesById[2] = "INDEX_STATUS_ACTIVE"] = 2;
-            values[valuesById[3] = "INDEX_STATUS_UPDATING"] = 3;
-            values[valuesById[4] = "INDEX_STATUS_DELETING"] = 4;
-            return values;
-        })();
-
-        v1.LocalSecondaryIndexDescription = (function() {
-
-            const LocalSecondaryIndexDescription = function (properties) {
-                this.keySchema = [];
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            LocalSecondaryIndexDescription.prototype.indexName = "";
-            LocalSecondaryIndexDescription.prototype.keySchema = $util.emptyArray;
-            LocalSecondaryIndexDescription.prototype.projection = null;
-            LocalSecondaryIndexDescription.prototype.indexArn = "";
-            LocalSecondaryIndexDescription.prototype.indexSizeBytes = 0;
-            LocalSecondaryIndexDescription.prototype.itemCount = 0;
-
-            LocalSecondaryIndexDescription.create = function(properties) {
-                return new LocalSecondaryIndexDescription(properties);
-            };
-
-            LocalSecondaryIndexDescription.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.indexName != null && $Object.hasOwnProperty.call(message, "indexName") && message.indexName !== "")
-                    writer.uint32(10).string(message.indexName);
-                if (message.keySchema != null && message.keySchema.length)
-                    for (let i = 0; i < message.keySchema.length; ++i)
-                        $root.covey.v1.KeySchemaElement.encode(message.keySchema[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-                if (message.projection != null && $Object.hasOwnProperty.call(message, "projection"))
-                    $root.covey.v1.Projection.encode(message.projection, writer.uint32(26).fork(), _depth + 1).ldelim();
-                if (message.indexArn != null && $Object.hasOwnProperty.call(message, "indexArn") && message.indexArn !== "")
-                    writer.uint32(34).string(message.indexArn);
-                if (message.indexSizeBytes != null && $Object.hasOwnProperty.call(message, "indexSizeBytes") && (typeof message.indexSizeBytes === "object" ? message.indexSizeBytes.low || message.indexSizeBytes.high : message.indexSizeBytes !== 0))
-                    writer.uint32(40).int64(message.indexSizeBytes);
-                if (message.itemCount != null && $Object.hasOwnProperty.call(message, "itemCount") && (typeof message.itemCount === "object" ? message.itemCount.low || message.itemCount.high : message.itemCount !== 0))
-                    writer.uint32(48).int64(message.itemCount);
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            LocalSecondaryIndexDescription.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.LocalSecondaryIndexDescription();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.indexName = value;
-                            else
-                                delete message.indexName;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 2)
-                                break;
-                            if (!(message.keySchema && message.keySchema.length))
-                                message.keySchema = [];
-                            message.keySchema.push($root.covey.v1.KeySchemaElement.decode(reader, reader.size(), $undefined, _depth + 1));
-                            continue;
-                        }
-                    case 3: {
-                            if (wireType !== 2)
-                                break;
-                            message.projection = $root.covey.v1.Projection.decode(reader, reader.size(), $undefined, _depth + 1, message.projection);
-                            continue;
-                        }
-                    case 4: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.indexArn = value;
-                            else
-                                delete message.indexArn;
-                            continue;
-                        }
-                    case 5: {
-                            if (wireType !== 0)
-                                break;
-                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                                message.indexSizeBytes = value;
-                            else
-                                delete message.indexSizeBytes;
-                            continue;
-                        }
-                    case 6: {
-                            if (wireType !== 0)
-                                break;
-                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                                message.itemCount = value;
-                            else
-                                delete message.itemCount;
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return LocalSecondaryIndexDescription;
-        })();
-
-        v1.GlobalSecondaryIndexDescription = (function() {
-
-            const GlobalSecondaryIndexDescription = function (properties) {
-                this.keySchema = [];
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            GlobalSecondaryIndexDescription.prototype.indexName = "";
-            GlobalSecondaryIndexDescription.prototype.keySchema = $util.emptyArray;
-            GlobalSecondaryIndexDescription.prototype.projection = null;
-            GlobalSecondaryIndexDescription.prototype.provisionedThroughput = null;
-            GlobalSecondaryIndexDescription.prototype.indexStatus = 0;
-            GlobalSecondaryIndexDescription.prototype.backfilling = null;
-            GlobalSecondaryIndexDescription.prototype.indexArn = "";
-            GlobalSecondaryIndexDescription.prototype.indexSizeBytes = 0;
-            GlobalSecondaryIndexDescription.prototype.itemCount = 0;
-            GlobalSecondaryIndexDescription.prototype.onDemandThroughput = null;
-            GlobalSecondaryIndexDescription.prototype.warmThroughput = null;
-
-            let $oneOfFields;
-
-            // Virtual OneOf for proto3 optional field
-            $Object.defineProperty(GlobalSecondaryIndexDescription.prototype, "_backfilling", {
-                get: $util.oneOfGetter($oneOfFields = ["backfilling"]),
-                set: $util.oneOfSetter($oneOfFields)
-            });
-
-            GlobalSecondaryIndexDescription.create = function(properties) {
-                return new GlobalSecondaryIndexDescription(properties);
-            };
-
-            GlobalSecondaryIndexDescription.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.indexName != null && $Object.hasOwnProperty.call(message, "indexName") && message.indexName !== "")
-                    writer.uint32(10).string(message.indexName);
-                if (message.keySchema != null && message.keySchema.length)
-                    for (let i = 0; i < message.keySchema.length; ++i)
-                        $root.covey.v1.KeySchemaElement.encode(message.keySchema[i], writer.uint32(18).fork(), _depth + 1).ldelim();
-                if (message.projection != null && $Object.hasOwnProperty.call(message, "projection"))
-                    $root.covey.v1.Projection.encode(message.projection, writer.uint32(26).fork(), _depth + 1).ldelim();
-                if (message.provisionedThroughput != null && $Object.hasOwnProperty.call(message, "provisionedThroughput"))
-                    $root.covey.v1.ProvisionedThroughputDescription.encode(message.provisionedThroughput, writer.uint32(34).fork(), _depth + 1).ldelim();
-                if (message.indexStatus != null && $Object.hasOwnProperty.call(message, "indexStatus") && message.indexStatus !== 0)
-                    writer.uint32(40).int32(message.indexStatus);
-                if (message.backfilling != null && $Object.hasOwnProperty.call(message, "backfilling"))
-                    writer.uint32(48).bool(message.backfilling);
-                if (message.indexArn != null && $Object.hasOwnProperty.call(message, "indexArn") && message.indexArn !== "")
-                    writer.uint32(58).string(message.indexArn);
-                if (message.indexSizeBytes != null && $Object.hasOwnProperty.call(message, "indexSizeBytes") && (typeof message.indexSizeBytes === "object" ? message.indexSizeBytes.low || message.indexSizeBytes.high : message.indexSizeBytes !== 0))
-                    writer.uint32(64).int64(message.indexSizeBytes);
-                if (message.itemCount != null && $Object.hasOwnProperty.call(message, "itemCount") && (typeof message.itemCount === "object" ? message.itemCount.low || message.itemCount.high : message.itemCount !== 0))
-                    writer.uint32(72).int64(message.itemCount);
-                if (message.onDemandThroughput != null && $Object.hasOwnProperty.call(message, "onDemandThroughput"))
-                    $root.covey.v1.OnDemandThroughput.encode(message.onDemandThroughput, writer.uint32(82).fork(), _depth + 1).ldelim();
-                if (message.warmThroughput != null && $Object.hasOwnProperty.call(message, "warmThroughput"))
-                    $root.covey.v1.WarmThroughput.encode(message.warmThroughput, writer.uint32(90).fork(), _depth + 1).ldelim();
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            GlobalSecondaryIndexDescription.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.GlobalSecondaryIndexDescription();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.indexName = value;
-                            else
-                                delete message.indexName;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 2)
-                                break;
-                            if (!(message.keySchema && message.keySchema.length))
-                                message.keySchema = [];
-                            message.keySchema.push($root.covey.v1.KeySchemaElement.decode(reader, reader.size(), $undefined, _depth + 1));
-                            continue;
-                        }
-                    case 3: {
-                            if (wireType !== 2)
-                                break;
-                            message.projection = $root.covey.v1.Projection.decode(reader, reader.size(), $undefined, _depth + 1, message.projection);
-                            continue;
-                        }
-                    case 4: {
-                            if (wireType !== 2)
-                                break;
-                            message.provisionedThroughput = $root.covey.v1.ProvisionedThroughputDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughput);
-                            continue;
-                        }
-                    case 5: {
-                            if (wireType !== 0)
-                                break;
-                            if (value = reader.int32())
-                                message.indexStatus = value;
-                            else
-                                delete message.indexStatus;
-                            continue;
-                        }
-                    case 6: {
-                            if (wireType !== 0)
-                                break;
-                            message.backfilling = reader.bool();
-                            message._backfilling = "backfilling";
-                            continue;
-                        }
-                    case 7: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.indexArn = value;
-                            else
-                                delete message.indexArn;
-                            continue;
-                        }
-                    case 8: {
-                            if (wireType !== 0)
-                                break;
-                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                                message.indexSizeBytes = value;
-                            else
-                                delete message.indexSizeBytes;
-                            continue;
-                        }
-                    case 9: {
-                            if (wireType !== 0)
-                                break;
-                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                                message.itemCount = value;
-                            else
-                                delete message.itemCount;
-                            continue;
-                        }
-                    case 10: {
-                            if (wireType !== 2)
-                                break;
-                            message.onDemandThroughput = $root.covey.v1.OnDemandThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.onDemandThroughput);
-                            continue;
-                        }
-                    case 11: {
-                            if (wireType !== 2)
-                                break;
-                            message.warmThroughput = $root.covey.v1.WarmThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.warmThroughput);
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return GlobalSecondaryIndexDescription;
-        })();
-
-        v1.ProvisionedThroughputDescription = (function() {
-
-            const ProvisionedThroughputDescription = function (properties) {
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            ProvisionedThroughputDescription.prototype.readCapacityUnits = 0;
-            ProvisionedThroughputDescription.prototype.writeCapacityUnits = 0;
-            ProvisionedThroughputDescription.prototype.numberOfDecreasesToday = 0;
-            ProvisionedThroughputDescription.prototype.lastIncreaseDateTime = null;
-            ProvisionedThroughputDescription.prototype.lastDecreaseDateTime = null;
-
-            ProvisionedThroughputDescription.create = function(properties) {
-                return new ProvisionedThroughputDescription(properties);
-            };
-
-            ProvisionedThroughputDescription.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.readCapacityUnits != null && $Object.hasOwnProperty.call(message, "readCapacityUnits") && (typeof message.readCapacityUnits === "object" ? message.readCapacityUnits.low || message.readCapacityUnits.high : message.readCapacityUnits !== 0))
-                    writer.uint32(8).int64(message.readCapacityUnits);
-                if (message.writeCapacityUnits != null && $Object.hasOwnProperty.call(message, "writeCapacityUnits") && (typeof message.writeCapacityUnits === "object" ? message.writeCapacityUnits.low || message.writeCapacityUnits.high : message.writeCapacityUnits !== 0))
-                    writer.uint32(16).int64(message.writeCapacityUnits);
-                if (message.numberOfDecreasesToday != null && $Object.hasOwnProperty.call(message, "numberOfDecreasesToday") && (typeof message.numberOfDecreasesToday === "object" ? message.numberOfDecreasesToday.low || message.numberOfDecreasesToday.high : message.numberOfDecreasesToday !== 0))
-                    writer.uint32(24).int64(message.numberOfDecreasesToday);
-                if (message.lastIncreaseDateTime != null && $Object.hasOwnProperty.call(message, "lastIncreaseDateTime"))
-                    $root.google.protobuf.Timestamp.encode(message.lastIncreaseDateTime, writer.uint32(34).fork(), _depth + 1).ldelim();
-                if (message.lastDecreaseDateTime != null && $Object.hasOwnProperty.call(message, "lastDecreaseDateTime"))
-                    $root.google.protobuf.Timestamp.encode(message.lastDecreaseDateTime, writer.uint32(42).fork(), _depth + 1).ldelim();
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            ProvisionedThroughputDescription.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.ProvisionedThroughputDescription();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 0)
-                                break;
-                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                                message.readCapacityUnits = value;
-                            else
-                                delete message.readCapacityUnits;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 0)
-                                break;
-                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                                message.writeCapacityUnits = value;
-                            else
-                                delete message.writeCapacityUnits;
-                            continue;
-                        }
-                    case 3: {
-                            if (wireType !== 0)
-                                break;
-                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                                message.numberOfDecreasesToday = value;
-                            else
-                                delete message.numberOfDecreasesToday;
-                            continue;
-                        }
-                    case 4: {
-                            if (wireType !== 2)
-                                break;
-                            message.lastIncreaseDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.lastIncreaseDateTime);
-                            continue;
-                        }
-                    case 5: {
-                            if (wireType !== 2)
-                                break;
-                            message.lastDecreaseDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.lastDecreaseDateTime);
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return ProvisionedThroughputDescription;
-        })();
-
-        v1.BillingModeSummary = (function() {
-
-            const BillingModeSummary = function (properties) {
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            BillingModeSummary.prototype.billingMode = 0;
-            BillingModeSummary.prototype.lastUpdateToPayPerRequestDateTime = null;
-
-            BillingModeSummary.create = function(properties) {
-                return new BillingModeSummary(properties);
-            };
-
-            BillingModeSummary.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.billingMode != null && $Object.hasOwnProperty.call(message, "billingMode") && message.billingMode !== 0)
-                    writer.uint32(8).int32(message.billingMode);
-                if (message.lastUpdateToPayPerRequestDateTime != null && $Object.hasOwnProperty.call(message, "lastUpdateToPayPerRequestDateTime"))
-                    $root.google.protobuf.Timestamp.encode(message.lastUpdateToPayPerRequestDateTime, writer.uint32(18).fork(), _depth + 1).ldelim();
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            BillingModeSummary.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.BillingModeSummary();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 0)
-                                break;
-                            if (value = reader.int32())
-                                message.billingMode = value;
-                            else
-                                delete message.billingMode;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 2)
-                                break;
-                            message.lastUpdateToPayPerRequestDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.lastUpdateToPayPerRequestDateTime);
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return BillingModeSummary;
-        })();
-
-        v1.TableClassSummary = (function() {
-
-            const TableClassSummary = function (properties) {
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            TableClassSummary.prototype.tableClass = 0;
-
-            TableClassSummary.create = function(properties) {
-                return new TableClassSummary(properties);
-            };
-
-            TableClassSummary.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.tableClass != null && $Object.hasOwnProperty.call(message, "tableClass") && message.tableClass !== 0)
-                    writer.uint32(8).int32(message.tableClass);
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            TableClassSummary.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.TableClassSummary();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 0)
-                                break;
-                            if (value = reader.int32())
-                                message.tableClass = value;
-                            else
-                                delete message.tableClass;
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return TableClassSummary;
-        })();
-
-        v1.WarmThroughput = (function() {
-
-            const WarmThroughput = function (properties) {
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            WarmThroughput.prototype.readUnitsPerSecond = 0;
-            WarmThroughput.prototype.writeUnitsPerSecond = 0;
-            WarmThroughput.prototype.status = 0;
-
-            WarmThroughput.create = function(properties) {
-                return new WarmThroughput(properties);
-            };
-
-            WarmThroughput.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.readUnitsPerSecond != null && $Object.hasOwnProperty.call(message, "readUnitsPerSecond") && (typeof message.readUnitsPerSecond === "object" ? message.readUnitsPerSecond.low || message.readUnitsPerSecond.high : message.readUnitsPerSecond !== 0))
-                    writer.uint32(8).int64(message.readUnitsPerSecond);
-                if (message.writeUnitsPerSecond != null && $Object.hasOwnProperty.call(message, "writeUnitsPerSecond") && (typeof message.writeUnitsPerSecond === "object" ? message.writeUnitsPerSecond.low || message.writeUnitsPerSecond.high : message.writeUnitsPerSecond !== 0))
-                    writer.uint32(16).int64(message.writeUnitsPerSecond);
-                if (message.status != null && $Object.hasOwnProperty.call(message, "status") && message.status !== 0)
-                    writer.uint32(24).int32(message.status);
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            WarmThroughput.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.WarmThroughput();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 0)
-                                break;
-                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                                message.readUnitsPerSecond = value;
-                            else
-                                delete message.readUnitsPerSecond;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 0)
-                                break;
-                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                                message.writeUnitsPerSecond = value;
-                            else
-                                delete message.writeUnitsPerSecond;
-                            continue;
-                        }
-                    case 3: {
-                            if (wireType !== 0)
-                                break;
-                            if (value = reader.int32())
-                                message.status = value;
-                            else
-                                delete message.status;
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return WarmThroughput;
-        })();
-
-        v1.SseDescription = (function() {
-
-            const SseDescription = function (properties) {
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            SseDescription.prototype.status = "";
-            SseDescription.prototype.sseType = "";
-            SseDescription.prototype.kmsMasterKeyArn = null;
-
-            let $oneOfFields;
-
-            // Virtual OneOf for proto3 optional field
-            $Object.defineProperty(SseDescription.prototype, "_kmsMasterKeyArn", {
-                get: $util.oneOfGetter($oneOfFields = ["kmsMasterKeyArn"]),
-                set: $util.oneOfSetter($oneOfFields)
-            });
-
-            SseDescription.create = function(properties) {
-                return new SseDescription(properties);
-            };
-
-            SseDescription.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.status != null && $Object.hasOwnProperty.call(message, "status") && message.status !== "")
-                    writer.uint32(10).string(message.status);
-                if (message.sseType != null && $Object.hasOwnProperty.call(message, "sseType") && message.sseType !== "")
-                    writer.uint32(18).string(message.sseType);
-                if (message.kmsMasterKeyArn != null && $Object.hasOwnProperty.call(message, "kmsMasterKeyArn"))
-                    writer.uint32(26).string(message.kmsMasterKeyArn);
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            SseDescription.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.SseDescription();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.status = value;
-                            else
-                                delete message.status;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.sseType = value;
-                            else
-                                delete message.sseType;
-                            continue;
-                        }
-                    case 3: {
-                            if (wireType !== 2)
-                                break;
-                            message.kmsMasterKeyArn = reader.stringVerify();
-                            message._kmsMasterKeyArn = "kmsMasterKeyArn";
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return SseDescription;
-        })();
-
-        v1.TableDescription = (function() {
-
-            const TableDescription = function (properties) {
-                this.attributeDefinitions = [];
-                this.keySchema = [];
-                this.localSecondaryIndexes = [];
-                this.globalSecondaryIndexes = [];
-                if (properties)
-                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                            this[keys[i]] = properties[keys[i]];
-            };
-
-            TableDescription.prototype.tableName = "";
-            TableDescription.prototype.tableId = "";
-            TableDescription.prototype.tableArn = "";
-            TableDescription.prototype.tableStatus = 0;
-            TableDescription.prototype.creationDateTime = null;
-            TableDescription.prototype.attributeDefinitions = $util.emptyArray;
-            TableDescription.prototype.keySchema = $util.emptyArray;
-            TableDescription.prototype.localSecondaryIndexes = $util.emptyArray;
-            TableDescription.prototype.globalSecondaryIndexes = $util.emptyArray;
-            TableDescription.prototype.provisionedThroughput = null;
-            TableDescription.prototype.billingModeSummary = null;
-            TableDescription.prototype.tableClassSummary = null;
-            TableDescription.prototype.streamSpecification = null;
-            TableDescription.prototype.latestStreamLabel = null;
-            TableDescription.prototype.latestStreamArn = null;
-            TableDescription.prototype.deletionProtectionEnabled = null;
-            TableDescription.prototype.tableSizeBytes = 0;
-            TableDescription.prototype.itemCount = 0;
-            TableDescription.prototype.warmThroughput = null;
-            TableDescription.prototype.onDemandThroughput = null;
-            TableDescription.prototype.sseDescription = null;
-
-            let $oneOfFields;
-
-            // Virtual OneOf for proto3 optional field
-            $Object.defineProperty(TableDescription.prototype, "_latestStreamLabel", {
-                get: $util.oneOfGetter($oneOfFields = ["latestStreamLabel"]),
-                set: $util.oneOfSetter($oneOfFields)
-            });
-
-            // Virtual OneOf for proto3 optional field
-            $Object.defineProperty(TableDescription.prototype, "_latestStreamArn", {
-                get: $util.oneOfGetter($oneOfFields = ["latestStreamArn"]),
-                set: $util.oneOfSetter($oneOfFields)
-            });
-
-            // Virtual OneOf for proto3 optional field
-            $Object.defineProperty(TableDescription.prototype, "_deletionProtectionEnabled", {
-                get: $util.oneOfGetter($oneOfFields = ["deletionProtectionEnabled"]),
-                set: $util.oneOfSetter($oneOfFields)
-            });
-
-            TableDescription.create = function(properties) {
-                return new TableDescription(properties);
-            };
-
-            TableDescription.encode = function (message, writer, _depth) {
-                if (!writer)
-                    writer = $Writer.create();
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $util.recursionLimit)
-                    throw $Error("max depth exceeded");
-                if (message.tableName != null && $Object.hasOwnProperty.call(message, "tableName") && message.tableName !== "")
-                    writer.uint32(10).string(message.tableName);
-                if (message.tableId != null && $Object.hasOwnProperty.call(message, "tableId") && message.tableId !== "")
-                    writer.uint32(18).string(message.tableId);
-                if (message.tableArn != null && $Object.hasOwnProperty.call(message, "tableArn") && message.tableArn !== "")
-                    writer.uint32(26).string(message.tableArn);
-                if (message.tableStatus != null && $Object.hasOwnProperty.call(message, "tableStatus") && message.tableStatus !== 0)
-                    writer.uint32(32).int32(message.tableStatus);
-                if (message.creationDateTime != null && $Object.hasOwnProperty.call(message, "creationDateTime"))
-                    $root.google.protobuf.Timestamp.encode(message.creationDateTime, writer.uint32(42).fork(), _depth + 1).ldelim();
-                if (message.attributeDefinitions != null && message.attributeDefinitions.length)
-                    for (let i = 0; i < message.attributeDefinitions.length; ++i)
-                        $root.covey.v1.AttributeDefinition.encode(message.attributeDefinitions[i], writer.uint32(50).fork(), _depth + 1).ldelim();
-                if (message.keySchema != null && message.keySchema.length)
-                    for (let i = 0; i < message.keySchema.length; ++i)
-                        $root.covey.v1.KeySchemaElement.encode(message.keySchema[i], writer.uint32(58).fork(), _depth + 1).ldelim();
-                if (message.localSecondaryIndexes != null && message.localSecondaryIndexes.length)
-                    for (let i = 0; i < message.localSecondaryIndexes.length; ++i)
-                        $root.covey.v1.LocalSecondaryIndexDescription.encode(message.localSecondaryIndexes[i], writer.uint32(66).fork(), _depth + 1).ldelim();
-                if (message.globalSecondaryIndexes != null && message.globalSecondaryIndexes.length)
-                    for (let i = 0; i < message.globalSecondaryIndexes.length; ++i)
-                        $root.covey.v1.GlobalSecondaryIndexDescription.encode(message.globalSecondaryIndexes[i], writer.uint32(74).fork(), _depth + 1).ldelim();
-                if (message.provisionedThroughput != null && $Object.hasOwnProperty.call(message, "provisionedThroughput"))
-                    $root.covey.v1.ProvisionedThroughputDescription.encode(message.provisionedThroughput, writer.uint32(82).fork(), _depth + 1).ldelim();
-                if (message.billingModeSummary != null && $Object.hasOwnProperty.call(message, "billingModeSummary"))
-                    $root.covey.v1.BillingModeSummary.encode(message.billingModeSummary, writer.uint32(90).fork(), _depth + 1).ldelim();
-                if (message.tableClassSummary != null && $Object.hasOwnProperty.call(message, "tableClassSummary"))
-                    $root.covey.v1.TableClassSummary.encode(message.tableClassSummary, writer.uint32(98).fork(), _depth + 1).ldelim();
-                if (message.streamSpecification != null && $Object.hasOwnProperty.call(message, "streamSpecification"))
-                    $root.covey.v1.StreamSpecification.encode(message.streamSpecification, writer.uint32(106).fork(), _depth + 1).ldelim();
-                if (message.latestStreamLabel != null && $Object.hasOwnProperty.call(message, "latestStreamLabel"))
-                    writer.uint32(114).string(message.latestStreamLabel);
-                if (message.latestStreamArn != null && $Object.hasOwnProperty.call(message, "latestStreamArn"))
-                    writer.uint32(122).string(message.latestStreamArn);
-                if (message.deletionProtectionEnabled != null && $Object.hasOwnProperty.call(message, "deletionProtectionEnabled"))
-                    writer.uint32(128).bool(message.deletionProtectionEnabled);
-                if (message.tableSizeBytes != null && $Object.hasOwnProperty.call(message, "tableSizeBytes") && (typeof message.tableSizeBytes === "object" ? message.tableSizeBytes.low || message.tableSizeBytes.high : message.tableSizeBytes !== 0))
-                    writer.uint32(136).int64(message.tableSizeBytes);
-                if (message.itemCount != null && $Object.hasOwnProperty.call(message, "itemCount") && (typeof message.itemCount === "object" ? message.itemCount.low || message.itemCount.high : message.itemCount !== 0))
-                    writer.uint32(144).int64(message.itemCount);
-                if (message.warmThroughput != null && $Object.hasOwnProperty.call(message, "warmThroughput"))
-                    $root.covey.v1.WarmThroughput.encode(message.warmThroughput, writer.uint32(154).fork(), _depth + 1).ldelim();
-                if (message.onDemandThroughput != null && $Object.hasOwnProperty.call(message, "onDemandThroughput"))
-                    $root.covey.v1.OnDemandThroughput.encode(message.onDemandThroughput, writer.uint32(162).fork(), _depth + 1).ldelim();
-                if (message.sseDescription != null && $Object.hasOwnProperty.call(message, "sseDescription"))
-                    $root.covey.v1.SseDescription.encode(message.sseDescription, writer.uint32(170).fork(), _depth + 1).ldelim();
-                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
-                    for (let i = 0; i < message.$unknowns.length; ++i)
-                        writer.raw(message.$unknowns[i]);
-                return writer;
-            };
-
-            TableDescription.decode = function (reader, length, _end, _depth, _target) {
-                if (!(reader instanceof $Reader))
-                    reader = $Reader.create(reader);
-                if (_depth === $undefined)
-                    _depth = 0;
-                if (_depth > $Reader.recursionLimit)
-                    throw $Error("max depth exceeded");
-                let end, message, value;
-                if (length === $undefined)
-                    end = reader.len;
-                else {
-                    end = reader.pos + length;
-                    if (end > reader.len)
-                        throw $RangeError("index out of range");
-                    length = reader.len;
-                    reader.len = end;
-                }
-                message = _target || new $root.covey.v1.TableDescription();
-                while (reader.pos < end) {
-                    let start = reader.pos;
-                    let tag = reader.tag();
-                    if (tag === _end) {
-                        _end = $undefined;
-                        break;
-                    }
-                    let wireType = tag & 7;
-                    switch (tag >>>= 3) {
-                    case 1: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.tableName = value;
-                            else
-                                delete message.tableName;
-                            continue;
-                        }
-                    case 2: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.tableId = value;
-                            else
-                                delete message.tableId;
-                            continue;
-                        }
-                    case 3: {
-                            if (wireType !== 2)
-                                break;
-                            if ((value = reader.stringVerify()).length)
-                                message.tableArn = value;
-                            else
-                                delete message.tableArn;
-                            continue;
-                        }
-                    case 4: {
-                            if (wireType !== 0)
-                                break;
-                            if (value = reader.int32())
-                                message.tableStatus = value;
-                            else
-                                delete message.tableStatus;
-                            continue;
-                        }
-                    case 5: {
-                            if (wireType !== 2)
-                                break;
-                            message.creationDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.creationDateTime);
-                            continue;
-                        }
-                    case 6: {
-                            if (wireType !== 2)
-                                break;
-                            if (!(message.attributeDefinitions && message.attributeDefinitions.length))
-                                message.attributeDefinitions = [];
-                            message.attributeDefinitions.push($root.covey.v1.AttributeDefinition.decode(reader, reader.size(), $undefined, _depth + 1));
-                            continue;
-                        }
-                    case 7: {
-                            if (wireType !== 2)
-                                break;
-                            if (!(message.keySchema && message.keySchema.length))
-                                message.keySchema = [];
-                            message.keySchema.push($root.covey.v1.KeySchemaElement.decode(reader, reader.size(), $undefined, _depth + 1));
-                            continue;
-                        }
-                    case 8: {
-                            if (wireType !== 2)
-                                break;
-                            if (!(message.localSecondaryIndexes && message.localSecondaryIndexes.length))
-                                message.localSecondaryIndexes = [];
-                            message.localSecondaryIndexes.push($root.covey.v1.LocalSecondaryIndexDescription.decode(reader, reader.size(), $undefined, _depth + 1));
-                            continue;
-                        }
-                    case 9: {
-                            if (wireType !== 2)
-                                break;
-                            if (!(message.globalSecondaryIndexes && message.globalSecondaryIndexes.length))
-                                message.globalSecondaryIndexes = [];
-                            message.globalSecondaryIndexes.push($root.covey.v1.GlobalSecondaryIndexDescription.decode(reader, reader.size(), $undefined, _depth + 1));
-                            continue;
-                        }
-                    case 10: {
-                            if (wireType !== 2)
-                                break;
-                            message.provisionedThroughput = $root.covey.v1.ProvisionedThroughputDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughput);
-                            continue;
-                        }
-                    case 11: {
-                            if (wireType !== 2)
-                                break;
-                            message.billingModeSummary = $root.covey.v1.BillingModeSummary.decode(reader, reader.size(), $undefined, _depth + 1, message.billingModeSummary);
-                            continue;
-                        }
-                    case 12: {
-                            if (wireType !== 2)
-                                break;
-                            message.tableClassSummary = $root.covey.v1.TableClassSummary.decode(reader, reader.size(), $undefined, _depth + 1, message.tableClassSummary);
-                            continue;
-                        }
-                    case 13: {
-                            if (wireType !== 2)
-                                break;
-                            message.streamSpecification = $root.covey.v1.StreamSpecification.decode(reader, reader.size(), $undefined, _depth + 1, message.streamSpecification);
-                            continue;
-                        }
-                    case 14: {
-                            if (wireType !== 2)
-                                break;
-                            message.latestStreamLabel = reader.stringVerify();
-                            message._latestStreamLabel = "latestStreamLabel";
-                            continue;
-                        }
-                    case 15: {
-                            if (wireType !== 2)
-                                break;
-                            message.latestStreamArn = reader.stringVerify();
-                            message._latestStreamArn = "latestStreamArn";
-                            continue;
-                        }
-                    case 16: {
-                            if (wireType !== 0)
-                                break;
-                            message.deletionProtectionEnabled = reader.bool();
-                            message._deletionProtectionEnabled = "deletionProtectionEnabled";
-                            continue;
-                        }
-                    case 17: {
-                            if (wireType !== 0)
-                                break;
-                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                                message.tableSizeBytes = value;
-                            else
-                                delete message.tableSizeBytes;
-                            continue;
-                        }
-                    case 18: {
-                            if (wireType !== 0)
-                                break;
-                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
-                                message.itemCount = value;
-                            else
-                                delete message.itemCount;
-                            continue;
-                        }
-                    case 19: {
-                            if (wireType !== 2)
-                                break;
-                            message.warmThroughput = $root.covey.v1.WarmThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.warmThroughput);
-                            continue;
-                        }
-                    case 20: {
-                            if (wireType !== 2)
-                                break;
-                            message.onDemandThroughput = $root.covey.v1.OnDemandThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.onDemandThroughput);
-                            continue;
-                        }
-                    case 21: {
-                            if (wireType !== 2)
-                                break;
-                            message.sseDescription = $root.covey.v1.SseDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.sseDescription);
-                            continue;
-                        }
-                    }
-                    reader.skipType(wireType, _depth, tag);
-                    if (!reader.discardUnknown) {
-                        $util.makeProp(message, "$unknowns", false);
-                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
-                    }
-                }
-                if (length !== $undefined) {
-                    if (reader.pos !== end)
-                        throw $RangeError("index out of range");
-                    reader.len = length;
-                }
-                if (_end !== $undefined)
-                    throw $Error("missing end group");
-                return message;
-            };
-
-            return TableDescription;
         })();
 
         return v1;

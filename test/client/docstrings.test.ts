@@ -23,6 +23,7 @@ import { CoveyClient, DecimalNumber, StreamConsumer } from "./index.js";
 interface Message { chat: string; number: number; text: string }
 declare const client: CoveyClient, consumer: StreamConsumer;
 declare const streamArn: string, shardId: string, shardIterator: string;
+declare const tableArn: string, backupArn: string, exportArn: string, importArn: string;
 const chat = client.table<Message, "chat" | "number">("chat");
 `;
 

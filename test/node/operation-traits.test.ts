@@ -26,22 +26,8 @@ describe("lists of operation names", () => {
 
   it("gRPC has a method for every operation, except those that only AWS tools call", () => {
     const httpOnly = [
-      "CreateBackup",
-      "DeleteBackup",
-      "DescribeBackup",
-      "ListBackups",
-      "UpdateContinuousBackups",
-      "DescribeContinuousBackups",
       "DescribeEndpoints",
       "DescribeLimits",
-      "DescribeExport",
-      "ExportTableToPointInTime",
-      "ListExports",
-      "DescribeImport",
-      "ImportTable",
-      "ListImports",
-      "RestoreTableFromBackup",
-      "RestoreTableToPointInTime",
       ...ABSENT_FEATURE_OPERATIONS.map(({ name }) => name),
     ];
     expect([...Object.keys(databaseMethods), ...httpOnly].sort()).toEqual([...NAMES].sort());
