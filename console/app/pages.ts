@@ -3,6 +3,7 @@ import {
   BroadcastIcon,
   CreditCardIcon,
   FlameIcon,
+  HistoryIcon,
   IssueDraftIcon,
   KeyIcon,
   MeterIcon,
@@ -33,6 +34,7 @@ export const PAGES: Readonly<Record<(typeof SECTIONS)[number], readonly PageEntr
     page("/items", "Items", RowsIcon, () => import("../pages/items/page.js")),
     page("/partiql", "PartiQL", TerminalIcon, () => import("../pages/partiql/page.js")),
     page("/stream", "Stream", BroadcastIcon, () => import("../pages/stream/page.js")),
+    page("/backups", "Backups", HistoryIcon, () => import("../pages/backups/page.js")),
   ],
   Account: [
     page("/access", "Access", KeyIcon, () => import("../pages/access/page.js")),

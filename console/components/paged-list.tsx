@@ -10,6 +10,8 @@ const ROWS_PER_PAGE = 25;
 interface Props<Row> {
   /** In the plural, such as "tables". */
   readonly noun: string;
+  /** For the second list of a page: what the names of its parameters in the address start with. */
+  readonly prefix?: string;
   readonly rows: readonly Row[];
   readonly nameOf: (row: Row) => string;
   /** The `Table.Th` elements. */
@@ -19,12 +21,13 @@ interface Props<Row> {
 }
 
 /** A table of any length, with a filter by name. The filter and the page number are in the address. */
-export function PagedList<Row>({ noun, rows, nameOf, head, children }: Props<Row>) {
+export function PagedList<Row>({ noun, prefix = "", rows, nameOf, head, children }: Props<Row>) {
   const { parameters, setParameters } = useAddress();
-  const filter = parameters.filter ?? "";
+  const [filterName, pageName] = [`${prefix}filter`, `${prefix}page`];
+  const filter = parameters[filterName] ?? "";
   const matching = rows.filter((row) => nameOf(row).toLowerCase().includes(filter.toLowerCase()));
   const pages = Math.ceil(matching.length / ROWS_PER_PAGE);
-  const page = Math.max(1, Math.min(pages, parseInt(parameters.page ?? "", 10) || 1));
+  const page = Math.max(1, Math.min(pages, parseInt(parameters[pageName] ?? "", 10) || 1));
   const start = (page - 1) * ROWS_PER_PAGE;
   const shown = matching.slice(start, start + ROWS_PER_PAGE);
   return (
@@ -39,7 +42,7 @@ export function PagedList<Row>({ noun, rows, nameOf, head, children }: Props<Row
           mb="xs"
           value={filter}
           onChange={({ currentTarget }) =>
-            setParameters({ filter: currentTarget.value, page: undefined }, { replace: true })
+            setParameters({ [filterName]: currentTarget.value, [pageName]: undefined }, { replace: true })
           }
         />
       )}
@@ -66,7 +69,7 @@ export function PagedList<Row>({ noun, rows, nameOf, head, children }: Props<Row
             size="sm"
             total={pages}
             value={page}
-            onChange={(next) => setParameters({ page: String(next) })}
+            onChange={(next) => setParameters({ [pageName]: String(next) })}
             getControlProps={(control) => ({ "aria-label": `Go to the ${control} page` })}
           />
         </Group>

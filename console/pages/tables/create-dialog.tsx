@@ -7,11 +7,11 @@ import { addressOf, navigate } from "../../api/address.js";
 import { useClients } from "../../api/clients.js";
 import { DESTRUCTIVE, IN_ROW } from "../../components/buttons.js";
 import { ConfirmDialog } from "../../components/confirm-dialog.js";
+import { NameField } from "../../components/name-field.js";
 import { notify } from "../../components/states.js";
 import {
   KeyFields,
   keyOfDraft,
-  NameField,
   NO_KEY,
   STREAM_CHOICES,
   useRefreshing,

@@ -24,6 +24,7 @@ export function TableDetails({ name }: { readonly name: string }) {
   const actions = query.data && !isMissing && (
     <>
       {query.data.StreamSpecification?.StreamEnabled && link("/stream", "Watch stream")}
+      {link("/backups", "Backups")}
       {link("/items", "Browse items", "filled")}
     </>
   );

@@ -8,8 +8,9 @@ import { useClients } from "../../api/clients.js";
 import { DESTRUCTIVE, IN_ROW } from "../../components/buttons.js";
 import { ConfirmDialog } from "../../components/confirm-dialog.js";
 import { formatBytes, formatCount } from "../../components/format.js";
+import { NameField } from "../../components/name-field.js";
 import { Panel, Scrollable } from "../../components/page.js";
-import { KeyFields, KeyNames, keyOfDraft, NameField, NO_KEY, Status, useRefreshing } from "./parts.js";
+import { KeyFields, KeyNames, keyOfDraft, NO_KEY, Status, useRefreshing } from "./parts.js";
 
 type Index = NonNullable<TableDescription["GlobalSecondaryIndexes"]>[number];
 
