@@ -68,7 +68,7 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
   backup: {
     summary:
       "restores backups and every second of a table's past, after killed nodes and outages of the store",
-    command: endToEnd("backup", "api/migrate.test.ts"),
+    command: endToEnd("backup", "api/migrate"),
   },
   handoff: {
     summary: "keeps a replica away for a minute under full load and times its recovery",

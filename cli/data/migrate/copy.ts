@@ -18,7 +18,9 @@ type Index = Pick<
 >;
 
 export function unrelatedTable({ target }: Run): FinalError {
-  return new FinalError(`the target already has a table "${target.table}"; delete it, or pass --to-table`);
+  return new FinalError(
+    `the target already has a table "${target.table}", and no migration to it is under way; --to-table gives the copy another name`,
+  );
 }
 
 /** Throws FinalError if export and import cannot copy this table. */
@@ -188,6 +190,7 @@ async function importItems(
   const done = await untilEnded(run, progress, "import", async () => {
     const input = { ImportArn: progress.state.importArn };
     const description = (await target.api.call("DescribeImport", input, job.signal)).ImportTableDescription!;
+    job.status(`imported ${counted(description.ImportedItemCount ?? 0, "item")} so far`);
     return { ...description, status: description.ImportStatus };
   });
   await progress.save({ targetId: done.TableId! });

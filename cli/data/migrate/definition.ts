@@ -7,8 +7,9 @@ import { wholeNumber } from "../flags.js";
 import type { MigrateOptions } from "./command.js";
 
 const STEPS = `
-It copies the table, and then applies the source's changes until Ctrl-C. The same command resumes.
-To switch over, stop writing to the source, run it with --finish, and then write to the target.`;
+It copies the table, and then applies the source's changes until Ctrl-C. The
+same command resumes. To switch over, stop writing to the source, run it with
+--finish, and then write to the target.`;
 
 const EXAMPLES = [
   "covey migrate orders --from $SOURCE --to $TARGET",

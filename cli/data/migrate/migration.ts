@@ -144,6 +144,7 @@ export class Migration {
         job.note("warning: the source was written to during the switch; compare the tables with --verify");
       job.note("turned off the source's stream");
     }
+    await changes.save();
     const ttl = await this.#ttlOf(source);
     if (ttl !== undefined && (await this.#ttlOf(target)) === undefined) {
       await setTtl(target.api, target.table, ttl, job.signal);

@@ -125,8 +125,8 @@ export class ProgressTable {
     if (state.targetId === undefined) return;
     const target = await findTable(this.#run.target, this.#run.job.signal);
     if (target === undefined || idOf(target) !== state.targetId)
-      throw this.deadEnd(
-        `table "${this.#run.target.table}" has been deleted from the target during the migration`,
+      throw new FinalError(
+        `table "${this.#run.target.table}" has been deleted from the target during the migration; to start over, delete "${this.name}" too`,
       );
   }
 

@@ -1,4 +1,7 @@
 /** The steps of `covey migrate` in this process, between two tables of one node, with faults in their requests. */
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Migration } from "../../../cli/data/migrate/migration.js";
 import type { State } from "../../../cli/data/migrate/progress-table.js";
@@ -11,13 +14,20 @@ import {
   streamChange,
   type StreamView,
 } from "../../../client/dynamodb/tables.js";
+import { IS_LONG } from "../../harness/mode.js";
 import { startDevNode, type DevNode } from "../support/dev-node.js";
 
 let node: DevNode;
+let store: string;
 beforeAll(async () => {
-  node = await startDevNode();
+  store = mkdtempSync(join(tmpdir(), "covey-store-"));
+  mkdirSync(join(store, "moves"), { recursive: true });
+  node = await startDevNode("--object-store", store);
 });
-afterAll(() => node.stop());
+afterAll(async () => {
+  await node.stop();
+  rmSync(store, { recursive: true });
+});
 
 type Transaction = Input<"TransactWriteItems">;
 /** Stands between the migration and the node. `send` passes the request on. */
@@ -63,6 +73,28 @@ function writes(input: object, value: string): boolean {
 }
 
 describe.concurrent("covey migrate", () => {
+  it.runIf(IS_LONG)("copies by export and import, and starts neither twice", async () => {
+    const { from, put, migrate, values } = await tablesFor("bucket");
+    await expect(migrate({ bucket: "moves" })).rejects.toThrow("needs point-in-time recovery");
+    const PointInTimeRecoverySpecification = { PointInTimeRecoveryEnabled: true };
+    await node.api.call("UpdateContinuousBackups", { TableName: from, PointInTimeRecoverySpecification });
+    for (const operation of ["ExportTableToPointInTime", "ImportTable"]) {
+      const dies: Fault = async (name, _input, send) => {
+        const output = await send();
+        if (name === operation) throw new Error("killed");
+        return output;
+      };
+      await expect(migrate({ bucket: "moves" }, dies)).rejects.toThrow("killed");
+      await put(from, "a", operation);
+    }
+    await migrate(
+      { finish: true },
+      (_name, input, send) => (expect(writes(input, "old")).toBe(false), send()),
+    );
+    expect(await values()).toEqual(["a=ImportTable", "b=old", "c=old"]);
+    expect((await node.api.call("ListExports", {})).ExportSummaries).toHaveLength(1);
+  });
+
   it("applies no write that arrives late, whether it was retried or its run has died", async () => {
     const { from, put, migrate, values } = await tablesFor("late");
     const late: (() => Promise<unknown>)[] = [];
@@ -117,8 +149,9 @@ describe.concurrent("covey migrate", () => {
 
   it("uses an existing stream and leaves it on, and does not finish while the source is written to", async () => {
     const { from, put, migrate, values } = await tablesFor("existing", "NEW_AND_OLD_IMAGES");
+    let version = 0;
     const busy: Fault = async (name, _input, send) => {
-      if (name === "GetRecords") await put(from, "a", `${Math.random()}`);
+      if (name === "GetRecords") await put(from, "a", `${version++}`);
       return await send();
     };
     await expect(migrate({ finish: true, quietFor: 60_000, timeout: 0 }, busy)).rejects.toThrow(

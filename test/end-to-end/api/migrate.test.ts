@@ -2,7 +2,10 @@
  * Goal: `covey migrate` between two clusters ends with equal tables, although the source is written to and the command is
  * killed. `npm run test:long backup` uses clusters of three nodes and a larger table, and kills a node of each.
  */
-import { Agent } from "node:http";
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import { Agent, createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
 import { HttpApi } from "../../../cli/data/http-api.js";
 import { scanPages } from "../../../cli/data/transfer/parallel-scan.js";
@@ -137,4 +140,29 @@ it("runs every example in the help of migrate", { timeout: 3_600_000 }, async ()
   expect(await tagsOf(target.api, TableArn!)).toEqual(Tags);
   const after = (await source.api.call("DescribeTable", { TableName })).Table!;
   expect(after.StreamSpecification?.StreamEnabled).not.toBe(true);
+});
+
+it("signs for each side with its own profile and region, and says which side refuses", async () => {
+  const scopes: string[] = [];
+  const server = createServer((request, response) => {
+    scopes.push(/Credential=(\w+)\/\d+\/([\w-]+)/.exec(request.headers.authorization!)!.slice(1).join());
+    if (scopes.length === 1) response.end('{"Table": {}}');
+    else response.writeHead(400).end('{"__type": "AccessDeniedException", "message": "no"}');
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const shell = new Shell(url);
+  onTestFinished(() => {
+    server.close();
+    shell.remove();
+  });
+  const profile = (name: string, region: string): string =>
+    `[profile ${name}]\nregion = ${region}\naws_access_key_id = ${name}\naws_secret_access_key = secret\n`;
+  writeFileSync(shell.path("config"), profile("old", "eu-west-1") + profile("new", "eu-north-1"));
+  const variables = "AWS_CONFIG_FILE=config AWS_ACCESS_KEY_ID=other AWS_SECRET_ACCESS_KEY=secret";
+  const run = await shell.run(
+    `${variables} covey migrate orders --from ${url} --to ${url} --from-profile old --to-profile new`,
+  );
+  expect(run).toMatchObject({ status: 1, stderr: "covey: the target: AccessDeniedException: no\n" });
+  expect(scopes).toEqual(["old,eu-west-1", "new,eu-north-1"]);
 });
