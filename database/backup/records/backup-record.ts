@@ -66,8 +66,13 @@ export function decodeBackup(record: SystemRecord): BackupRecord {
 }
 
 /** Drops the fields that only the record has. */
-export function summaryOf(backup: BackupRecord): BackupSummary {
-  const { state: _state, definition: _definition, readers: _readers, failure: _failure, ...summary } = backup;
+export function summaryOf({
+  state: _state,
+  definition: _definition,
+  readers: _readers,
+  failure: _failure,
+  ...summary
+}: BackupRecord): BackupSummary {
   return summary;
 }
 
