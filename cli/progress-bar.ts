@@ -8,6 +8,7 @@ const REDRAW_MS = 250;
 export class ProgressBar {
   readonly #clock: Clock;
   #bar: SingleBar | undefined;
+  #hasShare = false;
   #drawnAtMs = -Infinity;
 
   constructor(clock: Clock) {
@@ -22,6 +23,8 @@ export class ProgressBar {
   /** `share` is from 0 to 1. Without it, only the text is shown. */
   show(text: string, share: number | undefined): void {
     if (!this.isDue) return;
+    if (this.#hasShare !== (share !== undefined)) this.clear();
+    this.#hasShare = share !== undefined;
     this.#drawnAtMs = this.#clock.monotonicMs();
     if (this.#bar === undefined) {
       this.#bar = new SingleBar({

@@ -8,7 +8,7 @@ import { AdminError } from "../admin/admin-client.js";
 import { CommandError } from "../command-context.js";
 import type { DataContext } from "../data/context.js";
 import { print } from "../data/output.js";
-import { counted, escapeControls, formatBytes, formatDuration, table as formatTable } from "../format.js";
+import { counted, escapeControls, formatDuration, table as formatTable } from "../format.js";
 import { ProgressBar } from "../progress-bar.js";
 import { poll } from "./backups.js";
 import { PatientAdmin } from "./patient-admin.js";
@@ -65,7 +65,8 @@ export async function restoreCluster(context: DataContext, options: RestoreOptio
   }
   const { problems, tables } = restore;
   for (const problem of problems) note(problem);
-  const summary = `${tables.length} of ${counted(plan.tables.length, "table")} restored`;
+  const without = plan.tables.filter(({ state }) => state === "noBackup").length;
+  const summary = `${tables.length} of ${counted(plan.tables.length, "table")} restored${without > 0 ? ` (${without} had no backup)` : ""}`;
   if (problems.length > 0)
     throw new CommandError(`${summary}, with the ${counted(problems.length, "problem")} above`);
   note(hasWork ? `done: ${summary}` : `nothing to do: ${summary}`);
@@ -224,7 +225,6 @@ function planText({ cluster, second, isSealed, damaged, tables, identities }: Pl
     actions[state],
     backup === undefined ? "" : backup.name.endsWith("$LastPoint") ? "PITR" : `backup ${backup.name}`,
     backup === undefined ? "" : formatTime(backup.second),
-    backup === undefined ? "" : formatBytes(backup.bytes),
     settings.join(", "),
   ]);
   const age = formatDuration(Math.max(nowMs - second * 1_000, 0));
@@ -237,9 +237,7 @@ function planText({ cluster, second, isSealed, damaged, tables, identities }: Pl
       (name) => `The object ${escapeControls(name)} is damaged, so the plan may use an older one.`,
     ),
     "",
-    formatTable(
-      [["table", "action", "from", "time", "size", "then"], ...rows].map((row) => row.map(escapeControls)),
-    ),
+    formatTable([["table", "action", "from", "time", "then"], ...rows].map((row) => row.map(escapeControls))),
     ...(identities.total > 0
       ? [`Users, groups, roles and policies: ${identities.missing} of ${identities.total} to restore.`]
       : []),

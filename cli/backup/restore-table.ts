@@ -113,7 +113,8 @@ export function untilRestored(
     const table = await findTable(job.api, TableName!, job.signal);
     if (table === undefined || table.TableId !== TableId || table.TableStatus === "DELETING") return false;
     const count = table.ItemCount ?? 0;
-    job.show(count, items > 0 ? Math.min(count / items, 1) : undefined);
+    // The estimate may be far too low, because a backup counts its items only when the table is copied.
+    job.show(count, items > 0 && count <= 1.1 * items ? Math.min(count / items, 1) : undefined);
     return isSettled(table) || undefined;
   });
 }

@@ -42,7 +42,7 @@ export async function verify(
     if (result.state === "failed")
       throw new CommandError(`the verification has found ${counted(result.problemCount, "problem")}`);
     job.note(
-      `${counted(result.objects, "object")} with ${formatBytes(result.bytes)} are complete and undamaged`,
+      `read ${counted(result.objects, "object")} with ${formatBytes(result.bytes)}: complete and undamaged`,
     );
     if (result.comparedAt !== undefined)
       job.note(`the two newest copies of the table agree at ${formatTime(result.comparedAt)}`);

@@ -22,7 +22,7 @@ const plannedTable = z.object({
   backup: z
     .object({ arn: z.string(), name: z.string(), second, bytes: count })
     .optional()
-    .describe("What it is restored from."),
+    .describe("What it is restored from. `bytes` leaves out the changes since the table was last copied."),
   settings: z.array(z.string()).describe("What the table had and still lacks, such as `tags` or `TTL`."),
 });
 
