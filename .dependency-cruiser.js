@@ -14,7 +14,7 @@ const below = {
   database: ["core", "replication", "access"],
   node: ["core", "proto", "gossip", "ring", "storage", "replication", "cluster", "access", "database"],
   client: ["core", "proto"],
-  sinks: ["core", "client"],
+  sinks: ["core", "storage", "client"],
   cli: ["core", "proto", "storage", "access", "node", "client", "sinks"],
   // Only their browser code, as listed below.
   console: ["node", "client", "cli"],

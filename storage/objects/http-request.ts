@@ -4,7 +4,7 @@ import { request as httpRequest, type IncomingHttpHeaders, type IncomingMessage 
 import { request as httpsRequest } from "node:https";
 import { unescape } from "node:querystring";
 import { buffer } from "node:stream/consumers";
-import { TLS_SETTINGS } from "./tls-settings.js";
+import { TLS_SETTINGS } from "../../core/connections/tls-settings.js";
 
 const REASON_LENGTH_MAX = 500;
 const CHARACTER_BYTES_MAX = 4;
