@@ -10,6 +10,7 @@ import type { ChangeRows } from "../replica/change-rows.js";
 import { DEFAULT_TUNING, type ArchiveContext, type ArchiveTuning } from "./archive/archive-context.js";
 import { Archiver } from "./archive/archiver.js";
 import { Garbage } from "./archive/garbage.js";
+import type { LazyFormats } from "./formats/import-lines.js";
 import { CatalogWriter } from "./objects/catalog.js";
 import type { Scratch } from "./objects/scratch.js";
 import { PartitionChanges } from "./partition-changes.js";
@@ -33,6 +34,7 @@ export interface BackupDependencies {
   /** For tables without the tag `covey:backups`. By default they get no scheduled backups. */
   readonly schedule?: BackupSchedule;
   readonly compression: Compression;
+  readonly formats: LazyFormats;
   readonly scratch: Scratch;
   readonly secrets: ClusterSecrets | undefined;
   readonly membersWithout: BackupStoresOptions["membersWithout"];

@@ -12,13 +12,7 @@ import { compareBytes } from "../../core/bytes.js";
 import { CoveyError } from "../../core/errors.js";
 import type { Epoch } from "../../core/ids.js";
 import type { WriteOptions } from "../../replication/partitions.js";
-import {
-  countOf,
-  encodeCount,
-  type SystemChange,
-  type SystemGroup,
-} from "../../replication/system-group/system-group.js";
-import { derivedDataOf, skipDerivedIds } from "./derived-data.js";
+import { countOf, type SystemChange, type SystemGroup } from "../../replication/system-group/system-group.js";
 import {
   needsItems,
   statusOf,
@@ -29,24 +23,14 @@ import {
 } from "./table-definition.js";
 import { decodeDeletedTable, decodeTable, encodeDeletedTable, encodeTable } from "./table-record.js";
 
-const TABLE_PREFIX = "table/";
+export const TABLE_PREFIX = "table/";
 const CLOSED_PREFIX = "closed-table/";
 /** No record is ever stored under this prefix; see `#bind`. */
 const BOUND_PREFIX = "bound-table/";
 /** Key of the counter that assigns table ids. */
-const TABLE_ID_KEY = "table-id";
+export const TABLE_ID_KEY = "table-id";
 /** A change fails after conflicting this many times in a row with other changes to the same table. */
 const ATTEMPTS_MAX = 16;
-/**
- * Number of table ids to skip after an unsafe recovery. It exceeds the number of tables that the lost log entries could
- * have created.
- */
-const TABLE_IDS_SKIPPED = 10_000;
-/**
- * Number of revisions to skip after an unsafe recovery. It exceeds the number of changes that the lost entries could
- * have made to one table.
- */
-const REVISIONS_SKIPPED = 10_000;
 
 /** A definition with the version of the record that holds it. */
 export interface CatalogEntry {
@@ -71,28 +55,6 @@ export interface TableLookup {
    * too old to know.
    */
   hasIssued(id: number): boolean;
-}
-
-/**
- * Returns the changes that advance the id counters and table revisions after the system group's log has lost entries.
- * Ids are skipped because reusing one would give a new table or index the rows of a lost one. Revisions are skipped
- * because a partition that adopted a lost revision would otherwise wait for the catalog to catch up, instead of
- * adopting the current list.
- */
-export function skipLostNumbers(group: Pick<SystemGroup, "get" | "list">): SystemChange[] {
-  const lastId = group.get(TABLE_ID_KEY);
-  const tables = group.list(TABLE_PREFIX).map(({ key, version, value }) => {
-    const table = decodeTable({ key, value });
-    const revision = table.revision + REVISIONS_SKIPPED;
-    const derived = { ...skipDerivedIds(derivedDataOf(table)), revision };
-    return {
-      key,
-      expectedVersion: version,
-      value: encodeTable({ ...table, revision, derived }),
-    };
-  });
-  const value = encodeCount(countOf(lastId?.value) + TABLE_IDS_SKIPPED);
-  return [{ key: TABLE_ID_KEY, expectedVersion: lastId?.version ?? 0, value }, ...tables];
 }
 
 export class TableCatalog implements TableLookup {

@@ -59,7 +59,7 @@ export interface TableDefinition {
   readonly revision: number;
   /** Set by DeleteTable. The record is removed once every partition has closed the table. */
   readonly deletedAtMs?: number;
-  /** Set until a restore or import has completed the items and indexes. The table is CREATING until then. */
+  /** True until a restore or import has completed the items and indexes. The table is CREATING until then. */
   readonly isLoading?: boolean;
   readonly restoredFrom?: RestoreOrigin;
   readonly key: KeySchema;

@@ -7,6 +7,7 @@ import type { BackupDependencies } from "../../database/backup/backup-services.j
 import type { Compression } from "../../database/backup/store/backup-store.js";
 import { ScratchFolder } from "../../storage/directory/scratch-folder.js";
 import type { Store } from "../../storage/store.js";
+import { LAZY_FORMATS } from "./lazy-formats.js";
 import { objectStoreOf } from "./object-store.js";
 import type { ProcessContext } from "./process-context.js";
 
@@ -31,6 +32,7 @@ export function backupDependenciesOf(
     objects: objectStoreOf(config),
     backupBucket: config.backupBucket,
     compression: THREADED_COMPRESSION,
+    formats: LAZY_FORMATS,
     schedule: { intervalMs: config.backupIntervalMs, retentionMs: config.backupRetentionMs },
     scratch: new ScratchFolder(directory.path),
     disk: {

@@ -1,5 +1,6 @@
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import { ChangeRows } from "../../database/replica/change-rows.js";
+import { LAZY_FORMATS } from "../../node/composition/lazy-formats.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
 import { INLINE_COMPRESSION } from "./memory-objects.js";
 import { MemoryScratch } from "./memory-scratch.js";
@@ -15,6 +16,7 @@ export function backupDependencies(
     objects: undefined,
     backupBucket: "covey-backups",
     compression: INLINE_COMPRESSION,
+    formats: LAZY_FORMATS,
     scratch: new MemoryScratch(),
     secrets: undefined,
     membersWithout: () => Promise.resolve([]),

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { CoveyError } from "../../../core/errors.js";
 import type { Bucket, ListedObject } from "../../../core/object-store.js";
 import type { Compression } from "../store/backup-store.js";
+import type { LazyFormats } from "./import-lines.js";
 import { InvalidInput } from "./invalid-input.js";
 
 /** DynamoDB's limit. */
@@ -31,12 +32,12 @@ export function digestOfFiles(files: readonly ListedObject[]): string {
 export async function* decompress(
   chunks: AsyncIterable<Uint8Array>,
   type: "GZIP" | "ZSTD" | "NONE",
-  { gunzipStream }: Compression,
+  { compression, formats }: { readonly compression: Compression; readonly formats: LazyFormats },
 ): AsyncGenerator<Uint8Array> {
   if (type === "NONE") return yield* chunks;
-  if (type === "ZSTD") return yield* (await import("./zstd.js")).unzstd(chunks);
+  if (type === "ZSTD") return yield* (await formats.zstd()).unzstd(chunks);
   try {
-    yield* gunzipStream(chunks);
+    yield* compression.gunzipStream(chunks);
   } catch (error) {
     const isFromZlib = String((error as { code?: unknown }).code).startsWith("Z_");
     throw isFromZlib ? new InvalidInput("The file is damaged, or not compressed with GZIP") : error;

@@ -88,7 +88,10 @@ class ImportSource implements LoadSource<ImportState> {
     const { clock, backup } = this.#options;
     const { InputFormat, InputFormatOptions, InputCompressionType = "NONE" } = this.#state.request;
     const { Delimiter: delimiter = ",", HeaderList: header } = InputFormatOptions?.Csv ?? {};
-    const parser = await newLineParser({ name: InputFormat, delimiter, header, keys: sink.table.attributes });
+    const parser = await newLineParser(
+      { name: InputFormat, delimiter, header, keys: sink.table.attributes },
+      backup.formats,
+    );
     const splitter = new RecordSplitter(InputFormat === "CSV" ? delimiter : undefined);
     let { readHeader } = parser;
     let lastLine = 0;
@@ -102,7 +105,7 @@ class ImportSource implements LoadSource<ImportState> {
     };
     try {
       const stored = this.#counted(bucket.stream(name, this.#run.signal));
-      for await (const chunk of decompress(stored, InputCompressionType, backup.compression)) {
+      for await (const chunk of decompress(stored, InputCompressionType, backup)) {
         await take(splitter.split(chunk));
         await sink.checkpoint(() => this.#progress());
         // A few stored bytes can yield many chunks, without any I/O in between.

@@ -113,8 +113,7 @@ export class LoadRun<State extends LoadState> {
     const failure = this.#source.failureOf?.(this.#run.job.state);
     await this.#end({ fraction: 1, ...(failure && { failure }) }, () => {
       const entry = this.#checkedEntry();
-      const { isLoading: _isLoading, ...table } = entry.table;
-      return [this.#options.tables.replacement(entry, table)];
+      return [this.#options.tables.replacement(entry, { ...entry.table, isLoading: false })];
     });
   }
 

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { ObjectStoreError } from "../../../core/object-store.js";
 import { decompress } from "../../../database/backup/formats/import-files.js";
 import { InvalidInput } from "../../../database/backup/formats/invalid-input.js";
+import { LAZY_FORMATS } from "../../../node/composition/lazy-formats.js";
 import { THREADED_COMPRESSION } from "../../../node/composition/node-backup.js";
 
 const TEXT = '{"Item":{"p":{"S":"a"}}}\n'.repeat(20_000);
@@ -12,6 +13,7 @@ const ZSTD = Buffer.from(
   "base64",
 );
 const SKIPPABLE_FRAME = Buffer.from("532a4d18020000000102", "hex");
+const DECODERS = { compression: THREADED_COMPRESSION, formats: LAZY_FORMATS };
 const FILES = { GZIP: gzipSync(TEXT), ZSTD };
 
 async function* chunksOf(bytes: Uint8Array, size: number, error?: Error): AsyncGenerator<Uint8Array> {
@@ -21,8 +23,7 @@ async function* chunksOf(bytes: Uint8Array, size: number, error?: Error): AsyncG
 
 async function textOf(type: "GZIP" | "ZSTD", bytes: Uint8Array, error?: Error): Promise<string> {
   const output: Uint8Array[] = [];
-  for await (const chunk of decompress(chunksOf(bytes, 7, error), type, THREADED_COMPRESSION))
-    output.push(chunk);
+  for await (const chunk of decompress(chunksOf(bytes, 7, error), type, DECODERS)) output.push(chunk);
   return Buffer.concat(output).toString();
 }
 
@@ -59,7 +60,7 @@ describe.each(["GZIP", "ZSTD"] as const)("a file in %s", (type) => {
       else for (let i = 0; i < 1 << 13; i++) yield member;
     };
     let count = 0;
-    for await (const { length } of decompress(endless(), type, THREADED_COMPRESSION)) {
+    for await (const { length } of decompress(endless(), type, DECODERS)) {
       expect(length).toBeLessThanOrEqual(1 << 20);
       if (++count === 20) break;
     }

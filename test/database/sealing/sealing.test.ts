@@ -18,7 +18,8 @@ import { KeyRotation, type ResealCursor } from "../../../database/jobs/key-rotat
 import { TaskRunner } from "../../../database/jobs/runner/task-runner.js";
 import { openResult, sealResultAttributes } from "../../../database/sealing/sealed-result.js";
 import { encodeWriteResult } from "../../../database/commands/write-result.js";
-import { skipLostNumbers, TableCatalog, type TableLookup } from "../../../database/tables/table-catalog.js";
+import { skipLostNumbers } from "../../../database/tables/lost-numbers.js";
+import { TableCatalog, type TableLookup } from "../../../database/tables/table-catalog.js";
 import { addressOfKey } from "../../../database/tables/table-key.js";
 import { ROOMY_CACHE_BYTES } from "../../support/cache-budgets.js";
 import { SingleNode } from "../../support/single-node.js";

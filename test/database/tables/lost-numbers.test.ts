@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { RecordKind } from "../../../core/record-kind.js";
 import { jsonOfRow } from "../../../database/sealing/sealed-item.js";
 import { derivedDataOf } from "../../../database/tables/derived-data.js";
-import { skipLostNumbers } from "../../../database/tables/table-catalog.js";
+import { skipLostNumbers } from "../../../database/tables/lost-numbers.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 

@@ -7,10 +7,16 @@ import { decodeCommand } from "../../../../database/commands/write-command.js";
 import { BulkJobDriver } from "../../../../database/jobs/backup/bulk-job-driver.js";
 import { importWork } from "../../../../database/jobs/backup/import.js";
 import { JobRunner } from "../../../../database/jobs/runner/job-runner.js";
+import { LAZY_FORMATS } from "../../../../node/composition/lazy-formats.js";
 import { allow, asAlice } from "../../../support/policies.js";
 import { runFor, runUntil } from "../../../support/run-clock.js";
 import { tableRequest } from "../../../support/tables.js";
 import { LoadingNode } from "./loading-node.js";
+
+// Loading these takes real time, in which the virtual clock could run out.
+const [csv, ion] = [LAZY_FORMATS.csv(), LAZY_FORMATS.ion()];
+await Promise.all([csv, ion]);
+const formats = { ...LAZY_FORMATS, csv: () => csv, ion: () => ion };
 
 type Files = Record<string, string | Uint8Array>;
 
@@ -45,7 +51,7 @@ function requestFor(more: object = {}, name = "New") {
 }
 
 function nodeWith(files: Files): LoadingNode {
-  const node = new LoadingNode();
+  const node = new LoadingNode({ backup: { formats } });
   for (const [name, content] of Object.entries(files))
     node.objects.objectsIn("data").set(`in/${name}`, Buffer.from(content));
   node.objects.objectsIn("data").set("other", Buffer.from(line("other")));
