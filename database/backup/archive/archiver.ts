@@ -195,7 +195,7 @@ export class Archiver {
   /** Returns the step that deletes the change rows of a table's ended archives, if there are any. */
   #clearStep(tableId: number): Step | undefined {
     const { group, tables, archives, partitions } = this.#context;
-    const archive = archives.ended().find((one) => one.tableId === tableId && !one.ended!.isCleared);
+    const archive = archives.endedFor(tableId).find(({ ended }) => !ended!.isCleared);
     if (archive === undefined) return undefined;
     return async () => {
       const table = tables.byId(tableId);

@@ -2,6 +2,7 @@
  * Deletes the objects that no window and no pin needs (B13). It raises the floors in the record, stores a head, and only
  * then deletes, so that neither a reader nor a new cluster is promised a point whose objects are gone.
  */
+import { createHash } from "node:crypto";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
 import { CATALOG_PREFIX } from "../objects/catalog.js";
 import { basePrefix, logPrefix, parseName } from "../objects/names.js";
@@ -47,7 +48,7 @@ export class Garbage {
     if (!archives.arePinsRecovered) return;
     // Later pins are at or above these floors, and the head has these floors or higher ones.
     const plans = [...archives.ended(), ...archives.open()].map((one) => [one, this.#neededOf(one)] as const);
-    const catalog = await this.#rounds.storeHead();
+    const catalog = await this.#rounds.storeIntactHead();
     for (const [archive, needed] of plans) await this.#sweep(store, archive, needed, signal);
     const heads = await listHeads(store, signal);
     await deleteAll(store, heads.slice(HEADS_KEPT), signal);
@@ -116,7 +117,8 @@ export class Garbage {
     const keepsLog = (from: number): boolean =>
       needed.some(({ base, to }) => from >= base.logFrom && from < to);
     const isOver = needed.length === 0 && archive.ended?.isCleared === true;
-    if (!isOver && archive.bases.every(({ start }) => keepsBase(start))) return;
+    const sweptFor = digestOf(needed);
+    if (!isOver && archive.sweptFor === sweptFor) return;
 
     const keptFrom = needed.find(({ to }) => to === Infinity)?.base.logFrom ?? Infinity;
     for (const prefix of [basePrefix(archive.id), logPrefix(archive.id)]) {
@@ -134,9 +136,20 @@ export class Garbage {
       const now = archives.byId(archive.id);
       if (now === undefined) return undefined;
       if (isOver && archives.pinsOf(now).length === 0) return [archives.removal(now)];
-      return [archives.change({ ...now, bases: now.bases.filter(({ start }) => keepsBase(start)) })];
+      return [
+        archives.change({ ...now, sweptFor, bases: now.bases.filter(({ start }) => keepsBase(start)) }),
+      ];
     });
   }
+}
+
+/** Leaves out the pins inside the window, because no object can be deleted when they end. */
+function digestOf(needed: readonly Needed[]): string {
+  const windowStart = needed.find(({ to }) => to === Infinity)?.base.start ?? Infinity;
+  const ranges = needed
+    .filter(({ base, to }) => to === Infinity || base.start < windowStart)
+    .map(({ base, to }) => `${base.start}-${to}`);
+  return createHash("sha256").update(ranges.sort().join()).digest("base64").slice(0, 16);
 }
 
 async function deleteAll(store: BackupStore, names: readonly string[], signal: AbortSignal): Promise<void> {

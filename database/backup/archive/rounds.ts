@@ -12,6 +12,7 @@ import type { ClockState } from "../partition-changes.js";
 import type { Archive, EndReason, Log, Round } from "../records/archive-record.js";
 import { headName, type Head } from "../records/head.js";
 import { commitPlan } from "../records/record-map.js";
+import { DamagedObjectError } from "../store/backup-store.js";
 import type { ArchiveContext } from "./archive-context.js";
 
 const MARK_CONCURRENCY = 64;
@@ -111,6 +112,27 @@ export class Rounds {
     return head.catalog;
   }
 
+  /**
+   * Like `storeHead`, but also replaces a head or catalog that is missing or damaged. A new cluster needs both, and they
+   * may not change for months.
+   */
+  async storeIntactHead(): Promise<string> {
+    const { stores, catalog, logger } = this.#context;
+    const signal = this.#signal();
+    const catalogName = await this.storeHead();
+    try {
+      const store = await stores.own(signal);
+      for (const name of [this.#head.name, catalogName]) await store.get(name, signal);
+      return catalogName;
+    } catch (error) {
+      if (!(error instanceof DamagedObjectError)) throw error;
+      logger.warn({ reason: error.message }, "storing the head and the catalog of the backups again");
+      this.#head = { ...this.#head, name: "" };
+      catalog.forget();
+      return await this.storeHead();
+    }
+  }
+
   /** Logs that an archive has ended although its table still needed it. */
   reportGap(archive: Archive, reason: EndReason): void {
     const { archives, logger } = this.#context;
@@ -120,22 +142,28 @@ export class Rounds {
   }
 
   async #run(): Promise<void> {
-    const { group, archives } = this.#context;
     const second = await this.nextSecond();
     const marked = await this.mark(second);
     await this.#untilUnlocked(marked, second);
+    const trimmed = Math.max(...marked.map((state) => state.trimmed));
+    // A round that ends early is followed by the next at once, or a busy partition would fall further and further behind.
+    while (await this.#advanceTo(second, trimmed));
+  }
+
+  /** Stores the changes up to a marked second. Resolves to true if it has recorded only the first of them. */
+  async #advanceTo(second: number, trimmed: number): Promise<boolean> {
+    const { group, archives } = this.#context;
     // An archive that is still open now had change rows for all writes before `second` (B11).
     await group.refresh();
     const from = archives.end;
-    if (second <= from) return;
+    if (second <= from) return false;
     const open = archives.open();
-    const trimmed = Math.max(...marked.map((state) => state.trimmed));
     const collected: Collected = { to: second, trimmed, segments: new Map() };
     if (open.length > 0 && trimmed <= from) await this.#collect(open, from, collected);
     // This node may not have heard of an unsafe recovery yet, but the partitions that it has read know of it (B16).
     const epoch = Math.max(...(await this.mark(second)).map(({ recoveryEpoch }) => recoveryEpoch));
     await group.refresh();
-    if (archives.end !== from) return;
+    if (archives.end !== from) return false;
     const recovery = (archive: Archive): EndReason | undefined =>
       this.#predates(archive, epoch) ? "recovery" : undefined;
     if (collected.trimmed > from) {
@@ -157,6 +185,7 @@ export class Rounds {
       await this.#record(from, next, recovery);
     }
     await this.storeHead();
+    return archives.end === collected.to && collected.to < second;
   }
 
   /** Waits until every transaction that can still get a second below `second` has finished (B6). */
@@ -189,6 +218,8 @@ export class Rounds {
       let after: Uint8Array | undefined;
       let bytes = 0;
       do {
+        // Another node has recorded this round, so nothing that is stored from here on would be read.
+        if (archives.end !== from) return;
         const page = await changes.readChanges(partition, { from, to: collected.to, after });
         collected.trimmed = Math.max(collected.trimmed, page.trimmed);
         if (collected.trimmed > from) return;
@@ -268,8 +299,8 @@ export class Rounds {
   }
 }
 
-/** Moves the largest buffer to the store if the segments together hold too much. */
+/** Moves the largest buffers to the store while the segments together hold too much. */
 async function spillIfFull(segments: readonly SegmentWriter[], signal: AbortSignal): Promise<void> {
-  if (segments.reduce((sum, { bufferedBytes }) => sum + bufferedBytes, 0) < BUFFER_BYTES) return;
-  await segments.reduce((a, b) => (b.bufferedBytes > a.bufferedBytes ? b : a)).spill(signal);
+  while (segments.reduce((sum, { bufferedBytes }) => sum + bufferedBytes, 0) >= BUFFER_BYTES)
+    await segments.reduce((a, b) => (b.bufferedBytes > a.bufferedBytes ? b : a)).spill(signal);
 }

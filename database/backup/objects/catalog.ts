@@ -56,6 +56,11 @@ export class CatalogWriter {
     return [tables.generation, tables.lastId, identitiesVersion(group)].join();
   }
 
+  /** Makes the next call of `store` write the object, even if nothing has changed. */
+  forget(): void {
+    this.#stored = undefined;
+  }
+
   /**
    * Resolves to the name of a stored object with this node's current catalog. It does no work if nothing has changed
    * since the last call. A name never comes back once the catalog has changed, so an older object can be deleted while

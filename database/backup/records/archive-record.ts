@@ -40,6 +40,8 @@ export const archiveSchema = z.object({
   bases: z.array(baseSchema),
   /** The value of `Log.bytes` when the newest base was completed. */
   logBytesAtBase: z.number(),
+  /** A digest of what the window and the pins needed when the other objects were last deleted (B13). */
+  sweptFor: z.string().exactOptional(),
   /** Absent while the archive is open. */
   ended: z
     .object({

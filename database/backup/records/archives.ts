@@ -29,6 +29,8 @@ import { commitPlan, RecordMap } from "./record-map.js";
 const NO_ROUND: Round = { end: 0, isBusy: false, logs: {} };
 const NO_LOG: Log = { end: 0, bytes: 0 };
 
+type NamedPin = readonly [name: string, pin: Pin];
+
 /** Seconds that cannot be restored although point-in-time recovery was on. `to` is undefined while the gap lasts. */
 export interface Gap {
   readonly from: number;
@@ -50,6 +52,9 @@ export class Archives {
   readonly #pins: RecordMap<Pin>;
   /** The epoch of the last unsafe recovery after which the pins were read again. */
   readonly #pinsRecovered: RecordMap<Epoch>;
+  /** Each of up to 10,000 backups has a pin, and often an ended archive of its own. */
+  readonly #pinsByArchive: (archiveId: string) => readonly NamedPin[];
+  readonly #endedByTable: (tableId: number) => readonly (readonly [string, Archive])[];
 
   constructor(group: SystemGroup, tables: TableLookup, lastRecovery: () => Epoch) {
     this.#group = group;
@@ -61,6 +66,8 @@ export class Archives {
     this.#scans = new RecordMap(group, "archive/scan/", scanSchema);
     this.#pins = new RecordMap(group, "archive/pin/", pinSchema);
     this.#pinsRecovered = new RecordMap(group, "archive/pins-recovered", z.number());
+    this.#pinsByArchive = this.#pins.indexBy(({ archiveId }) => archiveId);
+    this.#endedByTable = this.#ended.indexBy(({ tableId }) => tableId);
   }
 
   /** The last round. It is a new object whenever its record has changed. */
@@ -83,6 +90,10 @@ export class Archives {
 
   ended(): Archive[] {
     return [...this.#ended.values.values()];
+  }
+
+  endedFor(tableId: number): Archive[] {
+    return this.#endedByTable(tableId).map(([, archive]) => archive);
   }
 
   openFor(tableId: number): Archive | undefined {
@@ -152,12 +163,12 @@ export class Archives {
   }
 
   /** Returns an archive's pins with their names. */
-  pinsOf({ id }: Archive): [string, Pin][] {
-    return [...this.#pins.values].filter(([, { archiveId }]) => archiveId === id);
+  pinsOf({ id }: Archive): readonly NamedPin[] {
+    return this.#pinsByArchive(id);
   }
 
   /** Returns the pins that wait for their second, a round or the first base. */
-  pendingPinsOf(archive: Archive): [string, Pin][] {
+  pendingPinsOf(archive: Archive): NamedPin[] {
     return this.pinsOf(archive).filter(([, pin]) => this.#resolve(pin, archive) === "pending");
   }
 
@@ -259,7 +270,7 @@ export class Archives {
   }
 
   #archivesOf({ id }: Pick<TableDefinition, "id">): Archive[] {
-    const ended = this.ended().filter(({ tableId }) => tableId === id);
+    const ended = this.endedFor(id);
     const open = this.openFor(id);
     return [...ended.sort((a, b) => this.endOf(a) - this.endOf(b)), ...(open ? [open] : [])];
   }

@@ -8,6 +8,8 @@ import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
 import { archiveSpanSchema } from "./archive-record.js";
 
 const PREFIX = "head/";
+/** Other programs leave files in folders. If they counted as the newest heads, the real ones would be deleted. */
+const NAME = /^head\/\d+-\d+$/;
 
 const headSchema = z.object({
   /** The end of the last round. */
@@ -27,7 +29,7 @@ export function headName(recoveryEpoch: number, version: number): string {
 /** Lists the heads, newest first. Rejects with the store's errors. */
 export async function listHeads(store: BackupStore, signal: AbortSignal): Promise<string[]> {
   const names: string[] = [];
-  for await (const { name } of store.list(PREFIX, {}, signal)) names.push(name);
+  for await (const { name } of store.list(PREFIX, {}, signal)) if (NAME.test(name)) names.push(name);
   return names.reverse();
 }
 

@@ -15,6 +15,7 @@ export class RecordMap<T> {
   readonly #prefix: string;
   readonly #schema: z.ZodType<T>;
   readonly #values = new Map<string, T>();
+  #changeCount = 0;
 
   /** Tracks changes to `group` for the group's lifetime. */
   constructor(group: SystemGroup, prefix: string, schema: z.ZodType<T>) {
@@ -31,6 +32,23 @@ export class RecordMap<T> {
     return this.#values;
   }
 
+  /** Returns a lookup of the records, with their names, by `keyOf`. It indexes them at its first use after a change. */
+  indexBy<Key>(keyOf: (value: T) => Key): (key: Key) => readonly (readonly [string, T])[] {
+    const index = new Map<Key, (readonly [string, T])[]>();
+    let indexedAt = -1;
+    return (key) => {
+      if (indexedAt !== this.#changeCount) {
+        indexedAt = this.#changeCount;
+        index.clear();
+        for (const entry of this.#values) {
+          if (!index.has(keyOf(entry[1]))) index.set(keyOf(entry[1]), []);
+          index.get(keyOf(entry[1]))!.push(entry);
+        }
+      }
+      return index.get(key) ?? [];
+    };
+  }
+
   /** Returns a change that conflicts if the record differs from what this node sees now. Without a value, it deletes. */
   change(name: string, value: T | undefined): SystemChange {
     const key = this.#prefix + name;
@@ -43,6 +61,7 @@ export class RecordMap<T> {
   }
 
   #load(key: string): void {
+    this.#changeCount++;
     const name = key.slice(this.#prefix.length);
     const record = this.#group.get(key);
     if (record === undefined) this.#values.delete(name);

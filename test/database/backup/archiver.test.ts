@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from "vitest";
 import type { ArchiveTuning } from "../../../database/backup/archive/archive-context.js";
+import { readCatalog } from "../../../database/backup/objects/catalog.js";
 import type { Point } from "../../../database/backup/objects/point.js";
 import { readPoint } from "../../../database/backup/objects/read-point.js";
 import { pointIn } from "../../../database/backup/records/archive-record.js";
@@ -121,6 +122,16 @@ describe("point-in-time recovery", () => {
     expect(t.objects("/log/").length).toBeGreaterThan(1);
   });
 
+  it("keeps up with a partition that has more changes than one round takes", async () => {
+    const t = await startNode({ roundBytesMax: 10 });
+    await t.enable();
+    for (let i = 0; i < 40; i++) {
+      await t.put("a", String(i));
+      await runFor(t.clock, 1_000);
+    }
+    expect(t.clock.nowMs / 1000 - t.archives.end).toBeLessThan(7);
+  });
+
   it("reports a gap where change rows were dropped, and resumes when the store is back", async () => {
     const t = await startNode();
     await t.put("a", "0");
@@ -199,6 +210,49 @@ describe("garbage collection", () => {
     await t.archives.unpin("backup");
     await runUntil(t.clock, () => t.archives.ended().length === 0);
     expect([...t.objects("/log/"), ...t.objects("/base/")]).toEqual([]);
+  });
+
+  it("deletes the log after a pinned point, although the pin keeps the only base", async () => {
+    const t = await startNode(QUICK);
+    await t.put("a", "pinned");
+    await t.enable();
+    await runThrough(t.clock, t.archiver.pinNow("backup", t.table()));
+    for (let i = 0; i < 5; i++) {
+      await t.put("a", String(i));
+      await t.now();
+    }
+    expect(t.objects("/log/")).toHaveLength(5);
+    await t.archiver.setRecovery("Orders", undefined, {});
+    await runFor(t.clock, 10_000);
+    expect(t.objects("/log/")).toHaveLength(1);
+    expect(await t.readPin("backup")).toEqual(["a=pinned"]);
+
+    const listed: string[] = [];
+    t.node.objects.before = (action, name) => void (action === "list" && listed.push(name));
+    await runFor(t.clock, 10_000);
+    expect(listed.filter((name) => /base|log\//.test(name.replace("catalog/", "")))).toEqual([]);
+  });
+
+  it("does not take other files in the folder for newer heads", async () => {
+    const t = await startNode(QUICK);
+    await t.enable();
+    for (const name of ["a.partial", "b.partial", "desktop.ini", "Thumbs.db"])
+      t.node.objects.objectsIn("covey-backups").set(`test-cluster/head/${name}`, Buffer.from("x"));
+    await runFor(t.clock, 10_000);
+    expect(await readHead(await t.stores.own(signal), signal)).toMatchObject({ damaged: [] });
+  });
+
+  it("stores the head and the catalog again if they are lost", async () => {
+    const t = await startNode(QUICK);
+    await runThrough(t.clock, t.archiver.pinNow("backup", t.table()));
+    await runFor(t.clock, 20_000);
+    const store = await t.stores.own(signal);
+    for (const part of ["/catalog/", "/head/"]) {
+      for (const name of t.objects(part)) t.node.objects.objectsIn("covey-backups").delete(name);
+      await runFor(t.clock, 5_000);
+      const head = await readHead(store, signal);
+      expect((await readCatalog(store, head!.catalog, signal)).tables).toHaveLength(1);
+    }
   });
 
   it("keeps the window when the clocks jump far ahead", async () => {
