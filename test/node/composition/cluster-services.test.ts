@@ -41,6 +41,7 @@ async function start(nodeId: string, secrets: ClusterSecret[]) {
   const options = {
     config: withDerivedSettings(settings.parse({ dataDirectory: root, clusterSecretFile }), nodeId),
     directory: {
+      path: root,
       nodeId,
       startId: startIdOf(1),
       bootCount: 1,
