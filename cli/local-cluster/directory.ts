@@ -31,8 +31,8 @@ export interface ClusterGrowth extends ClusterSize {
 }
 
 /**
- * Returns the size of the cluster to run. An existing cluster keeps its size or grows to `nodesAsked`, and an empty
- * directory gets a new cluster. Modifies nothing. Throws StartError if the directory contains unrelated files or a
+ * Returns the size of the cluster to run. An existing cluster keeps its size or grows to `nodesAsked`, and a directory
+ * without nodes gets a new cluster. Modifies nothing. Throws StartError if the directory contains unrelated files or a
  * cluster larger than `nodesAsked`.
  */
 export function sizeOfDirectory(path: string, nodesAsked: number | undefined): ClusterGrowth {
@@ -48,6 +48,9 @@ export function sizeOfDirectory(path: string, nodesAsked: number | undefined): C
     );
   }
   const { nodes, initialMembers } = recordedSize(path);
+  // All nodes were deleted, as when one practices a restore. Nothing is left for more nodes to join.
+  if (!names.some((name) => name.startsWith("node-")))
+    return { nodes: nodesAsked ?? nodes, initialMembers: nodesAsked ?? nodes, nodesBefore: 0 };
   if (nodesAsked !== undefined && nodesAsked < nodes) {
     throw new StartError(
       "directory-foreign",

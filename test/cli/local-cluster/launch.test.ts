@@ -139,6 +139,18 @@ describe("a cluster that starts well", () => {
     expect(JSON.parse(marker)).toEqual({ format: 1, nodes: 2, initialMembers: 1 });
   });
 
+  it("starts a new cluster of another size once all nodes are deleted", async () => {
+    const opts = await options();
+    mkdirSync(opts.data);
+    writeFileSync(join(opts.data, "local-cluster.json"), '{"format":1,"nodes":1}');
+    const { host, exitCode } = run({ ...opts, nodes: 2 });
+    await host.shown(/^covey ready/);
+    host.pressCtrlC();
+    expect(await exitCode).toBe(0);
+    const marker = readFileSync(join(opts.data, "local-cluster.json"), "utf8");
+    expect(JSON.parse(marker)).toEqual({ format: 1, nodes: 2, initialMembers: 2 });
+  });
+
   it("prints the nodes' logs when asked to", async () => {
     const { host, exitCode } = run(await options({ verbose: true }));
     await host.shown(/^node-1 .*started/);
@@ -290,7 +302,7 @@ describe("before anything is started", () => {
 
   it("fewer nodes than the directory has are refused, for they hold a part of the data", async () => {
     const opts = await options();
-    mkdirSync(opts.data);
+    mkdirSync(join(opts.data, "node-1"), { recursive: true });
     writeFileSync(join(opts.data, "local-cluster.json"), '{"format":1,"nodes":2}');
     await expectRefused(
       { ...opts, nodes: 1 },
