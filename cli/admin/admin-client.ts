@@ -1,8 +1,8 @@
 /** A typed client for the routes of a node's admin port. */
 import { DEFAULT_TIMEOUT_MS, readResponse, ResponseError } from "../../node/admin/api/responses.js";
+import type { AdminRoute } from "../../node/admin/api/route.js";
 import {
   ADMIN_ROUTES,
-  type AdminRoute,
   type RouteInput,
   type RouteName,
   type RouteOutput,

@@ -4,9 +4,9 @@ import { createContext, use } from "react";
 import { parseResponse, requestHeaders, type DynamoApi } from "../../client/dynamodb/api.js";
 import { IamApi } from "../../client/dynamodb/iam.js";
 import { DEFAULT_TIMEOUT_MS, readResponse } from "../../node/admin/api/responses.js";
+import type { AdminRoute } from "../../node/admin/api/route.js";
 import {
   ADMIN_ROUTES,
-  type AdminRoute,
   type RouteInput,
   type RouteName,
   type RouteOutput,

@@ -3,7 +3,7 @@ import type { IncomingMessage } from "node:http";
 import { CoveyError } from "../../core/errors.js";
 import type { Gate } from "../security/gate.js";
 import type { AuthContext } from "../security/auth-context.js";
-import type { AdminPermission, AdminRoute } from "./api/routes.js";
+import type { AdminPermission, AdminRoute } from "./api/route.js";
 import { readBody } from "./request-body.js";
 
 const SERVICES = ["covey"];

@@ -24,7 +24,8 @@ import { TlsAcceptor } from "../tls/tls-acceptor.js";
 import { HttpError, toHttpError } from "./admin-errors.js";
 import { admit, audit, pathOf } from "./admin-gate.js";
 import type { AdminHandlers } from "./admin-handlers.js";
-import { ADMIN_ROUTES, UNKNOWN_PATH_PERMISSION, type AdminRoute, type RouteName } from "./api/routes.js";
+import type { AdminRoute } from "./api/route.js";
+import { ADMIN_ROUTES, UNKNOWN_PATH_PERMISSION, type RouteName } from "./api/routes.js";
 import { ConsoleFiles } from "./console-files.js";
 import { parseBody } from "./request-body.js";
 

@@ -1,6 +1,7 @@
 /** Reads the admin port's responses, for the commands and the console. */
 import { z } from "zod";
-import { ADMIN_ROUTES, errorBody, type AdminRoute, type RouteName, type RouteOutput } from "./routes.js";
+import type { AdminRoute } from "./route.js";
+import { ADMIN_ROUTES, errorBody, type RouteName, type RouteOutput } from "./routes.js";
 
 /** Timeout for routes that do not define one. */
 export const DEFAULT_TIMEOUT_MS = 10_000;

@@ -1,19 +1,14 @@
 /**
- * Defines every admin route. The server dispatches from this table, the CLI commands use it to make requests, and
+ * The table of admin routes. The server dispatches from this table, the CLI commands use it to make requests, and
  * docs/admin-api.md is generated from it. This folder must also load in a browser, so a lint rule restricts its
  * imports.
  */
 import { z } from "zod";
-import { adoptedStore, backupStatus } from "./backup-status-schemas.js";
-import * as backup from "./backup-schemas.js";
+import { BACKUP_ROUTES } from "./backup-routes.js";
 import * as cluster from "./cluster-schemas.js";
 import * as node from "./node-schemas.js";
-import * as restore from "./restore-schemas.js";
+import { COMMIT_TIMEOUT_MS, type AdminPermission, type AdminRoute } from "./route.js";
 import * as topology from "./topology-schemas.js";
-
-/** An action that a policy must allow on the resource `*`. */
-export type AdminPermission =
-  "covey:Read" | "covey:ChangeTopology" | "covey:RecoverUnsafely" | "covey:ManageKeys" | "covey:Administer";
 
 /** The permission checked for unknown paths. Callers without it are denied instead of getting a 404. */
 export const UNKNOWN_PATH_PERMISSION: AdminPermission = "covey:Administer";
@@ -22,43 +17,6 @@ export const BODY_BYTES_MAX = 64 * 1024;
 
 /** The body of a successful `/livez`. */
 export const LIVE = "live\n";
-
-interface RouteBase {
-  /** Matched exactly, without the query string and without percent-decoding. */
-  readonly path: `/${string}`;
-  /** One-line description for docs/admin-api.md. */
-  readonly description: string;
-  readonly output: z.ZodType;
-  /** How long a client should wait for the response. Default: 10 seconds. */
-  readonly timeoutMs?: number;
-}
-
-/** A GET route, which also serves HEAD requests. */
-interface GetRoute extends RouteBase {
-  readonly method: "GET";
-  /** "public" needs no signature. */
-  readonly permission: AdminPermission | "public";
-  /** Content type of a text response. If absent, the output is sent as JSON. */
-  readonly contentType?: string;
-  /**
-   * If present, the route is a health probe, and responds with status 503 when this returns false. Probes skip the host
-   * and origin checks, because a rejected probe would get a healthy node restarted.
-   */
-  isHealthy?(output: unknown): boolean;
-}
-
-interface PostRoute extends RouteBase {
-  readonly method: "POST";
-  readonly permission: AdminPermission;
-  readonly input: z.ZodType;
-  /** Level of detail in the audit log (W4). Use "body" only if the body cannot contain a secret. */
-  readonly audit: "nothing" | "call" | "body";
-}
-
-export type AdminRoute = GetRoute | PostRoute;
-
-/** Client timeout for routes that commit a change, which have to wait for a majority of the system group. */
-const COMMIT_TIMEOUT_MS = 60_000;
 
 const noInput = z.strictObject({});
 
@@ -213,14 +171,6 @@ export const ADMIN_ROUTES = {
     output: z.object({ draining: z.boolean() }),
     audit: "body",
   },
-  backupStatus: {
-    method: "GET",
-    path: "/backups/status",
-    permission: "covey:Read",
-    description:
-      "Returns the state of the object store, each table's restorable times, and running and failed jobs.",
-    output: backupStatus,
-  },
   topology: {
     method: "GET",
     path: "/topology",
@@ -276,17 +226,6 @@ export const ADMIN_ROUTES = {
     audit: "body",
     timeoutMs: COMMIT_TIMEOUT_MS,
   },
-  adoptStore: {
-    method: "POST",
-    path: "/backups/adopt-store",
-    permission: "covey:Administer",
-    description:
-      "Switches to the new, empty object store that all nodes are set to, and forgets all backups (B18).",
-    input: z.strictObject({ forgetBackups: z.literal(true) }),
-    output: adoptedStore,
-    audit: "call",
-    timeoutMs: COMMIT_TIMEOUT_MS,
-  },
   secret: {
     method: "GET",
     path: "/secret",
@@ -325,79 +264,7 @@ export const ADMIN_ROUTES = {
     audit: "body",
     timeoutMs: COMMIT_TIMEOUT_MS,
   },
-  verifyBackup: {
-    method: "POST",
-    path: "/backups/verify",
-    permission: "covey:Administer",
-    description:
-      "Starts to open every object of a backup or of a table's window, unless that is already running.",
-    input: backup.verifyInput,
-    output: backup.verification,
-    audit: "body",
-    timeoutMs: COMMIT_TIMEOUT_MS,
-  },
-  verification: {
-    method: "POST",
-    path: "/backups/verification",
-    permission: "covey:Read",
-    description: "Returns the progress or the result of a verification, on whichever node it runs.",
-    input: backup.verificationInput,
-    output: backup.verification,
-    audit: "nothing",
-  },
-  planRestore: {
-    method: "POST",
-    path: "/restore/plan",
-    permission: "covey:Administer",
-    description: "Compares a lost cluster's backups with this cluster. Changes nothing.",
-    input: restore.planInput,
-    output: restore.plan,
-    audit: "nothing",
-    timeoutMs: COMMIT_TIMEOUT_MS,
-  },
-  restoreItems: {
-    method: "POST",
-    path: "/restore/items",
-    permission: "covey:Administer",
-    description:
-      "Starts to restore a table of the plan, unless that has been done. Only for the administrator.",
-    input: restore.itemsInput,
-    output: restore.started,
-    audit: "body",
-    timeoutMs: COMMIT_TIMEOUT_MS,
-  },
-  restoreProgress: {
-    method: "POST",
-    path: "/restore/progress",
-    permission: "covey:Read",
-    description: "Describes the latest restore into a table.",
-    input: restore.progressInput,
-    output: restore.progress,
-    audit: "nothing",
-    timeoutMs: COMMIT_TIMEOUT_MS,
-  },
-  restoreSettings: {
-    method: "POST",
-    path: "/restore/settings",
-    permission: "covey:Administer",
-    description:
-      "Gives a restored table the settings that it had in the lost cluster. Only for the administrator.",
-    input: restore.settingsInput,
-    output: restore.restored,
-    audit: "body",
-    timeoutMs: COMMIT_TIMEOUT_MS,
-  },
-  restoreIdentities: {
-    method: "POST",
-    path: "/restore/identities",
-    permission: "covey:Administer",
-    description:
-      "Adds a lost cluster's identities, with their ids and access keys. Only for the administrator.",
-    input: restore.identitiesInput,
-    output: restore.restored,
-    audit: "body",
-    timeoutMs: 10 * COMMIT_TIMEOUT_MS,
-  },
+  ...BACKUP_ROUTES,
   reset: {
     method: "POST",
     path: "/dev/reset",

@@ -1,11 +1,7 @@
 /** Generates docs/admin-api.md from the route table. */
 import { z } from "zod";
-import {
-  ADMIN_ROUTES,
-  BODY_BYTES_MAX,
-  UNKNOWN_PATH_PERMISSION,
-  type AdminRoute,
-} from "../../../node/admin/api/routes.js";
+import type { AdminRoute } from "../../../node/admin/api/route.js";
+import { ADMIN_ROUTES, BODY_BYTES_MAX, UNKNOWN_PATH_PERMISSION } from "../../../node/admin/api/routes.js";
 
 type Schema = z.core.JSONSchema.JSONSchema;
 

@@ -1,0 +1,100 @@
+/** The routes for backups and restores. They are part of the table in `routes.ts`. */
+import { z } from "zod";
+import { adoptedStore, backupStatus } from "./backup-status-schemas.js";
+import * as backup from "./backup-schemas.js";
+import * as restore from "./restore-schemas.js";
+import { COMMIT_TIMEOUT_MS, type AdminRoute } from "./route.js";
+
+export const BACKUP_ROUTES = {
+  backupStatus: {
+    method: "GET",
+    path: "/backups/status",
+    permission: "covey:Read",
+    description:
+      "Returns the state of the object store, each table's restorable times, and running and failed jobs.",
+    output: backupStatus,
+  },
+  adoptStore: {
+    method: "POST",
+    path: "/backups/adopt-store",
+    permission: "covey:Administer",
+    description:
+      "Switches to the new, empty object store that all nodes are set to, and forgets all backups (B18).",
+    input: z.strictObject({ forgetBackups: z.literal(true) }),
+    output: adoptedStore,
+    audit: "call",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  verifyBackup: {
+    method: "POST",
+    path: "/backups/verify",
+    permission: "covey:Administer",
+    description: "Starts to verify a backup or a table's window, unless that is already running.",
+    input: backup.verifyInput,
+    output: backup.verification,
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  verification: {
+    method: "POST",
+    path: "/backups/verification",
+    permission: "covey:Read",
+    description: "Returns the progress or the result of a verification, on whichever node it runs.",
+    input: backup.verificationInput,
+    output: backup.verification,
+    audit: "nothing",
+  },
+  planRestore: {
+    method: "POST",
+    path: "/restore/plan",
+    permission: "covey:Administer",
+    description: "Compares a lost cluster's backups with this cluster. Changes nothing.",
+    input: restore.planInput,
+    output: restore.plan,
+    audit: "nothing",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  restoreItems: {
+    method: "POST",
+    path: "/restore/items",
+    permission: "covey:Administer",
+    description:
+      "Starts to restore a table of the plan, unless that has been done. Only for the administrator.",
+    input: restore.itemsInput,
+    output: restore.started,
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  restoreProgress: {
+    method: "POST",
+    path: "/restore/progress",
+    permission: "covey:Read",
+    description: "Describes the latest restore into a table.",
+    input: restore.progressInput,
+    output: restore.progress,
+    audit: "nothing",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  restoreSettings: {
+    method: "POST",
+    path: "/restore/settings",
+    permission: "covey:Administer",
+    description:
+      "Gives a restored table the settings that it had in the lost cluster. Only for the administrator.",
+    input: restore.settingsInput,
+    output: restore.restored,
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  restoreIdentities: {
+    method: "POST",
+    path: "/restore/identities",
+    permission: "covey:Administer",
+    description:
+      "Adds a lost cluster's identities, with their ids and access keys. Only for the administrator.",
+    input: restore.identitiesInput,
+    output: restore.restored,
+    audit: "body",
+    timeoutMs: 10 * COMMIT_TIMEOUT_MS,
+  },
+} as const satisfies Record<string, AdminRoute>;

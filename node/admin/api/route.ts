@@ -1,0 +1,43 @@
+/** What the declaration of an admin route consists of. */
+import type { z } from "zod";
+
+/** An action that a policy must allow on the resource `*`. */
+export type AdminPermission =
+  "covey:Read" | "covey:ChangeTopology" | "covey:RecoverUnsafely" | "covey:ManageKeys" | "covey:Administer";
+
+interface RouteBase {
+  /** Matched exactly, without the query string and without percent-decoding. */
+  readonly path: `/${string}`;
+  /** One-line description for docs/admin-api.md. */
+  readonly description: string;
+  readonly output: z.ZodType;
+  /** How long a client should wait for the response. Default: 10 seconds. */
+  readonly timeoutMs?: number;
+}
+
+/** A GET route, which also serves HEAD requests. */
+interface GetRoute extends RouteBase {
+  readonly method: "GET";
+  /** "public" needs no signature. */
+  readonly permission: AdminPermission | "public";
+  /** Content type of a text response. If absent, the output is sent as JSON. */
+  readonly contentType?: string;
+  /**
+   * If present, the route is a health probe, and responds with status 503 when this returns false. Probes skip the host
+   * and origin checks, because a rejected probe would get a healthy node restarted.
+   */
+  isHealthy?(output: unknown): boolean;
+}
+
+interface PostRoute extends RouteBase {
+  readonly method: "POST";
+  readonly permission: AdminPermission;
+  readonly input: z.ZodType;
+  /** Level of detail in the audit log (W4). Use "body" only if the body cannot contain a secret. */
+  readonly audit: "nothing" | "call" | "body";
+}
+
+export type AdminRoute = GetRoute | PostRoute;
+
+/** Client timeout for routes that commit a change, which have to wait for a majority of the system group. */
+export const COMMIT_TIMEOUT_MS = 60_000;
