@@ -1,5 +1,6 @@
 /** `covey backup pitr`, `create`, `list`, `describe` and `delete`. They use only the DynamoDB API. */
 import type { DynamoApi, Output } from "../../client/dynamodb/api.js";
+import { formatTime } from "../../core/format-time.js";
 import { pause } from "../../core/pause.js";
 import { CommandError } from "../command-context.js";
 import type { DataOptions } from "../data/context.js";
@@ -7,7 +8,6 @@ import { printRow, printRows } from "../data/output.js";
 import { confirmOrStop, describeTable, type Session } from "../data/session.js";
 import { Job, type JobOptions } from "../data/transfer/job.js";
 import { counted, formatBytes } from "../format.js";
-import { formatTime } from "./time.js";
 
 const POLL_MS = { first: 50, max: 1_000 };
 

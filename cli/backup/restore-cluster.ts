@@ -3,6 +3,7 @@
  * the node what is still missing, so it can be interrupted and run again.
  */
 import { forEachBounded } from "../../core/for-each-bounded.js";
+import { formatTime } from "../../core/format-time.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { AdminError } from "../admin/admin-client.js";
 import { CommandError } from "../command-context.js";
@@ -13,7 +14,7 @@ import { ProgressBar } from "../progress-bar.js";
 import { poll } from "./backups.js";
 import { PatientAdmin } from "./patient-admin.js";
 import type { RestoreOptions } from "./restore-table.js";
-import { formatTime, parseTime } from "./time.js";
+import { parseTime } from "./time.js";
 
 /** As many as a cluster runs at once. If other jobs are running, a table waits for its turn. */
 const TABLES_AT_ONCE = 8;

@@ -1,12 +1,13 @@
 /** `covey restore TABLE`: makes a new table from a backup or from a point in time. It uses only the DynamoDB API. */
 import { hasCode, type DynamoApi, type TableDescription } from "../../client/dynamodb/api.js";
 import { isSettled } from "../../client/dynamodb/tables.js";
+import { formatTime } from "../../core/format-time.js";
 import { CommandError } from "../command-context.js";
 import type { Session } from "../data/session.js";
 import { Job } from "../data/transfer/job.js";
 import { findBackup, listBackups, poll } from "./backups.js";
 import type { AdminOptions } from "./patient-admin.js";
-import { formatTime, parseTime } from "./time.js";
+import { parseTime } from "./time.js";
 
 export interface RestoreOptions extends AdminOptions {
   readonly time?: string;

@@ -1,11 +1,11 @@
-/** Times as the backup commands read and print them. The values are Unix seconds. */
+/** Parses the value of `--time`. */
 import { DURATION, parseQuantity } from "../../node/config/quantities.js";
 import { CommandError } from "../command-context.js";
 
 /** The zone is required, so that a restore cannot be hours off unnoticed. */
 const TIMESTAMP = /^(\d{4}-\d\d-\d\d)[T ]\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/;
 
-/** Parses "2030-01-31T14:05:00Z" or "10m ago", rounding down. Throws CommandError. */
+/** Parses "2030-01-31T14:05:00Z" or "10m ago" to Unix seconds, rounding down. Throws CommandError. */
 export function parseTime(text: string, nowMs: number): number {
   const agoMs = parseQuantity(DURATION, /^(\S+) ago$/.exec(text)?.[1] ?? "");
   const ms = agoMs === undefined ? parseTimestamp(text) : nowMs - agoMs;
@@ -13,10 +13,6 @@ export function parseTime(text: string, nowMs: number): number {
   throw new CommandError(
     `"${text}" is not a time such as 2030-01-31T14:05:00Z, 2030-01-31T15:05:00+01:00 or "10m ago"`,
   );
-}
-
-export function formatTime(second: number): string {
-  return new Date(Math.floor(second) * 1_000).toISOString().replace(".000", "");
 }
 
 function parseTimestamp(text: string): number {

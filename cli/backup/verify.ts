@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import type { Item } from "../../client/dynamodb/api.js";
 import { forEachBounded } from "../../core/for-each-bounded.js";
+import { formatTime } from "../../core/format-time.js";
 import { CommandError } from "../command-context.js";
 import { describeTable, type Session } from "../data/session.js";
 import { Job } from "../data/transfer/job.js";
@@ -9,7 +10,6 @@ import { counted, formatBytes } from "../format.js";
 import { poll } from "./backups.js";
 import { PatientAdmin, type AdminOptions } from "./patient-admin.js";
 import { findTable, sourceOf, startRestore, untilRestored, type Source } from "./restore-table.js";
-import { formatTime } from "./time.js";
 
 const SCAN_SEGMENTS = 4;
 

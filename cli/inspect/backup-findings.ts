@@ -1,4 +1,5 @@
 /** What `covey status` and `covey doctor` say about backups. The limits are those of the alerts in deploy/monitoring. */
+import { formatTime } from "../../core/format-time.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { counted, formatBytes, formatDuration } from "../format.js";
 import { problem, runbook, warning, type Trouble } from "./trouble.js";
@@ -76,15 +77,14 @@ export function unprotectedTables({ store, tables }: BackupStatus): Trouble[] {
 
 /** Gaps that still last come first, and then the newest. */
 function gapTroubles({ tables, nowSecond }: BackupStatus): Trouble[] {
-  const time = (second: number): string => new Date(second * 1_000).toISOString().replace(".000", "");
   return tables
     .flatMap(({ name, gaps }) => gaps.map((gap) => ({ name, ...gap })))
     .sort((a, b) => (b.to ?? nowSecond + 1) - (a.to ?? nowSecond + 1))
     .map(({ name, from, to }) =>
       to === undefined
-        ? problem(`${name} cannot be restored to any time since ${time(from)}.`, runbook("BackupGap"))
+        ? problem(`${name} cannot be restored to any time since ${formatTime(from)}.`, runbook("BackupGap"))
         : warning(
-            `${name} cannot be restored to the time from ${time(from)} to ${time(to)}.`,
+            `${name} cannot be restored to the time from ${formatTime(from)} to ${formatTime(to)}.`,
             runbook("BackupGap"),
           ),
     );

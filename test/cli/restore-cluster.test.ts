@@ -1,7 +1,8 @@
 /** `covey restore` after the loss of a cluster, and the backups of other clusters. */
 import { describe, expect, it } from "vitest";
 import { ClusterSecret } from "../../access/secret/cluster-secret.js";
-import { formatTime, parseTime } from "../../cli/backup/time.js";
+import { parseTime } from "../../cli/backup/time.js";
+import { formatTime } from "../../core/format-time.js";
 import { createAdminHandlers } from "../../node/admin/admin-handlers.js";
 import { allow, ARN, SECRET, trust } from "../access/iam/iam-node.js";
 import { runThrough, runUntil } from "../support/run-clock.js";

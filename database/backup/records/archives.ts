@@ -4,6 +4,7 @@
  */
 import { z } from "zod";
 import { CoveyError } from "../../../core/errors.js";
+import { formatTime } from "../../../core/format-time.js";
 import type { Epoch } from "../../../core/ids.js";
 import type { SystemChange, SystemGroup } from "../../../replication/system-group/system-group.js";
 import type { TableLookup } from "../../tables/table-catalog.js";
@@ -289,8 +290,7 @@ export class Archives {
 }
 
 function outsideWindow({ name }: TableDefinition, wanted: Span, window: readonly Span[]): CoveyError {
-  const time = (second: number): string => new Date(second * 1000).toISOString().replace(".000", "");
-  const spans = window.map(({ from, to }) => `from ${time(from)} to ${time(to)}`).join(", and ");
+  const spans = window.map(({ from, to }) => `from ${formatTime(from)} to ${formatTime(to)}`).join(", and ");
   const what = wanted.from === wanted.to ? "that time" : "that period";
   return new CoveyError(
     "InvalidRestoreTimeException",

@@ -8,6 +8,7 @@
 import type { Clock } from "../../../core/clock.js";
 import { CoveyError } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { formatTime } from "../../../core/format-time.js";
 import { readCatalog, type Catalog } from "../objects/catalog.js";
 import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
 import type { BackupStores } from "../store/backup-stores.js";
@@ -103,7 +104,7 @@ export class OtherCluster {
     const window = state!.windows.get(table.uuid) ?? [];
     const manifest = pointManifest(table, window, second);
     if (manifest !== undefined) return manifest;
-    const spans = window.map(({ from, to }) => `from ${timeText(from)} to ${timeText(to)}`);
+    const spans = window.map(({ from, to }) => `from ${formatTime(from)} to ${formatTime(to)}`);
     throw backupNotFound(`${arn}; the table can be restored ${spans.join(" and ") || "to no point in time"}`);
   }
 }
@@ -225,8 +226,4 @@ function lastPoints(state: LastState | undefined): BackupSummary[] {
     const window = state!.windows.get(table.uuid);
     return (window && pointManifest(table, window, window.at(-1)!.to)?.summary) ?? [];
   });
-}
-
-function timeText(second: number): string {
-  return new Date(second * 1_000).toISOString().replace(".000", "");
 }

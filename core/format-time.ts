@@ -1,0 +1,4 @@
+/** Formats Unix seconds as "2030-01-31T14:05:00Z", rounding down. */
+export function formatTime(second: number): string {
+  return new Date(Math.floor(second) * 1_000).toISOString().replace(".000", "");
+}
