@@ -31,7 +31,7 @@ export const OPERATION_ID_LENGTH_MAX = 64;
 export type LogIndex = number;
 
 /**
- * Identifies one run of a node (R38). The id is random, because a counter on disk would repeat after a backup is
+ * Identifies one run of a node (R38). The id is random, because a counter on disk would repeat if a disk snapshot is
  * restored. A later run may therefore have a lower id. It fits in 31 bits, so V8 can store it without allocating.
  */
 export type BootId = number;

@@ -2,7 +2,7 @@
  * The record that identifies a store and its generation, and the checks on that record (R16).
  *
  * A store can be lost or rolled back while the rest of its data directory survives, for example if a mount fails or a
- * backup is restored. The resulting store looks consistent, but lacks promises and log entries that other nodes rely
+ * snapshot is restored. The resulting store looks consistent, but lacks promises and log entries that other nodes rely
  * on. To detect this, each store has a *generation*, which increases on every open and about once a second during
  * writes. If covey.json or another node has recorded a higher generation than the store's, the store has lost data.
  */

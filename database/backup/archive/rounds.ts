@@ -138,7 +138,7 @@ export class Rounds {
     const { archives, logger } = this.#context;
     const cause = reason === "backlog" ? "changes were dropped before they were stored" : "unsafe recovery";
     const table = archives.tableOf(archive)?.name;
-    logger.error({ table, cause }, "the table cannot be restored to this time until it has a new base");
+    logger.error({ table, cause }, "point-in-time recovery has a gap, until the table has been copied again");
   }
 
   async #run(): Promise<void> {
