@@ -1,3 +1,4 @@
+import { BACKUP_MUTANTS } from "./backup-mutants.js";
 import { DERIVED_DATA_MUTANTS } from "./derived-data-mutants.js";
 import { CACHE_MUTANTS } from "./cache-mutants.js";
 import { CATALOG_MUTANTS } from "./catalog-mutants.js";
@@ -21,4 +22,5 @@ export const ALL_MUTANTS: readonly Mutant[] = [
   ...SYNCHRONOUS_INDEX_MUTANTS,
   ...TRANSACTION_MUTANTS,
   ...CATALOG_MUTANTS,
+  ...BACKUP_MUTANTS,
 ];

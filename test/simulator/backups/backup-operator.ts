@@ -25,6 +25,8 @@ export class BackupOperator {
   deletedTable: string | undefined;
   /** Number of restores that are being watched. */
   restoring = 0;
+  /** Number of UpdateContinuousBackups requests in flight. */
+  switching = 0;
   /** The names of the backups that have been read. */
   readonly readBackups = new Set<string>();
   readonly #context: RunContext;
@@ -47,7 +49,9 @@ export class BackupOperator {
       ...(isEnabled && { RecoveryPeriodInDays: 1 + nextInteger(random, 2) }),
     };
     const input = { TableName, PointInTimeRecoverySpecification };
+    this.switching++;
     const response = await send(this.#context, random, "UpdateContinuousBackups", input);
+    this.switching--;
     this.#context.log(`recovery of ${TableName} is ${isEnabled}: ${response ? "ok" : "failed"}`);
     return response !== undefined;
   }

@@ -153,7 +153,12 @@ class BackupsChaos {
     const anyTable = (random: Random): string => TABLES[nextInteger(random, TABLES.length)]!;
     if (scenario.recovery !== "off")
       for (const name of TABLES)
-        this.#start(this.#retry(name, (random) => operator.setRecovery(random, name, true)));
+        this.#start(
+          this.#retry(
+            name,
+            async (random) => this.#isHealed || (await operator.setRecovery(random, name, true)),
+          ),
+        );
     if (scenario.recovery === "switched")
       this.#repeat("switches", 3_000, (random) =>
         operator.setRecovery(random, anyTable(random), random.next() < 0.6),
@@ -211,6 +216,7 @@ class BackupsChaos {
     const switchAll = (isEnabled: boolean): Promise<unknown> =>
       Promise.all(live.map((name) => this.#retry(name, () => operator.setRecovery(random, name, isEnabled))));
     await this.#until("all nodes start", () => cluster.nodesUp.length === cluster.nodes.length);
+    await this.#until("earlier requests end", () => operator.switching === 0);
     await this.#wait("switching recovery on", switchAll(true));
     const nextSecond = () =>
       onAnyNode(context, random, (node) => node.database.backup.archiver.rounds.nextSecond());
