@@ -54,7 +54,7 @@ import { readSizes } from "./replica/sizes-read.js";
 import { retainWrite } from "./replica/retain-write.js";
 import { readStreamPage, readStreamPlace } from "./replica/stream-read.js";
 import { OutboxBound } from "./replica/outbox-bound.js";
-import { participantWrite } from "./replica/transaction-participant.js";
+import { participantWrite } from "./replica/transaction-steps.js";
 import { resealWrite } from "./sealing/reseal-write.js";
 import type { TableLookup } from "./tables/table-catalog.js";
 

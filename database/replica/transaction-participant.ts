@@ -5,12 +5,11 @@
  */
 import { bytesToMapKey } from "../../core/bytes.js";
 import { TransactionBudget } from "../../core/items/work-budget.js";
-import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
+import type { Effect, Evaluation, WriteContext } from "../../replication/machine.js";
 import { lockKey } from "../../replication/log/locks.js";
 import { BATCH_BYTES_MAX, MEBIBYTE } from "../../replication/message-limits.js";
 import type { ItemWriteCommand } from "../commands/item-command.js";
 import type {
-  ClaimCommand,
   DecideCommand,
   FinishCommand,
   PrepareCommand,
@@ -18,7 +17,6 @@ import type {
   SettleCommand,
   TransactCommand,
   TransactionAction,
-  TransactionCommand,
 } from "../commands/transaction-command.js";
 import {
   encodeTransactionResult,
@@ -35,7 +33,6 @@ import { CLOCK_KEY, decodeClock, raiseClock, type PartitionClock } from "../reco
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
 import { isClosedTable } from "../records/table-statistics-record.js";
 import {
-  claimKey,
   decodeDated,
   decodeFence,
   decodeRecord,
@@ -58,7 +55,7 @@ import {
 import type { TableLookup } from "../tables/table-catalog.js";
 import { needsItems, type TableDefinition } from "../tables/table-definition.js";
 import type { ChangeRows } from "./change-rows.js";
-import { Draft, distinctKeys } from "./draft.js";
+import type { Draft } from "./draft.js";
 import { bytesOfEffects } from "./entry-size.js";
 import { evaluateItemWrite, keysOfItemWrite, tableNotFound, type WriteRole } from "./item-write.js";
 import type { OutboxBound } from "./outbox-bound.js";
@@ -74,96 +71,8 @@ export interface ParticipantInputs {
 
 const TOO_EARLY: Evaluation = { kind: "tooEarly" };
 
-export function participantWrite(command: TransactionCommand, inputs: ParticipantInputs): WriteCommand {
-  const record = recordKey(command.token);
-  const evaluated = (
-    keys: readonly Uint8Array[],
-    evaluate: (transaction: TransactionWrite) => Evaluation,
-  ): WriteCommand => {
-    const loaded = distinctKeys([record, CLOCK_KEY, ...keys]);
-    return {
-      keys: loaded,
-      evaluate: (context) =>
-        evaluate(new TransactionWrite(command.token, new Draft(loaded, context.values), context, inputs)),
-    };
-  };
-  const rowsOf = (keys: readonly Uint8Array[]): readonly Uint8Array[] =>
-    keys.flatMap((key) => rowsOfItem(key, inputs.tables));
-  const rowsOfActions = (actions: readonly TransactionAction[]): readonly Uint8Array[] =>
-    rowsOf(actions.map(({ write }) => write.key));
-
-  switch (command.step) {
-    case "transact":
-      return evaluated(rowsOfActions(command.actions), (one) => one.transact(command));
-    case "prepare":
-      return evaluated(
-        [
-          refusalKey(command.operationId),
-          fenceKey(command.attempt.nodeId),
-          ...rowsOfActions(command.actions),
-        ],
-        (one) => one.prepare(command),
-      );
-    case "decide":
-      return evaluated([fenceKey(command.attempt.nodeId), ...rowsOf(command.keys)], (one) =>
-        one.decide(command),
-      );
-    case "finish":
-      return evaluated(rowsOf(command.keys), (one) => one.finish(command));
-    case "settle":
-      return evaluated([fenceKey(command.attempt.nodeId)], (one) => one.settle(command));
-    case "refuse":
-      return evaluated([], (one) => one.refuse(command));
-    case "claim":
-      return claimWrite(command);
-    case "forget":
-      return {
-        keys: command.rows.map(({ key }) => key),
-        evaluate: ({ values }) => {
-          const same = command.rows.filter(
-            ({ value }, i) => values[i] !== undefined && Buffer.compare(value, values[i]) === 0,
-          );
-          return logged(
-            same.map(({ key }) => ({ key })),
-            { kind: "finished" },
-          );
-        },
-      };
-  }
-}
-
-/**
- * Returns the keys of the rows needed to write an item. If the table is not in the catalog, these are just the item and
- * the statistics record.
- */
-function rowsOfItem(key: Uint8Array, tables: TableLookup): readonly Uint8Array[] {
-  const id = tableIdOfItemKey(key);
-  const table = tables.byId(id);
-  return table === undefined ? [key, statisticsKey(id)] : keysOfItemWrite(key, table);
-}
-
-/** Returns a command that claims a token for a request. The first request to claim a token owns it (T13). */
-function claimWrite({ token, hash, tableIds }: ClaimCommand): WriteCommand {
-  const key = claimKey(token);
-  return {
-    keys: [key, ...tableIds.map(statisticsKey)],
-    evaluate: ({ values: [claim, ...tables], agreedMs }) => {
-      // If a table has been deleted, leave the token unclaimed. A retry against a re-created table of the same name may
-      // hash differently and would be rejected as a mismatch (F4).
-      if (tables.some(isClosedTable)) return resultOnly({ kind: "finished" });
-      if (claim !== undefined) {
-        const isSame = Buffer.compare(decodeDated(claim).content, hash) === 0;
-        return resultOnly({ kind: isSame ? "finished" : "mismatch" });
-      }
-      const timeMs = agreedMs();
-      if (timeMs === undefined) return TOO_EARLY;
-      return logged([{ key, value: encodeDated(timeMs, hash) }], { kind: "finished" });
-    },
-  };
-}
-
 /** Evaluates one transaction command in one partition. */
-class TransactionWrite {
+export class TransactionWrite {
   readonly #token: string;
   readonly #draft: Draft;
   readonly #context: WriteContext;
@@ -489,11 +398,11 @@ function refused(results: readonly Uint8Array[], isPermanent = false): Evaluatio
   return { kind: "result", result, isTransient, isPermanent };
 }
 
-function resultOnly(result: TransactionResult): Evaluation {
+export function resultOnly(result: TransactionResult): Evaluation {
   return { kind: "result", result: encodeTransactionResult(result) };
 }
 
-function logged(effects: readonly Effect[], result: TransactionResult): Evaluation {
+export function logged(effects: readonly Effect[], result: TransactionResult): Evaluation {
   return effects.length === 0
     ? resultOnly(result)
     : { kind: "write", effects, result: encodeTransactionResult(result) };

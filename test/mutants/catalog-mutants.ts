@@ -77,7 +77,7 @@ export const CATALOG_MUTANTS: readonly Mutant[] = [
   mutant(
     "F4",
     "a transaction claims its token for a closed table",
-    "database/replica/transaction-participant.ts",
+    "database/replica/transaction-steps.ts",
     "if (tables.some(isClosedTable))",
     "if (false)",
   ),
