@@ -48,6 +48,21 @@ describe("an expired item", () => {
     await attach("active");
   });
 
+  it("leaves a change row in a table with an archive", async () => {
+    await put(`${nowSecond}`);
+    await node.tables.change(TableName, ({ table }) =>
+      withDerivedData(table, { ...derivedDataOf(table), archive: { id: "a", hasOldItems: false } }),
+    );
+    await expire(nowSecond);
+    const { token } = addressOfItem(node.tables.usable(TableName), Key);
+    const partition = partitionOfToken(token, node.partitions.partitionCount);
+    const { changes } = await node.database.backup.changes.readChanges(partition, {
+      from: 0,
+      to: nowSecond + 1,
+    });
+    expect(changes).toMatchObject([{ token, second: nowSecond, item: undefined }]);
+  });
+
   it("is deleted, by the service as its stream says, and its expiry row with it", async () => {
     await put(String(nowSecond - 1));
     expect(await expire(nowSecond - 1)).toBe("written");
