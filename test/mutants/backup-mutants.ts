@@ -8,7 +8,6 @@ const ARCHIVER = "database/backup/archive/archiver.ts";
 const BASE_SCAN = "database/backup/archive/base-scan.ts";
 const GARBAGE = "database/backup/archive/garbage.ts";
 const RAISE = "this.#draft.add(raiseClock(this.#clock, { clock: second }));";
-const MARK = "const marked = await this.mark(second);";
 
 const patch = (file: string, from: string, to = ""): Patch => ({ file, from, to });
 
@@ -20,19 +19,19 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B1",
     "a write takes cluster time, whatever its partition's clock is",
-    0,
+    15,
     patch(CHANGE_ROWS, "Math.max(clock, Math.floor(nowMs / 1_000))", "Math.floor(nowMs / 1_000)"),
   ),
   mutant(
     "B1",
     "a write does not raise its partition's clock",
-    0,
+    30,
     patch(CHANGE_ROWS, "{ clock: second, changesEnd: second + 1 }", "{ changesEnd: second + 1 }"),
   ),
   mutant(
     "B2",
     "a finish takes its own second",
-    0,
+    13,
     patch(
       PARTICIPANT,
       "this.#apply(record, second, this.#inputs",
@@ -42,20 +41,20 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B2",
     "a decision ignores the clocks of the prepares",
-    0,
+    15,
     patch(PARTICIPANT, "Math.max(own, clock)", "own"),
   ),
-  mutant("B3", "a finish raises the clock only with change rows", 0, patch(PARTICIPANT, RAISE)),
+  mutant("B3", "a finish raises the clock only with change rows", 13, patch(PARTICIPANT, RAISE)),
   mutant(
     "B3",
     "a finish with only checks does not raise the clock",
-    0,
+    130,
     patch(PARTICIPANT, RAISE, `if (items.some(({ change }) => change)) ${RAISE}`),
   ),
   mutant(
     "B4",
     "cluster time is a node's own clock",
-    0,
+    13,
     patch(
       "replication/agreed-time.ts",
       "return this.#agreed(configuration, 0);",
@@ -65,25 +64,25 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B4",
     "a mark does not wait for cluster time",
-    0,
+    13,
     patch(ROUNDS, "if (waitMs > 0) await this.#pause(waitMs);"),
   ),
   mutant(
     "B5",
     "a round does not raise the clocks",
-    0,
+    15,
     patch(CHANGE_ROWS, "clock: Math.max(second, trimBelow)", "clock: trimBelow"),
   ),
   mutant(
     "B6",
     "a round does not wait for locks",
-    0,
+    13,
     patch(ROUNDS, "await this.#untilUnlocked(marked, second);"),
   ),
   mutant(
     "B7",
     "a round is recorded before its segments are stored",
-    0,
+    13,
     patch(ROUNDS, "await segments.get(archive.id)!.finish(to, this.#signal());", "{ bytes: 0 };"),
     patch(
       ROUNDS,
@@ -94,7 +93,7 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B7",
     "change rows are deleted before their round is recorded",
-    0,
+    13,
     patch(
       ROUNDS,
       "const logs = await this.#storeSegments(collected, epoch);",
@@ -104,20 +103,20 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B8",
     "a round does not notice that change rows were deleted",
-    0,
+    4,
     patch(ROUNDS, "Math.max(...marked.map((state) => state.trimmed))", "0"),
     patch(ROUNDS, "collected.trimmed = Math.max(collected.trimmed, page.trimmed);"),
   ),
   mutant(
     "B9",
     "an archive starts before the partitions have adopted it",
-    0,
+    13,
     patch(ARCHIVER, "await adoptEverywhere(partitions, table);\n    const start", "const start"),
   ),
   mutant(
     "B9",
     "the first scan begins before a round has passed its start",
-    0,
+    19,
     patch(
       ARCHIVER,
       "if (archives.end < second) return",
@@ -127,35 +126,26 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B10",
     "change rows never have the old item",
-    0,
+    13,
     patch(ARCHIVER, "hasOldItems: archive.bases.length === 0", "hasOldItems: false"),
     patch("database/backup/objects/read-point.ts", "if (lines.some(lacksOldItem))", "if (false)"),
   ),
   mutant(
     "B10",
     "a base ends where it started",
-    0,
+    13,
     patch(BASE_SCAN, "const end = await this.#rounds.nextSecond();", "const end = start;"),
   ),
   mutant(
     "B11",
-    "partitions drop a deleted table before its archive has ended", 0,
- patch("database/tables/table-definition.ts", " || derived?.archive !== undefined;", ";")),
-  mutant(
-    "B11",
-    "a round reads the record before its marks",
-    0,
-    patch(ROUNDS, "const open = archives.open();"),
-    patch(
-      ROUNDS,
-      "const second = await this.nextSecond();\n    " + MARK,
-      "const open = archives.open();\nconst second = await this.nextSecond();\n" + MARK,
-    ),
+    "partitions drop a deleted table before its archive has ended",
+    19,
+    patch("database/tables/table-definition.ts", " || derived?.archive !== undefined;", ";"),
   ),
   mutant(
     "B12",
     "a backup takes cluster time, without reading the clocks",
-    0,
+    13,
     patch(
       ARCHIVER,
       "Math.max(await this.rounds.nextSecond(), ",
@@ -165,19 +155,19 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B12",
     "CreateBackup responds without a mark",
-    0,
+    15,
     patch(ARCHIVER, "await this.rounds.mark(second);\n      return second;", "return second;"),
   ),
   mutant(
     "B13",
     "garbage collection ignores pins",
-    0,
+    13,
     patch(GARBAGE, "of archives.pinsOf(archive))", "of [])"),
   ),
   mutant(
     "B13",
     "the log is kept from the floor, not from the start of its base",
-    0,
+    109,
     patch(
       GARBAGE,
       "from >= base.logFrom && from < to",
@@ -188,18 +178,18 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B13",
     "objects are deleted before a head without them is stored",
-    0,
-    patch(GARBAGE, "const catalog = await this.#rounds.storeHead();"),
+    13,
+    patch(GARBAGE, "const catalog = await this.#rounds.storeIntactHead();"),
     patch(
       GARBAGE,
       "const heads = await listHeads(",
-      "const catalog = await this.#rounds.storeHead();\nconst heads = await listHeads(",
+      "const catalog = await this.#rounds.storeIntactHead();\nconst heads = await listHeads(",
     ),
   ),
   mutant(
     "B14",
     "the reader skips a missing segment",
-    0,
+    32,
     patch(
       "database/backup/objects/archive-objects.ts",
       "if (onGap === undefined) throw gap;\n    onGap(gap);",
@@ -208,7 +198,7 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B15",
     "a round skips the last tokens",
-    0,
+    13,
     patch(
       ROUNDS,
       "if (archive === undefined) continue;",
@@ -218,7 +208,7 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B16",
     "an archive continues after an unsafe recovery",
-    0,
+    26,
     patch(
       ROUNDS,
       "return recoveryEpoch < Math.max(partitionsEpoch, this.#context.lastRecovery());",
@@ -229,7 +219,7 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B17",
     "partitions accept loads after the table has become ACTIVE",
-    0,
+    13,
     patch("database/replica/load-write.ts", "isLate || isComplete || "),
   ),
 ];

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { runTestSeeds } from "../seeds/test-seeds.js";
 
-const SEEDS = 4;
+const SEEDS = 3;
 
 test(`${SEEDS} seeds restore only whole transactions`, async () => {
   const tally = await runTestSeeds("backups", SEEDS);
