@@ -25,6 +25,8 @@ import {
   type Item,
 } from "./harness.js";
 
+/** Jitter can double the interval between two collections. */
+const GARBAGE_WAIT_MS = 2 * DEFAULT_TUNING.garbagePollMs + PATIENCE_MS;
 const TableName = "source";
 const ITEMS: Item[] = Array.from({ length: 20_000 }, (_, i) => ({
   id: { S: `item-${100_000 + i}` },
@@ -193,7 +195,7 @@ it("a restore survives the rotation of the table's key and of the secret", async
   expectAllItems(await itemsAt(client(), TableName, second));
 });
 
-it("a restore survives DeleteTable and garbage collection", async () => {
+it("a restore survives DeleteTable and garbage collection", { timeout: 2 * GARBAGE_WAIT_MS }, async () => {
   const db = client();
   // Nothing needs the segment with this change once the table is gone.
   await db.putItem({ TableName, Item: { id: { S: "later" } } });
@@ -204,7 +206,7 @@ it("a restore survives DeleteTable and garbage collection", async () => {
   });
   await db.deleteTable({ TableName });
   expect(archiveFiles().length).toBeGreaterThan(objects.length);
-  const deadlineMs = performance.now() + 2 * DEFAULT_TUNING.garbagePollMs + PATIENCE_MS;
+  const deadlineMs = performance.now() + GARBAGE_WAIT_MS;
   while (archiveFiles().length > objects.length && performance.now() < deadlineMs) await delay(1_000);
 
   expect(archiveFiles().sort()).toEqual(objects.sort());
