@@ -111,7 +111,7 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
     "B9",
     "an archive starts before the partitions have adopted it",
     13,
-    patch(ARCHIVER, "await adoptEverywhere(partitions, table);\n    const start", "const start"),
+    patch(ARCHIVER, "await this.#adopt(table);\n    const start", "const start"),
   ),
   mutant(
     "B9",

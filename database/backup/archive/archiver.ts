@@ -17,9 +17,13 @@ import type { TableCatalog } from "../../tables/table-catalog.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { baseFor, type Archive, type EndReason } from "../records/archive-record.js";
 import { commitPlan } from "../records/record-map.js";
+import { Turns } from "../records/turns.js";
 import type { ArchiveContext } from "./archive-context.js";
 import { BaseScan } from "./base-scan.js";
 import { Rounds } from "./rounds.js";
+
+/** How many tables at a time a node asks all partitions to adopt. */
+const ADOPTIONS_AT_ONCE = 2;
 
 /** One step that a table's archives need. It resolves to false if another node is doing the same work. */
 type Step = () => Promise<boolean | void>;
@@ -28,6 +32,7 @@ export class Archiver {
   readonly rounds: Rounds;
   readonly #context: ArchiveContext;
   readonly #bases: BaseScan;
+  readonly #adoptions = new Turns(ADOPTIONS_AT_ONCE);
   #controller = newController();
   #onWork: ((tableId: number) => void) | undefined;
 
@@ -194,12 +199,12 @@ export class Archiver {
 
   /** Returns the step that deletes the change rows of a table's ended archives, if there are any. */
   #clearStep(tableId: number): Step | undefined {
-    const { group, tables, archives, partitions } = this.#context;
+    const { group, tables, archives } = this.#context;
     const archive = archives.endedFor(tableId).find(({ ended }) => !ended!.isCleared);
     if (archive === undefined) return undefined;
     return async () => {
       const table = tables.byId(tableId);
-      if (table !== undefined) await adoptEverywhere(partitions, table);
+      if (table !== undefined) await this.#adopt(table);
       const second = await this.rounds.nextSecond();
       await this.rounds.untilPassed(second);
       await this.rounds.storeHead();
@@ -222,7 +227,7 @@ export class Archiver {
 
   /** Gives the table's open archive its start: a second above the clocks of partitions that all write change rows (B9). */
   async #start(tableId: number): Promise<void> {
-    const { group, tables, archives, partitions } = this.#context;
+    const { group, tables, archives } = this.#context;
     const archive = archives.openFor(tableId);
     if (archive === undefined || archive.start !== undefined) return;
     const before = archives.tableOf(archive);
@@ -230,7 +235,7 @@ export class Archiver {
     const table = tables.byId(tableId);
     // The table was deleted before the archive could be attached.
     if (table?.derived?.archive?.id !== archive.id) return await this.#end(archive, "unneeded", () => true);
-    await adoptEverywhere(partitions, table);
+    await this.#adopt(table);
     const start = await this.rounds.nextSecond();
     await commitPlan(group, () => {
       const now = archives.openFor(tableId);
@@ -294,6 +299,10 @@ export class Archiver {
       if (!(error instanceof CoveyError) || (table !== undefined && table.deletedAtMs === undefined))
         throw error;
     }
+  }
+
+  #adopt(table: TableDefinition): Promise<void> {
+    return this.#adoptions.take(() => adoptEverywhere(this.#context.partitions, table));
   }
 
   #isNeeded(archive: Archive): boolean {

@@ -8,10 +8,17 @@ import { BaseWriter } from "../objects/base-writer.js";
 import type { Base } from "../objects/point.js";
 import type { Archive, Scan } from "../records/archive-record.js";
 import { commitPlan } from "../records/record-map.js";
+import { Turns } from "../records/turns.js";
 import type { ArchiveContext } from "./archive-context.js";
 import type { Rounds } from "./rounds.js";
 
+/** Each scan buffers a few megabytes. Tables take turns after every object, so a large one holds up no other. */
+const SCANS_AT_ONCE = 4;
+
+type Stored = Pick<Base, "list" | "itemCount" | "bytes">;
+
 export class BaseScan {
+  readonly #turns = new Turns(SCANS_AT_ONCE);
   readonly #context: ArchiveContext;
   readonly #rounds: Rounds;
   readonly #signal: () => AbortSignal;
@@ -49,37 +56,47 @@ export class BaseScan {
    * Resolves to false if another node got there first. Stops early if `isWanted` returns false. Rejects with CoveyError.
    */
   async continue(archive: Archive, isWanted: () => boolean): Promise<boolean> {
-    const { group, archives, changes, partitions, stores, newUuid } = this.#context;
-    const signal = this.#signal();
+    const { group, archives } = this.#context;
     const scan = archives.scanOf(archive) ?? this.#newScan(archive);
-    const { key, expectedVersion } = archives.scanChange(archive, undefined);
+    const removal = archives.scanChange(archive, undefined);
+    const result = await this.#turns.take(() => this.#scanObject(archive, scan, isWanted));
+    if (result === undefined) return true;
+    if ("list" in result) return await this.#complete(archive, scan, result, removal);
+    const next = { ...archives.scanChange(archive, result), expectedVersion: removal.expectedVersion };
+    return await commitPlan(group, () => (this.#isCurrent(archive) ? [] : undefined), [next]);
+  }
+
+  /** Resolves to the next cursor, to the whole base, or to undefined if the scan is no longer needed. */
+  async #scanObject(
+    archive: Archive,
+    scan: Scan,
+    isWanted: () => boolean,
+  ): Promise<Scan | Stored | undefined> {
+    const { changes, partitions, stores, newUuid } = this.#context;
+    const signal = this.#signal();
     const writer = new BaseWriter(await stores.own(signal), archive.id, scan.start, newUuid, scan.written);
     let { partition } = scan;
     let after: Uint8Array | undefined =
       scan.after === undefined ? undefined : Buffer.from(scan.after, "base64");
     while (partition < partitions.partitionCount && !writer.isFull) {
       if (signal.aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
-      if (archives.openFor(archive.tableId)?.id !== archive.id || !isWanted()) return true;
+      if (!this.#isCurrent(archive) || !isWanted()) return undefined;
       const page = await changes.scanItems(partition, archive.tableId, after);
       for (const item of page.items) writer.add(item);
       after = page.next;
       if (after === undefined) partition++;
     }
-    if (partition === partitions.partitionCount)
-      return await this.#complete(archive, scan, await writer.finish(signal), { key, expectedVersion });
+    if (partition === partitions.partitionCount) return await writer.finish(signal);
     const { after: _after, ...rest } = scan;
     const cursor = { partition, ...(after && { after: Buffer.from(after).toString("base64") }) };
-    const next = archives.scanChange(archive, { ...rest, ...cursor, written: await writer.flush(signal) });
-    return await commitPlan(group, () => (this.#isCurrent(archive) ? [] : undefined), [
-      { ...next, expectedVersion },
-    ]);
+    return { ...rest, ...cursor, written: await writer.flush(signal) };
   }
 
   /** Records the base once the log reaches past everything that the scan can have seen (B10). */
   async #complete(
     archive: Archive,
     { start, logFrom }: Scan,
-    stored: Pick<Base, "list" | "itemCount" | "bytes">,
+    stored: Stored,
     removal: SystemChange,
   ): Promise<boolean> {
     const { group, archives } = this.#context;

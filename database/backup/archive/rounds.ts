@@ -12,6 +12,7 @@ import type { ClockState } from "../partition-changes.js";
 import type { Archive, EndReason, Log, Round } from "../records/archive-record.js";
 import { headName, type Head } from "../records/head.js";
 import { commitPlan } from "../records/record-map.js";
+import { sharedRuns } from "../records/turns.js";
 import { DamagedObjectError } from "../store/backup-store.js";
 import type { ArchiveContext } from "./archive-context.js";
 
@@ -44,6 +45,18 @@ export class Rounds {
   #head = { name: "", end: 0 };
   #isHeadMissing = false;
   #requestedAfter: number | undefined;
+  /** The highest second that the next marks were asked for. */
+  #secondToMark = 0;
+  /** The work for each table asks every partition, so all tables share these requests. */
+  readonly #readClocks = sharedRuns(() =>
+    this.#everywhere(MARK_CONCURRENCY, (partition) => this.#context.changes.readClock(partition)),
+  );
+  readonly #mark = sharedRuns(() => {
+    const mark = { second: this.#secondToMark, trimBelow: this.#head.end };
+    this.#secondToMark = 0;
+    return this.#everywhere(MARK_CONCURRENCY, (partition) => this.#context.changes.mark(partition, mark));
+  });
+  readonly #storeHead = sharedRuns(() => this.#putHead());
 
   /** `signal` returns the signal that is aborted when the node stops. */
   constructor(context: ArchiveContext, signal: () => AbortSignal) {
@@ -79,7 +92,7 @@ export class Rounds {
   /** Returns a second that is above the clock of every partition, and so after every write acknowledged before the call. */
   async nextSecond(): Promise<number> {
     const { changes, archives } = this.#context;
-    const states = await this.#everywhere(MARK_CONCURRENCY, (partition) => changes.readClock(partition));
+    const states = await this.#readClocks();
     const above = Math.max(archives.end, ...states.map(({ clock }) => clock)) + 1;
     const second = Math.max(above, Math.floor(changes.clusterMs() / 1000));
     // A mark that is ahead of cluster time would give a write a later second than one that follows it elsewhere (B4).
@@ -92,12 +105,16 @@ export class Rounds {
    * Raises every partition's clock to `second` (B5), and deletes the change rows that this node's last head covers (B7).
    */
   mark(second: number): Promise<(ClockState & { readonly recoveryEpoch: Epoch })[]> {
-    const mark = { second, trimBelow: this.#head.end };
-    return this.#everywhere(MARK_CONCURRENCY, (partition) => this.#context.changes.mark(partition, mark));
+    this.#secondToMark = Math.max(this.#secondToMark, second);
+    return this.#mark();
   }
 
   /** Stores a copy of this node's view of the record (B7), and resolves to the name of its catalog object. */
-  async storeHead(): Promise<string> {
+  storeHead(): Promise<string> {
+    return this.#storeHead();
+  }
+
+  async #putHead(): Promise<string> {
     const { group, archives, stores, catalog, lastRecovery } = this.#context;
     const signal = this.#signal();
     this.#isHeadMissing = true;

@@ -6,8 +6,11 @@ import {
   type SystemChange,
   type SystemGroup,
 } from "../../../replication/system-group/system-group.js";
+import { Turns } from "./turns.js";
 
 const ATTEMPTS_MAX = 32;
+/** After a conflict, the plans of one node take turns, or each would keep defeating the others. */
+const retries = new WeakMap<SystemGroup, Turns>();
 
 /** The records under one prefix, decoded when they change. Each is known by the rest of its key. */
 export class RecordMap<T> {
@@ -78,14 +81,23 @@ export async function commitPlan(
   plan: () => readonly SystemChange[] | undefined,
   alongWith: readonly SystemChange[] = [],
 ): Promise<boolean> {
-  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+  /** Resolves to undefined after a conflict. */
+  const attempt = async (): Promise<boolean | undefined> => {
     await group.refresh();
     if (alongWith.some(({ key, expectedVersion }) => (group.get(key)?.version ?? 0) !== expectedVersion))
       return false;
     const planned = plan();
     if (planned === undefined) return false;
     const changes = [...planned, ...alongWith];
-    if (changes.length === 0 || (await group.compareAndSet(changes)) !== undefined) return true;
-  }
-  throw new CoveyError("ThrottlingException", "too many concurrent changes to the backups of one table");
+    return changes.length === 0 || (await group.compareAndSet(changes)) !== undefined ? true : undefined;
+  };
+  const retry = async (): Promise<boolean> => {
+    for (let count = 1; count < ATTEMPTS_MAX; count++) {
+      const isCommitted = await attempt();
+      if (isCommitted !== undefined) return isCommitted;
+    }
+    throw new CoveyError("ThrottlingException", "too many concurrent changes to the backups of one table");
+  };
+  if (!retries.has(group)) retries.set(group, new Turns(1));
+  return (await attempt()) ?? (await retries.get(group)!.take(retry));
 }

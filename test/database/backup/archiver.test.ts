@@ -8,6 +8,7 @@ import { readHead } from "../../../database/backup/records/head.js";
 import { RecordKind } from "../../../core/record-kind.js";
 import { runFor, runThrough, runUntil } from "../../support/run-clock.js";
 import { SingleNode } from "../../support/single-node.js";
+import { createTable } from "../../support/tables.js";
 
 const { signal } = new AbortController();
 const started: SingleNode[] = [];
@@ -180,6 +181,31 @@ describe("a backup without point-in-time recovery", () => {
     await t.put("c", "1");
     expect(await t.changeRows()).toBe(0);
     expect(t.archiver.tablesWithWork()).toEqual([]);
+  });
+});
+
+describe("many requests at once", () => {
+  it("make a backup each of one table", async () => {
+    const t = await startNode();
+    const pins = Array.from({ length: 50 }, (_, i) => t.archiver.pinNow(`backup-${i}`, t.table()));
+    expect(await runThrough(t.clock, Promise.all(pins))).not.toContain(undefined);
+  });
+
+  it("for different tables ask the partitions only a few things at a time", async () => {
+    const t = await startNode();
+    const names = Array.from({ length: 30 }, (_, i) => `Table${i}`);
+    for (const name of names) await createTable(t.node, name, "id:S");
+    const reads = { now: 0, most: 0 };
+    const read = t.node.partitions.read.bind(t.node.partitions);
+    t.node.partitions.read = async (...request) => {
+      reads.most = Math.max(reads.most, ++reads.now);
+      await new Promise<void>((resolve) => t.clock.after(1, resolve));
+      return await read(...request).finally(() => reads.now--);
+    };
+    await Promise.all(names.map((name) => t.archiver.setRecovery(name, 35, {})));
+    await runUntil(t.clock, () => t.archives.open().filter(({ bases }) => bases.length > 0).length === 30);
+    await runThrough(t.clock, t.node.database.stop());
+    expect(reads.most).toBeLessThan(15);
   });
 });
 
