@@ -24,7 +24,7 @@ export function summarizeBackups({ store, tables, lagSeconds, backups, running }
 
 /** Returns what has gone wrong with the backups that the cluster makes. */
 export function backupTroubles(status: BackupStatus): Trouble[] {
-  const { nodes, lagSeconds = 0 } = status;
+  const { nodes, tables, nowSecond, lagSeconds = 0 } = status;
   const cutOff = nodes.filter(({ storeProblem }) => storeProblem !== "");
   const troubles: Trouble[] = [];
   if (cutOff.length > 0) {
@@ -41,6 +41,14 @@ export function backupTroubles(status: BackupStatus): Trouble[] {
       problem(
         `The latest restorable time is ${formatDuration(lagSeconds * 1_000)} ago.`,
         runbook("BackupBehind"),
+      ),
+    );
+  const aheadSeconds = Math.max(0, ...tables.map(({ window }) => (window.at(-1)?.to ?? 0) - nowSecond));
+  if (aheadSeconds > LAG_SECONDS_MAX)
+    troubles.push(
+      problem(
+        `Restorable times are ${formatDuration(aheadSeconds * 1_000)} in the future, because the clocks were ahead. A restore to a recent time gives older data.`,
+        runbook("ClocksDiffer"),
       ),
     );
   for (const { name, backlogBytes, backlogBytesMax } of nodes)

@@ -25,6 +25,10 @@ it.each<[Partial<BackupStatus>, RegExp]>([
   [{ nodes: [{ ...NODE, backlogBytes: 600 }] }, /^problem 600 B of changes on a wait/],
   [{ lagSeconds: 65 }, /^$/],
   [{ lagSeconds: 600 }, /^problem The latest restorable time is 10 min ago/],
+  [
+    { tables: [{ ...TABLE, window: [{ from: 0, to: 1e6 }] }] },
+    /^problem Restorable times are .* in the future/,
+  ],
   [{ tables: [{ ...TABLE, gaps: [gap(60)] }] }, /^problem orders .* since 1970-01-01T00:01:00Z/],
   [{ tables: [{ ...TABLE, gaps: [gap(60, 70)] }] }, /^warning orders .*00:01:00Z to .*00:01:10Z/],
   [{ failures: [{ ...FAILURE, kind: "restore" }] }, /^warning The restore of copy failed .* ago: why\./],
