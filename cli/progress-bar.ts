@@ -28,9 +28,9 @@ export class ProgressBar {
     this.#drawnAtMs = this.#clock.monotonicMs();
     if (this.#bar === undefined) {
       this.#bar = new SingleBar({
-        format: share === undefined ? "{text}" : "{bar} {percentage}%  {text}, {eta_formatted} left",
+        format: share === undefined ? "{text}" : "{bar} {percentage}%  {text}{eta_formatted}",
         formatTime: (seconds) =>
-          Number.isFinite(seconds) && seconds > 0 ? formatDuration(seconds * 1_000) : "…",
+          Number.isFinite(seconds) && seconds > 0 ? `, ${formatDuration(seconds * 1_000)} left` : "",
         barCompleteChar: "█",
         barIncompleteChar: "░",
         barsize: 24,

@@ -38,7 +38,12 @@ export async function restoreTable(session: Session, table: string, options: Res
   const job = new Job(session, options);
   let isRunning = false;
   const work = async (): Promise<void> => {
-    const started = await startRestore(job, source, target);
+    const started = await startRestore(job, source, target).catch((error: Error) => {
+      if (!hasCode(error, "PointInTimeRecoveryUnavailableException")) throw error;
+      throw new CommandError(
+        `table "${table}" has no point-in-time recovery; pass --backup with one from "covey backup list ${table}"`,
+      );
+    });
     isRunning = true;
     const time = formatTime(started.RestoreSummary!.RestoreDateTime!);
     job.note(`restoring table "${table}" as of ${time}`);

@@ -23,14 +23,15 @@ export async function verify(
   backup: string | undefined,
   options: VerifyOptions,
 ): Promise<void> {
-  if (backup === undefined) await describeTable(session, table);
+  // The endpoint and the admin port are set separately, so they may belong to different clusters.
+  const tableId = backup === undefined ? (await describeTable(session, table)).TableId : undefined;
   const source = await sourceOf(session.api, table, backup);
   const job = new Job(session, options);
   const admin = new PatientAdmin({ clock: session.clock, note: (line) => job.note(line) }, options);
   await job.run(async () => {
     const { id } = await admin.call(
       "verifyBackup",
-      "arn" in source ? { backupArn: source.arn } : { table },
+      "arn" in source ? { backupArn: source.arn } : { table, tableId },
       job.signal,
     );
     const result = await poll(session, job.signal, async () => {

@@ -1,6 +1,6 @@
 /** The records of verifications, which an operator starts, and the result of the daily check for missing objects. */
 import { z } from "zod";
-import { CoveyError } from "../../../core/errors.js";
+import { CoveyError, validationError } from "../../../core/errors.js";
 import type { SystemChange, SystemGroup } from "../../../replication/system-group/system-group.js";
 import type { TableCatalog } from "../../tables/table-catalog.js";
 import { NO_FINDINGS } from "../objects/inspection.js";
@@ -82,9 +82,23 @@ export class Verifications {
     await commitPlan(this.#options.group, () => [this.#check.change("", check)]);
   }
 
-  /** Starts a verification, unless one of the same target is running. What it reads stays until it has ended (B13). */
-  async start(target: VerificationTarget, signal: AbortSignal): Promise<VerificationReport> {
+  /**
+   * Starts a verification, unless one of the same target is running. What it reads stays until it has ended (B13).
+   * `tableId` keeps a caller from verifying another cluster's table of the same name.
+   */
+  async start(
+    { tableId, ...target }: VerificationTarget & { readonly tableId?: string | undefined },
+    signal: AbortSignal,
+  ): Promise<VerificationReport> {
     await this.jobs.refresh();
+    if (
+      tableId !== undefined &&
+      "table" in target &&
+      this.#options.tables.byName(target.table)?.table.uuid !== tableId
+    )
+      throw validationError(
+        `the admin port belongs to a cluster that has no table ${target.table} with this id: check --admin`,
+      );
     const running = this.jobs
       .running()
       .find(({ state }) => JSON.stringify(state.target) === JSON.stringify(target));

@@ -5,6 +5,7 @@ export const verifyInput = z.union([
   z.strictObject({ backupArn: z.string().max(1024) }),
   z.strictObject({
     table: z.string().max(255).describe("Verifies every time to which this table can be restored."),
+    tableId: z.string().max(64).optional().describe("Its `TableId`. A table with another id is refused."),
   }),
 ]);
 

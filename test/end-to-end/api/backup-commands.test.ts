@@ -60,6 +60,7 @@ it("brings back a deleted table, and names the missing object of a damaged backu
   await covey(old, `put carts '{"id":3}'`);
   await covey(old, "backup create carts only");
   expect(await covey(old, "restore carts")).toContain("name it with --to");
+  expect(await covey(old, "restore carts --to copy")).toContain("no point-in-time recovery; pass --backup");
   await covey(old, "table delete carts --yes");
   await covey(old, "restore carts");
   expect(await covey(old, "scan carts")).toBe('{"id":3}\n');
@@ -133,6 +134,10 @@ it("runs every example in the help of backup and restore", async () => {
   );
   expect(await example("restore --yes", fresh)).toContain("done: 1 of ");
   expect([await covey(fresh, "scan early"), await covey(fresh, "scan orders")]).toEqual([one, two]);
+
+  expect(await covey(fresh, `backup verify orders --admin ${old.adminEndpoint}`)).toMatch(
+    /^error: .*check --admin/,
+  );
 
   expect(await covey(old, "backup pitr orders off")).toContain("error: canceled");
   expect(JSON.parse(await example("backup pitr orders off --yes"))).toEqual({ table: "orders", pitr: "off" });
