@@ -1,6 +1,6 @@
 /** `covey restore TABLE`: makes a new table from a backup or from a point in time. It uses only the DynamoDB API. */
 import { hasCode, type DynamoApi, type TableDescription } from "../../client/dynamodb/api.js";
-import { isSettled } from "../../client/dynamodb/tables.js";
+import { findTable, isSettled } from "../../client/dynamodb/tables.js";
 import { formatTime } from "../../core/format-time.js";
 import { CommandError } from "../command-context.js";
 import type { Session } from "../data/session.js";
@@ -123,17 +123,6 @@ export function untilRestored(
     job.show(count, items > 0 && count <= 1.1 * items ? Math.min(count / items, 1) : undefined);
     return isSettled(table) || undefined;
   });
-}
-
-export function findTable(
-  api: DynamoApi,
-  TableName: string,
-  signal?: AbortSignal,
-): Promise<TableDescription | undefined> {
-  return api.call("DescribeTable", { TableName }, signal).then(
-    ({ Table }) => Table,
-    (error: Error) => (hasCode(error, "ResourceNotFoundException") ? undefined : Promise.reject(error)),
-  );
 }
 
 /** Returns the ARN of the newest backup that has the table as of `second`, or earlier. */

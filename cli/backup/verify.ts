@@ -1,6 +1,7 @@
 /** `covey backup verify`. A node reads and checks the objects. A drill then restores them, as an operator would. */
 import { randomBytes } from "node:crypto";
 import type { Item } from "../../client/dynamodb/api.js";
+import { findTable } from "../../client/dynamodb/tables.js";
 import { forEachBounded } from "../../core/for-each-bounded.js";
 import { formatTime } from "../../core/format-time.js";
 import { CommandError } from "../command-context.js";
@@ -9,7 +10,7 @@ import { Job } from "../data/transfer/job.js";
 import { counted, formatBytes } from "../format.js";
 import { poll } from "./backups.js";
 import { PatientAdmin, type AdminOptions } from "./patient-admin.js";
-import { findTable, sourceOf, startRestore, untilRestored, type Source } from "./restore-table.js";
+import { sourceOf, startRestore, untilRestored, type Source } from "./restore-table.js";
 
 const SCAN_SEGMENTS = 4;
 

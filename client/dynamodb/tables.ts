@@ -177,11 +177,21 @@ export async function deleteTable(
   waiting: Waiting,
 ): Promise<void> {
   await api.call("DeleteTable", { TableName }, waiting.signal);
-  await until(waiting, `table "${TableName}" to be deleted`, () =>
-    api.call("DescribeTable", { TableName }, waiting.signal).then(
-      ({ Table }) => Table?.TableId !== TableId,
-      (error: Error) => hasCode(error, "ResourceNotFoundException") || Promise.reject(error),
-    ),
+  await until(waiting, `table "${TableName}" to be deleted`, async () => {
+    const table = await findTable(api, TableName!, waiting.signal);
+    return table === undefined || table.TableId !== TableId;
+  });
+}
+
+/** Resolves to undefined if there is no such table. */
+export function findTable(
+  api: DynamoApi,
+  TableName: string,
+  signal?: AbortSignal,
+): Promise<TableDescription | undefined> {
+  return api.call("DescribeTable", { TableName }, signal).then(
+    ({ Table }) => Table,
+    (error: Error) => (hasCode(error, "ResourceNotFoundException") ? undefined : Promise.reject(error)),
   );
 }
 

@@ -6,7 +6,7 @@ import { tagsOf, until, untilActive } from "../../../client/dynamodb/tables.js";
 import { counted } from "../../format.js";
 import { scanPages, type Position } from "../transfer/parallel-scan.js";
 import { entryOf, type ProgressTable, type State } from "./progress-table.js";
-import { FinalError, findTable, idOf, waiting, type Run } from "./run.js";
+import { FinalError, idOf, tableOf, waiting, type Run } from "./run.js";
 
 const SEGMENTS = 8;
 /** Marks a new table as this migration's, until the table's id has been saved. */
@@ -39,7 +39,7 @@ export async function copy(run: Run, progress: ProgressTable, source: TableDescr
   if (exported !== undefined) await importItems(run, progress, source, exported);
   else if (progress.state.targetId === undefined) await create(run, progress, source);
   await untilActive(target.api, target.table, waiting(run));
-  const ResourceArn = (await findTable(target, job.signal))!.TableArn!;
+  const ResourceArn = (await tableOf(target, job.signal))!.TableArn!;
   await copyTags(run, source, ResourceArn);
   if (progress.state.bucket === undefined) await scanItems(run, progress, source);
   await progress.save({ isCopied: true });
@@ -67,7 +67,7 @@ function definitionOf(
 async function create(run: Run, progress: ProgressTable, source: TableDescription): Promise<void> {
   const { target, job } = run;
   const owner = { Key: OWNER_TAG, Value: progress.state.id };
-  let table = await findTable(target, job.signal);
+  let table = await tableOf(target, job.signal);
   if (table === undefined) {
     const input = { ...definitionOf(run, source), Tags: [owner] };
     table = (await target.api.call("CreateTable", input, job.signal)).TableDescription!;

@@ -11,7 +11,7 @@ import { formatDuration } from "../../format.js";
 import { Changes } from "./changes.js";
 import { checkExportable, copy, unrelatedTable } from "./copy.js";
 import { ProgressTable, TakenOver } from "./progress-table.js";
-import { FinalError, findTable, idOf, waiting, type Run, type Side } from "./run.js";
+import { FinalError, idOf, tableOf, waiting, type Run, type Side } from "./run.js";
 import { verify } from "./verify.js";
 
 export class Migration {
@@ -43,7 +43,7 @@ export class Migration {
     const source = await this.#describeSource();
     const saved = await progress.read();
     if (saved === undefined) {
-      const target = await findTable(run.target, job.signal);
+      const target = await tableOf(run.target, job.signal);
       if (target !== undefined) return await this.#onlyCompare(source, target);
       checkStream(source);
       if (settings.bucket !== undefined) await checkExportable(run, source);
@@ -83,7 +83,7 @@ export class Migration {
 
   async #describeSource(): Promise<TableDescription> {
     const { source, job } = this.#run;
-    const table = await findTable(source, job.signal);
+    const table = await tableOf(source, job.signal);
     if (table === undefined) throw new FinalError(`the source has no table "${source.table}"`);
     return table;
   }

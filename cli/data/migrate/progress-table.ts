@@ -21,7 +21,7 @@ import { sleep } from "../../../client/dynamodb/sleep.js";
 import { RETENTION_MS, type StreamProgress } from "../../../client/dynamodb/stream-reader.js";
 import { createTable, deleteTable, untilActive } from "../../../client/dynamodb/tables.js";
 import { scanPages, type Position } from "../transfer/parallel-scan.js";
-import { FinalError, findTable, idOf, waiting, type Run } from "./run.js";
+import { FinalError, idOf, tableOf, waiting, type Run } from "./run.js";
 
 /** The name of the key also tells this table from a user's. */
 const KEY = "covey_migration_lane";
@@ -123,7 +123,7 @@ export class ProgressTable {
     await this.#commit(STATE_LANE, [], { state: { S: JSON.stringify(state) } });
     [this.#state, this.#savedAtMs] = [state, performance.now()];
     if (state.targetId === undefined) return;
-    const target = await findTable(this.#run.target, this.#run.job.signal);
+    const target = await tableOf(this.#run.target, this.#run.job.signal);
     if (target === undefined || idOf(target) !== state.targetId)
       throw new FinalError(
         `table "${this.#run.target.table}" has been deleted from the target during the migration; to start over, delete "${this.name}" too`,
@@ -156,7 +156,7 @@ export class ProgressTable {
   }
 
   #find(): Promise<TableDescription | undefined> {
-    return findTable({ ...this.#run.target, table: this.name }, this.#run.job.signal);
+    return tableOf({ ...this.#run.target, table: this.name }, this.#run.job.signal);
   }
 
   async #lanes(): Promise<Map<number, Item>> {

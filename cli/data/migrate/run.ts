@@ -1,6 +1,6 @@
 /** What all steps of one run of `covey migrate` share. */
-import { hasCode, type DynamoApi, type TableDescription } from "../../../client/dynamodb/api.js";
-import type { Waiting } from "../../../client/dynamodb/tables.js";
+import type { DynamoApi, TableDescription } from "../../../client/dynamodb/api.js";
+import { findTable, type Waiting } from "../../../client/dynamodb/tables.js";
 import { CommandError } from "../../command-context.js";
 import type { Job } from "../transfer/job.js";
 
@@ -27,19 +27,11 @@ export interface Run {
   readonly job: Pick<Job, "signal" | "note" | "begin" | "show" | "status" | "timing">;
 }
 
-/** A failure that running the same command again does not mend. */
+/** A failure that running the same command again does not fix. */
 export class FinalError extends CommandError {}
 
-export async function findTable(
-  { api, table }: Side,
-  signal: AbortSignal,
-): Promise<TableDescription | undefined> {
-  try {
-    return (await api.call("DescribeTable", { TableName: table }, signal)).Table;
-  } catch (error) {
-    if (hasCode(error, "ResourceNotFoundException")) return undefined;
-    throw error;
-  }
+export function tableOf({ api, table }: Side, signal: AbortSignal): Promise<TableDescription | undefined> {
+  return findTable(api, table, signal);
 }
 
 /** Distinguishes a table from an earlier one with the same name. */
