@@ -21,7 +21,7 @@ export interface Bucket {
    * stored.
    */
   put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void>;
-  /** Resolves to undefined if there is no such object. */
+  /** Resolves to undefined if there is no such object. One over `OBJECT_BYTES_MAX` is an error with the reason `too-large`. */
   get(name: string, signal: AbortSignal): Promise<Uint8Array | undefined>;
   /** Reads an object of any size in chunks. A missing object is an ObjectStoreError with the reason `no-object`. */
   stream(name: string, signal: AbortSignal): AsyncIterable<Uint8Array>;
@@ -37,7 +37,7 @@ export interface Bucket {
   prepare(signal: AbortSignal): Promise<void>;
 }
 
-export type ObjectStoreFailure = "unreachable" | "denied" | "no-bucket" | "no-object";
+export type ObjectStoreFailure = "unreachable" | "denied" | "no-bucket" | "no-object" | "too-large";
 
 export class ObjectStoreError extends CoveyError {
   readonly reason: ObjectStoreFailure;
@@ -50,6 +50,18 @@ export class ObjectStoreError extends CoveyError {
 
 /** S3's limit. */
 const NAME_BYTES_MAX = 1024;
+
+/** Keeps someone who can write to the store from filling a node's memory. Covey's own objects are far smaller. */
+export const OBJECT_BYTES_MAX = 64 * 2 ** 20;
+
+/** Throws ObjectStoreError if an object is too large to read at once. */
+export function checkObjectSize(name: string, bytes: number): void {
+  if (bytes > OBJECT_BYTES_MAX)
+    throw new ObjectStoreError(
+      "too-large",
+      `the object ${name} is larger than ${OBJECT_BYTES_MAX >> 20} MiB`,
+    );
+}
 
 /** Whether the name is safe both as a folder's name and in a URL. */
 export function isBucketName(name: string): boolean {

@@ -213,7 +213,7 @@ function clustersText(clusters: RouteOutput<"planRestore">["clusters"]): string 
   return `${formatTable([["cluster", "last backup", "tables", ""], ...rows].map((row) => row.map(escapeControls)))}\n`;
 }
 
-function planText({ cluster, second, isSealed, damaged, tables, identities }: Plan, nowMs: number): string {
+function planText({ cluster, second, damaged, tables, identities }: Plan, nowMs: number): string {
   const actions = {
     missing: "restore",
     restoring: "continue",
@@ -231,9 +231,6 @@ function planText({ cluster, second, isSealed, damaged, tables, identities }: Pl
   const age = formatDuration(Math.max(nowMs - second * 1_000, 0));
   const lines = [
     `Cluster ${cluster} as of ${formatTime(second)}, ${age} ago. Later writes are not restored.`,
-    ...(isSealed
-      ? []
-      : ["It had no cluster secret, so anyone who can write to the store could have made these backups."]),
     ...damaged.map(
       (name) => `The object ${escapeControls(name)} is damaged, so the plan may use an older one.`,
     ),

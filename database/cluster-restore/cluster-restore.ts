@@ -20,7 +20,6 @@ const READ_MS = 50_000;
 
 interface Opened extends LostCluster {
   readonly id: string;
-  readonly isSealed: boolean;
 }
 
 export class ClusterRestore {
@@ -125,7 +124,6 @@ export class ClusterRestore {
     return {
       cluster: lost.id,
       second,
-      isSealed: lost.isSealed,
       damaged: lost.damaged,
       accessProblem: this.#accessProblem(lost),
       tables: tables.map(({ backup, ...table }) => ({
@@ -141,11 +139,8 @@ export class ClusterRestore {
     };
   }
 
-  #accessProblem({ catalog: { scope, identities, tables }, isSealed }: Opened): string | undefined {
+  #accessProblem({ catalog: { scope, identities, tables } }: Opened): string | undefined {
     const { config } = this.#services;
-    // A cluster without a secret has no identities, so someone who can write to the store has made these up.
-    if (identities.length > 0 && !isSealed)
-      return "the identities in the store are not sealed with a cluster secret";
     const hasPolicies =
       identities.length > 0 || tables.some(({ policies = {} }) => Object.keys(policies).length > 0);
     // A policy can name the old ARNs in many ways, and a Deny that no longer matches would allow too much.
@@ -173,7 +168,6 @@ export class ClusterRestore {
     return {
       ...state,
       id,
-      isSealed: cluster.store.isSealed,
       backups,
       damaged: [...state.damaged, ...damaged],
     };

@@ -13,7 +13,7 @@ import type { ProcessContext } from "./process-context.js";
 
 export const THREADED_COMPRESSION: Compression = {
   gzip: promisify(gzip),
-  gunzip: promisify(gunzip),
+  gunzip: (bytes, maxOutputLength) => promisify(gunzip)(bytes, { maxOutputLength }),
   // A failed pipeline destroys its last stream with the error, so the reader gets it.
   gunzipStream: (chunks) => pipeline(chunks, createGunzip({ chunkSize: 64 * 1024 }), () => {}),
 };

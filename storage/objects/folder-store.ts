@@ -1,10 +1,28 @@
-/** An object store in a folder, whose subfolders are the buckets. Each object is a file. */
+/**
+ * An object store in a folder, whose subfolders are the buckets. Each object is a file. Symbolic links inside the folder
+ * are refused, because they would let anyone who can write to a bucket read or delete the node's own files.
+ */
 import { randomBytes } from "node:crypto";
-import { mkdir, open, opendir, readFile, rename, rm, rmdir, stat, unlink } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { constants } from "node:fs";
+import {
+  lstat,
+  mkdir,
+  open,
+  opendir,
+  readlink,
+  realpath,
+  rename,
+  rm,
+  rmdir,
+  stat,
+  unlink,
+  type FileHandle,
+} from "node:fs/promises";
+import { dirname, join, relative, resolve } from "node:path";
 import {
   checkBucketName,
   checkObjectName,
+  checkObjectSize,
   checkPrefix,
   ObjectStoreError,
   type Bucket,
@@ -28,6 +46,9 @@ const DENIED: ReadonlySet<unknown> = new Set([
   "ENOTDIR",
   "EISDIR",
   "ENAMETOOLONG",
+  "ELOOP",
+  "EINVAL",
+  "EILSEQ",
 ]);
 
 export interface FolderOptions {
@@ -49,18 +70,21 @@ export class FolderStore implements ObjectStore {
 
   bucket(name: string): Bucket {
     checkBucketName(name);
-    return new FolderBucket(join(this.#path, name), this.#options, this.#queue);
+    return new FolderBucket(join(this.#path, name), this.#options, this.#queue, this.#path);
   }
 }
 
 export class FolderBucket implements Bucket {
   readonly #path: string;
+  readonly #root: string;
   readonly #sync: Pick<FileSync, "fsync">;
   readonly #pageLength: number;
   readonly #queue: FileQueue;
 
-  constructor(path: string, options: FolderOptions = {}, queue = new FileQueue()) {
+  /** Only the path of `root`, which is the bucket's folder or one above it, may have symbolic links. */
+  constructor(path: string, options: FolderOptions = {}, queue = new FileQueue(), root = path) {
     this.#path = resolve(path);
+    this.#root = resolve(root);
     this.#sync = options.sync ?? systemFileSync;
     this.#pageLength = options.pageLength ?? 20_000;
     this.#queue = queue;
@@ -90,13 +114,27 @@ export class FolderBucket implements Bucket {
 
   async get(name: string, signal: AbortSignal): Promise<Uint8Array | undefined> {
     checkObjectName(name);
-    return await this.#find(signal, () => readFile(join(this.#path, name)));
+    return await this.#find(signal, async () => {
+      const file = await this.#open(join(this.#path, name));
+      if (file === undefined) return undefined;
+      try {
+        const { size } = await file.stat();
+        checkObjectSize(name, size);
+        const bytes = Buffer.allocUnsafe(size);
+        let length = 0;
+        for (let count = 1; count > 0 && length < size; length += count)
+          count = (await file.read(bytes, length, size - length, length)).bytesRead;
+        return bytes.subarray(0, length);
+      } finally {
+        await file.close();
+      }
+    });
   }
 
   async *stream(name: string, signal: AbortSignal): AsyncIterable<Uint8Array> {
     checkObjectName(name);
     const path = join(this.#path, name);
-    const file = await this.#find(signal, async () => ((await stat(path)).isFile() ? open(path) : undefined));
+    const file = await this.#find(signal, () => this.#open(path));
     if (file === undefined) throw new ObjectStoreError("no-object", `the file ${path} does not exist`);
     try {
       for (;;) {
@@ -124,6 +162,7 @@ export class FolderBucket implements Bucket {
     checkObjectName(name);
     const path = join(this.#path, name);
     await this.#find(signal, async () => {
+      await this.#refuseLinks(dirname(path));
       await unlink(path);
       await syncDirectory(dirname(path), this.#sync);
       try {
@@ -135,9 +174,33 @@ export class FolderBucket implements Bucket {
     });
   }
 
+  /** Resolves to undefined if it is not a regular file. Reading a pipe or a device might never end. */
+  async #open(path: string): Promise<FileHandle | undefined> {
+    const real = await this.#refuseLinks(path);
+    const file = await open(path, constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOFOLLOW);
+    let isFile = false;
+    try {
+      // A folder may have been swapped for a link since the check. Linux can tell which file was opened.
+      const opened = (await orAbsent(readlink(`/proc/self/fd/${file.fd}`))) ?? real;
+      if (dirname(opened) !== dirname(real)) throw linkError(path);
+      isFile = (await file.stat()).isFile();
+      return isFile ? file : undefined;
+    } finally {
+      if (!isFile) await file.close();
+    }
+  }
+
+  /** Resolves to the real path. It also refuses another spelling of a name, which a policy would not recognize. */
+  async #refuseLinks(path: string): Promise<string> {
+    const real = await realpath(path);
+    if (real !== join(await realpath(this.#root), relative(this.#root, path))) throw linkError(path);
+    return real;
+  }
+
   /** Each writer has its own temporary file, so two writers of one name leave one of their objects whole. */
   async #write(name: string, bytes: Uint8Array): Promise<void> {
     let folder = this.#path;
+    await this.#refuseLinks(folder);
     for (const part of name.split("/").slice(0, -1)) await this.#makeFolder((folder = join(folder, part)));
     const partial = join(folder, `.${randomBytes(8).toString("hex")}.part`);
     const file = await open(partial, "wx", 0o600);
@@ -161,6 +224,7 @@ export class FolderBucket implements Bucket {
     await mkdir(path, { mode: 0o700 }).catch((error: unknown) => {
       if (codeOf(error) !== "EEXIST") throw error;
     });
+    await this.#refuseLinks(path);
     await syncDirectory(dirname(path), this.#sync);
   }
 
@@ -180,7 +244,8 @@ export class FolderBucket implements Bucket {
         if (name.endsWith("/")) {
           yield* this.#walk(name, prefix, after, signal);
         } else {
-          const found = await this.#find(signal, () => stat(join(this.#path, name)));
+          const found = await this.#find(signal, () => lstat(join(this.#path, name)));
+          if (found?.isSymbolicLink() === true) throw linkError(join(this.#path, name));
           if (found?.isFile() === true) yield { name, bytes: found.size };
         }
       }
@@ -193,6 +258,7 @@ export class FolderBucket implements Bucket {
   async #readPage(folder: string, isWanted: (key: string) => boolean): Promise<string[]> {
     let keys: string[] = [];
     let limit: string | undefined;
+    await this.#refuseLinks(join(this.#path, folder));
     for await (const entry of await opendir(join(this.#path, folder), { bufferSize: 1024 })) {
       const key = sortKey(folder + entry.name + (entry.isDirectory() ? "/" : ""));
       if (!isWanted(key) || (limit !== undefined && key > limit) || PARTIAL.test(entry.name)) continue;
@@ -232,6 +298,13 @@ export class FolderBucket implements Bucket {
       });
     }
   }
+}
+
+function linkError(path: string): ObjectStoreError {
+  return new ObjectStoreError(
+    "denied",
+    `${path} is reached through a symbolic link, or is spelled differently`,
+  );
 }
 
 /** Has one character for each UTF-8 byte of the name, so that keys compare as S3 sorts names. */

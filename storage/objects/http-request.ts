@@ -3,7 +3,6 @@ import { once } from "node:events";
 import { request as httpRequest, type IncomingHttpHeaders, type IncomingMessage } from "node:http";
 import { request as httpsRequest } from "node:https";
 import { unescape } from "node:querystring";
-import { buffer } from "node:stream/consumers";
 import { TLS_SETTINGS } from "../../core/connections/tls-settings.js";
 
 const REASON_LENGTH_MAX = 500;
@@ -45,9 +44,11 @@ export async function send(
     readonly secrets: readonly (string | undefined)[];
     readonly signal: AbortSignal;
     readonly timeoutMs: number;
+    /** The response body is cut off soon after this size. */
+    readonly bytesMax?: number;
   },
 ): Promise<Reply> {
-  const { method, body, secrets, timeoutMs } = request;
+  const { method, body, secrets, timeoutMs, bytesMax = Infinity } = request;
   const timeout = AbortSignal.timeout(timeoutMs);
   const signal = AbortSignal.any([request.signal, timeout]);
   const headers = { "user-agent": "covey", ...request.headers };
@@ -57,7 +58,13 @@ export async function send(
     // Ignore error events here. Errors before the headers reject `once`, and later ones fail the body read.
     outgoing.on("error", () => undefined);
     const [response] = (await once(outgoing.end(body), "response", { signal })) as [IncomingMessage];
-    const received = await buffer(response);
+    const chunks: Buffer[] = [];
+    let bytes = 0;
+    for await (const chunk of response as AsyncIterable<Buffer>) {
+      chunks.push(chunk);
+      if ((bytes += chunk.length) > bytesMax) break;
+    }
+    const received = Buffer.concat(chunks);
     const excerpt = excerptOf(received, secrets);
     return { status: response.statusCode!, headers: response.headers, body: received, excerpt };
   } catch (error) {

@@ -6,7 +6,9 @@ import { originOf, send, type Reply } from "./http-request.js";
 import {
   checkBucketName,
   checkObjectName,
+  checkObjectSize,
   checkPrefix,
+  OBJECT_BYTES_MAX,
   ObjectStoreError,
   type Bucket,
   type ListedObject,
@@ -19,6 +21,8 @@ const RETRY_DELAYS_MS = [50, 400];
 /** A stream reads one range at a time, so a slow reader keeps no connection waiting. */
 const RANGE_BYTES = 4 * 1024 * 1024;
 const CHUNK_BYTES = 256 * 1024;
+/** Of the errors with status 400, only these can pass. Others, such as InvalidBucketName, would keep a job waiting forever. */
+const PASSING_CODES = /^(RequestTimeout|IncompleteBody|BadDigest|ExpiredToken|TokenRefreshRequired)$/;
 const ENTITIES: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
 
 export interface S3Credentials {
@@ -66,6 +70,7 @@ export class S3Store implements ObjectStore {
       },
       get: async (name, signal) => {
         const reply = await this.#request(bucket, { method: "GET", name }, signal);
+        checkObjectSize(name, reply.body.length);
         return isMissing(reply) ? undefined : this.#check(bucket, reply).body;
       },
       delete: async (name, signal) => {
@@ -114,6 +119,8 @@ export class S3Store implements ObjectStore {
       // An empty object has no range at all.
       if (reply.status === 416 && at === 0) return;
       const { body, headers: received } = this.#check(bucket, reply);
+      // A server that ignores the range sends the whole object, which may have been cut off.
+      checkObjectSize(name, body.length);
       if (at > 0 && received.etag !== version)
         throw new ObjectStoreError("unreachable", `the object ${name} was replaced while it was being read`);
       version = received.etag;
@@ -168,7 +175,7 @@ export class S3Store implements ObjectStore {
         attempt < RETRY_DELAYS_MS.length && !signal.aborted && performance.now() < deadlineMs;
       try {
         const sent = { method, body, headers: Object.fromEntries(signed.headers), secrets: [sessionToken] };
-        const reply = await send(url, { ...sent, signal, timeoutMs: TIMEOUT_MS });
+        const reply = await send(url, { ...sent, signal, timeoutMs: TIMEOUT_MS, bytesMax: OBJECT_BYTES_MAX });
         if ((reply.status < 500 && reply.status !== 429) || !mayRetry()) return reply;
       } catch (cause) {
         if (!mayRetry()) throw new ObjectStoreError("unreachable", (cause as Error).message, { cause });
@@ -186,8 +193,8 @@ export class S3Store implements ObjectStore {
       throw new ObjectStoreError("no-bucket", `the bucket ${bucket} does not exist at ${this.#origin}`);
     const detail = code === undefined ? excerpt : `${code}: ${textOf(excerpt, "Message") ?? ""}`;
     // A redirect means that the bucket is in another region.
-    const isDenied =
-      status < 400 || status === 401 || status === 403 || code === "AuthorizationHeaderMalformed";
+    const isRefused = [400, 405].includes(status) && code !== undefined && !PASSING_CODES.test(code);
+    const isDenied = status < 400 || status === 401 || status === 403 || isRefused;
     throw new ObjectStoreError(
       isDenied ? "denied" : "unreachable",
       `${this.#origin} returned status ${status}: ${detail}`,

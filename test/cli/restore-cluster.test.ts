@@ -168,11 +168,26 @@ describe("covey restore", () => {
     expect(await third.ids("orders")).toEqual(["first", "second"]);
   });
 
-  it.each([
-    ["in another account", {}, { accountId: "111111111111" }, "the account 000000000000"],
-    ["that anyone could have put in the store", { secret: null }, {}, "not sealed with a cluster secret"],
-  ])("restores no identities %s", async (_, before: ClusterOptions, after: ClusterOptions, problem) => {
-    const { old, lose } = twoClusters(before);
+  it("restores nothing that anyone could have put in the store", async () => {
+    const { old, lose } = twoClusters({ secret: null });
+    await old.access.createUser("shop");
+    await old.create("orders");
+    const BackupArn = await old.backUp("orders", "forged");
+    const fresh = await lose();
+    const problem = "not sealed with a cluster secret";
+    expect((await fresh.restore({ access: false })).plan).toContain(problem);
+    await expect(
+      fresh.node.database.clusterRestore.identities("old", fresh.access.identities),
+    ).rejects.toThrow(problem);
+    expect(await fresh.backupNames()).toEqual([]);
+    await expect(
+      fresh.run("RestoreTableFromBackup", { BackupArn, TargetTableName: "orders" }),
+    ).rejects.toThrow("Backup not found");
+  });
+
+  it("restores no identities in another account", async () => {
+    const [after, problem] = [{ accountId: "111111111111" }, "the account 000000000000"];
+    const { old, lose } = twoClusters();
     await old.access.createUser("shop");
     await old.create("orders");
     const fresh = await lose(after);

@@ -3,6 +3,7 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import {
   checkBucketName,
   checkObjectName,
+  checkObjectSize,
   checkPrefix,
   ObjectStoreError,
   type Bucket,
@@ -16,7 +17,7 @@ const CHUNK_BYTES = 4096;
 /** Uses no threads, so it also works in virtual time. */
 export const INLINE_COMPRESSION: Compression = {
   gzip: async (bytes) => gzipSync(bytes, { level: 1 }),
-  gunzip: async (bytes) => gunzipSync(bytes),
+  gunzip: async (bytes, maxOutputLength) => gunzipSync(bytes, { maxOutputLength }),
   async *gunzipStream(chunks) {
     const all: Uint8Array[] = [];
     for await (const chunk of chunks) all.push(chunk);
@@ -54,6 +55,7 @@ export class MemoryObjectStore implements ObjectStore {
     };
     const get: Bucket["get"] = async (name, signal) => {
       const bytes = (await reach("get", name, signal)).get(name);
+      checkObjectSize(name, bytes?.length ?? 0);
       return bytes && Buffer.from(bytes);
     };
     return {

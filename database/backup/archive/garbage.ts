@@ -4,13 +4,12 @@
  */
 import { createHash } from "node:crypto";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
-import { CATALOG_PREFIX } from "../objects/catalog.js";
 import { basePrefix, logPrefix, parseName } from "../objects/names.js";
 import type { Base } from "../objects/point.js";
 import { baseFor, type Archive } from "../records/archive-record.js";
 import { intactHeads, listHeads } from "../records/head.js";
 import { commitPlan } from "../records/record-map.js";
-import type { BackupStore } from "../store/backup-store.js";
+import { CATALOG_PREFIX, type BackupStore } from "../store/backup-store.js";
 import type { ArchiveContext } from "./archive-context.js";
 import type { Rounds } from "./rounds.js";
 

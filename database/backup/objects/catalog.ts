@@ -17,9 +17,7 @@ import type { SystemGroup } from "../../../replication/system-group/system-group
 import type { TableCatalog } from "../../tables/table-catalog.js";
 import { tableSchema, type StoredTable } from "../../tables/table-record.js";
 import { STORE_RECORD_KEY } from "../store/backup-stores.js";
-import type { BackupStore } from "../store/backup-store.js";
-
-export const CATALOG_PREFIX = "catalog/";
+import { CATALOG_PREFIX, type BackupStore } from "../store/backup-store.js";
 
 export interface Catalog extends SavedIdentities {
   /** The region and account that the ARNs in its policies refer to. */

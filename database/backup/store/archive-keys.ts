@@ -22,14 +22,11 @@ const HEADER_BYTES = 1 + KEY_ID_BYTES;
 export const NO_SECRET = "00".repeat(FINGERPRINT_BYTES);
 
 export class ArchiveKeys {
-  /** Whether these keys were unwrapped with a cluster secret. */
-  readonly isSecret: boolean;
   readonly #clusterId: string;
   readonly #bytes: Buffer;
   readonly #keys: { readonly header: Buffer; readonly aead: Aead }[] = [];
 
-  private constructor(clusterId: string, bytes: Uint8Array, isSecret = false) {
-    this.isSecret = isSecret;
+  private constructor(clusterId: string, bytes: Uint8Array) {
     this.#clusterId = clusterId;
     this.#bytes = Buffer.from(bytes);
     for (let at = 0; at < bytes.length; at += KEY_BYTES) {
@@ -49,13 +46,11 @@ export class ArchiveKeys {
     wrapped: Uint8Array,
     secrets: ClusterSecrets | undefined,
   ): ArchiveKeys | undefined {
-    const isSecret = sealerOf(wrapped) !== NO_SECRET;
-    const bytes = isSecret
-      ? secrets?.open("wrap", wrapped, ownerOf(clusterId))
-      : wrapped.subarray(FINGERPRINT_BYTES);
-    return bytes?.length && bytes.length % KEY_BYTES === 0
-      ? new ArchiveKeys(clusterId, bytes, isSecret)
-      : undefined;
+    const bytes =
+      sealerOf(wrapped) !== NO_SECRET
+        ? secrets?.open("wrap", wrapped, ownerOf(clusterId))
+        : wrapped.subarray(FINGERPRINT_BYTES);
+    return bytes?.length && bytes.length % KEY_BYTES === 0 ? new ArchiveKeys(clusterId, bytes) : undefined;
   }
 
   /** Wraps the keys with the first secret. */
@@ -84,8 +79,8 @@ export class ArchiveKeys {
     return sealed;
   }
 
-  /** Throws DamagedObjectError. */
-  open(name: string, sealed: Uint8Array): Buffer {
+  /** Throws DamagedObjectError. With `isNewestOnly`, it refuses the key from before the cluster had a secret. */
+  open(name: string, sealed: Uint8Array, isNewestOnly = false): Buffer {
     if (sealed.length > 0 && sealed[0] !== FORMAT_VERSION)
       throw new DamagedObjectError(
         name,
@@ -94,6 +89,8 @@ export class ArchiveKeys {
     const key = this.#keys.find(({ header }) => header.equals(sealed.subarray(0, HEADER_BYTES)));
     if (key === undefined)
       throw new DamagedObjectError(name, "is damaged, or was sealed with an unknown key");
+    if (isNewestOnly && key !== this.#keys.at(-1))
+      throw new DamagedObjectError(name, "was sealed with a key that anyone could read in the store");
     const plain = key.aead.open(sealed, this.#binding(key.header, name), HEADER_BYTES);
     if (plain === undefined) throw new DamagedObjectError(name, "is damaged: it was changed or renamed");
     return plain;

@@ -2,6 +2,9 @@
 import { CoveyError } from "../../../core/errors.js";
 import type { Bucket } from "../../../core/object-store.js";
 
+/** The objects with the cluster's identities. */
+export const CATALOG_PREFIX = "catalog/";
+
 export interface StoredObject {
   readonly name: string;
   /** The size in the store, after compression. */
@@ -15,8 +18,6 @@ export interface StoredObject {
  * one that holds this folder (B18). So an unmounted volume never looks like a missing object or an empty list.
  */
 export interface BackupStore extends Pick<Bucket, "list" | "delete"> {
-  /** False if its keys are stored in the clear. Anyone who can write to the store could then have made its objects. */
-  readonly isSealed: boolean;
   put(name: string, content: Uint8Array, signal: AbortSignal): Promise<StoredObject>;
   /** Rejects with DamagedObjectError if the object is missing or altered, or if its content has another `sha256`. */
   get(name: string, signal: AbortSignal, sha256?: string): Promise<Uint8Array>;
@@ -25,7 +26,8 @@ export interface BackupStore extends Pick<Bucket, "list" | "delete"> {
 /** A node runs these on other threads. */
 export interface Compression {
   readonly gzip: (bytes: Uint8Array) => Promise<Uint8Array>;
-  readonly gunzip: (bytes: Uint8Array) => Promise<Uint8Array>;
+  /** Rejects if the input is invalid, or if the result would be larger than `bytesMax`. */
+  readonly gunzip: (bytes: Uint8Array, bytesMax: number) => Promise<Uint8Array>;
   /** Yields small chunks, and decompresses only as fast as they are taken. Throws zlib's errors, or that of `chunks`. */
   readonly gunzipStream: (chunks: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
 }

@@ -259,16 +259,26 @@ export class BackupStores implements WrappedKeys {
       );
   }
 
-  /** Resolves to undefined if the folder has no keys. */
+  /**
+   * Resolves to undefined if the folder has no keys. A cluster with a secret takes none that are stored in the clear,
+   * because anyone who can write to the store could have chosen them.
+   */
   async #storedKeys(clusterId: string, signal: AbortSignal): Promise<ArchiveKeys | undefined> {
     const { secrets } = this.#options;
     const stored = await this.#keyNames(clusterId, signal);
     if (stored.length === 0) return undefined;
-    const known = [...(secrets?.all.map(({ fingerprint }) => fingerprint) ?? []), NO_SECRET];
+    const known = secrets?.all.map(({ fingerprint }) => fingerprint) ?? [NO_SECRET];
     const fingerprint = known.find((one) => stored.includes(one));
-    if (fingerprint === undefined) throw lacksSecret(clusterId, stored);
+    if (fingerprint === undefined) {
+      const others = stored.filter((one) => one !== NO_SECRET);
+      if (others.length > 0) throw lacksSecret(clusterId, others);
+      throw unavailable(
+        `the keys in the folder ${clusterId} of the backup bucket are not sealed with a cluster secret, so anyone could have put them there: only a cluster without a secret uses them`,
+      );
+    }
     const wrapped = await this.#bucket().get(`${clusterId}/keys/${fingerprint}`, signal);
-    const keys = wrapped && ArchiveKeys.unwrap(clusterId, wrapped, secrets);
+    const isAsNamed = wrapped !== undefined && sealerOf(wrapped) === fingerprint;
+    const keys = isAsNamed ? ArchiveKeys.unwrap(clusterId, wrapped, secrets) : undefined;
     if (keys === undefined) throw new DamagedObjectError(`keys/${fingerprint}`, "is damaged");
     return keys;
   }

@@ -1,8 +1,17 @@
 /** Implements `BackupStore` on a bucket. */
 import { createHash } from "node:crypto";
-import type { Bucket, ListedObject } from "../../../core/object-store.js";
+import { ObjectStoreError, type Bucket, type ListedObject } from "../../../core/object-store.js";
 import type { ArchiveKeys } from "./archive-keys.js";
-import { DamagedObjectError, type BackupStore, type Compression, type StoredObject } from "./backup-store.js";
+import {
+  CATALOG_PREFIX,
+  DamagedObjectError,
+  type BackupStore,
+  type Compression,
+  type StoredObject,
+} from "./backup-store.js";
+
+/** Far more than the catalog of a cluster that has reached every quota. */
+const CONTENT_BYTES_MAX = 256 * 2 ** 20;
 
 export interface SealedFolderOptions {
   readonly bucket: Bucket;
@@ -23,10 +32,6 @@ export class SealedFolder implements BackupStore {
     this.#path = `${options.clusterId}/`;
   }
 
-  get isSealed(): boolean {
-    return this.#options.keys().isSecret;
-  }
-
   async put(name: string, content: Uint8Array, signal: AbortSignal): Promise<StoredObject> {
     const { bucket, compression, keys } = this.#options;
     const sha256 = digestOf(content);
@@ -39,14 +44,23 @@ export class SealedFolder implements BackupStore {
 
   async get(name: string, signal: AbortSignal, sha256?: string): Promise<Uint8Array> {
     const { bucket, compression, keys, confirm } = this.#options;
-    let sealed = await bucket.get(this.#path + name, signal);
+    const read = () =>
+      bucket.get(this.#path + name, signal).catch((error: unknown) => {
+        const isInflated = error instanceof ObjectStoreError && error.reason === "too-large";
+        throw isInflated ? new DamagedObjectError(name, "is damaged: it is too large") : error;
+      });
+    let sealed = await read();
     if (sealed === undefined) {
       await confirm(signal);
       // The volume may have been mounted again between the two reads.
-      sealed = await bucket.get(this.#path + name, signal);
+      sealed = await read();
     }
     if (sealed === undefined) throw new DamagedObjectError(name, "is missing");
-    const content = await compression.gunzip(keys().open(name, sealed));
+    const compressed = keys().open(name, sealed, name.startsWith(CATALOG_PREFIX));
+    // Without a cluster secret, anyone can seal an object.
+    const content = await compression.gunzip(compressed, CONTENT_BYTES_MAX).catch(() => {
+      throw new DamagedObjectError(name, "is damaged: it cannot be decompressed");
+    });
     if (sha256 !== undefined && digestOf(content) !== sha256)
       throw new DamagedObjectError(name, "was replaced: its SHA-256 is not the recorded one");
     return content;

@@ -32,6 +32,7 @@ const PIN_POLL_MS = 200;
 const FAILURE_CODES: Partial<Record<ObjectStoreFailure, string>> = {
   "no-bucket": "S3NoSuchBucket",
   denied: "S3AccessDenied",
+  "too-large": "S3NoSuchKey",
 };
 
 type Options = Pick<JobContext, "clock" | "logger"> & { readonly backup: BackupServices };
@@ -162,8 +163,8 @@ class ExportRun {
   /** Describes a file of an earlier attempt. A list of all files would be too large for the job's record. */
   async #readBack(name: string): Promise<DataFile> {
     const compressed = await this.#inBucket((bucket) => bucket.get(name, this.#run.signal));
-    const content =
-      compressed && (await this.#options.backup.compression.gunzip(compressed).catch(() => undefined));
+    const { gunzip } = this.#options.backup.compression;
+    const content = compressed && (await gunzip(compressed, 2 * FILE_BYTES).catch(() => undefined));
     if (compressed === undefined || content === undefined)
       throw new ExportFailed("S3NoSuchKey", `the data file ${name} was deleted or changed during the export`);
     let lineCount = 0;

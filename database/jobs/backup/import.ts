@@ -195,10 +195,11 @@ function bytesOf(files: readonly ListedObject[]): number {
 function permanentFailureOf(error: unknown): LoadFailure | undefined {
   if (error instanceof CoveyError && error.code === "LimitExceededException") return filesChanged();
   if (!(error instanceof ObjectStoreError) || error.reason === "unreachable") return undefined;
-  const code = { "no-bucket": "S3NoSuchBucket", "no-object": "S3NoSuchKey", denied: "S3AccessDenied" }[
-    error.reason
-  ];
-  return new LoadFailure(code, error.message);
+  const codes: Partial<Record<string, string>> = {
+    "no-bucket": "S3NoSuchBucket",
+    "no-object": "S3NoSuchKey",
+  };
+  return new LoadFailure(codes[error.reason] ?? "S3AccessDenied", error.message);
 }
 
 function filesChanged(): LoadFailure {

@@ -41,9 +41,6 @@ export const plan = z.object({
     .object({
       cluster: z.string(),
       second: second.describe("The point of the tables with point-in-time recovery."),
-      isSealed: z
-        .boolean()
-        .describe("False if the cluster had no secret, so that anyone could have written its backups."),
       damaged: z.array(z.string()).describe("Objects that cannot be read. The plan uses older ones instead."),
       accessProblem: z.string().optional().describe("Why its identities and policies cannot be restored."),
       tables: z.array(plannedTable),

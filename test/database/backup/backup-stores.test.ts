@@ -2,6 +2,8 @@ import { randomUUID } from "node:crypto";
 import { beforeEach, describe, expect, it } from "vitest";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { ClusterSecrets, sealerOf } from "../../../access/secret/cluster-secrets.js";
+import { OBJECT_BYTES_MAX } from "../../../core/object-store.js";
+import { ArchiveKeys, NO_SECRET } from "../../../database/backup/store/archive-keys.js";
 import { DamagedObjectError, type BackupStore } from "../../../database/backup/store/backup-store.js";
 import { BackupStores, type BackupStoresOptions } from "../../../database/backup/store/backup-stores.js";
 import { INLINE_COMPRESSION, MemoryObjectStore } from "../../support/memory-objects.js";
@@ -58,7 +60,7 @@ describe("objects", () => {
     const file = Buffer.from(files.get("first/a/b")!);
     expect(stored).toMatchObject({ name: "a/b", bytes: file.length });
     expect(file.length).toBeLessThan(TEXT.length / 4);
-    await expect(INLINE_COMPRESSION.gunzip(file.subarray(33))).rejects.toThrow("incorrect header");
+    await expect(INLINE_COMPRESSION.gunzip(file.subarray(33), 1_000)).rejects.toThrow("incorrect header");
     const store = await node().own(NEVER);
     expect(String(await store.get("a/b", NEVER, stored.sha256))).toBe(TEXT);
     expect([await listed(store), await listed(store, "a/b")]).toEqual([["a/b", "a/c"], ["a/c"]]);
@@ -132,6 +134,37 @@ describe("archive keys", () => {
       expect(await read(successor(OLD).of("first", NEVER), name)).toBe(TEXT);
     for (const [name, bytes] of copied) files.set(name, bytes);
     await expect(read(successor().of("first", NEVER), "later")).rejects.toThrow("unknown key");
+  });
+});
+
+describe("someone who can write to the store", () => {
+  const planted = ArchiveKeys.generate("first");
+
+  it.each([NO_SECRET, OLD.fingerprint])(
+    "cannot choose a cluster's keys by planting keys/%s",
+    async (name) => {
+      files.set(`first/keys/${name}`, planted.wrap(undefined));
+      const refusal = name === NO_SECRET ? "not sealed with a cluster secret" : "is damaged";
+      await expect(write(node())).rejects.toThrow(refusal);
+      await expect(successor(OLD).of("first", NEVER)).rejects.toThrow(refusal);
+    },
+  );
+
+  it("cannot forge identities with the key from before the cluster had a secret", async () => {
+    await write(node({ secrets: undefined }), "catalog/forged");
+    await write(node(), "catalog/real");
+    const store = successor(OLD).of("first", NEVER);
+    expect(await read(store, "catalog/real")).toBe(TEXT);
+    await expect(read(store, "catalog/forged")).rejects.toThrow("a key that anyone could read");
+  });
+
+  it("cannot make a node read a huge or invalid object", async () => {
+    files.set(`first/keys/${NO_SECRET}`, planted.wrap(undefined));
+    files.set("first/huge", Buffer.alloc(OBJECT_BYTES_MAX + 1));
+    files.set("first/invalid", planted.seal("invalid", Buffer.from("not gzip")));
+    const store = successor().of("first", NEVER);
+    await expect(read(store, "huge")).rejects.toThrow("huge is damaged: it is too large");
+    await expect(read(store, "invalid")).rejects.toThrow(DamagedObjectError);
   });
 });
 

@@ -1,6 +1,17 @@
-import { existsSync, fstatSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import {
+  existsSync,
+  fstatSync,
+  mkdirSync,
+  readdirSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { afterAll, describe, expect, it, vi } from "vitest";
+import { OBJECT_BYTES_MAX } from "../../../core/object-store.js";
 import { FolderStore } from "../../../storage/objects/folder-store.js";
 import { TemporaryDirectory } from "../../support/guard.js";
 import { MemoryObjectStore } from "../../support/memory-objects.js";
@@ -65,6 +76,40 @@ describe("a folder", () => {
     const unmounted = join(directory.path, "unmounted");
     await expect(new FolderStore(unmounted).bucket("b").prepare(NEVER)).rejects.toThrow("does not exist");
     expect(existsSync(unmounted)).toBe(false);
+  });
+
+  it("follows no symbolic link, except to the store's own folder", async () => {
+    const { bucket, path } = bucketWith("linked");
+    const outside = bucketWith("outside").path;
+    writeFileSync(join(outside, "secret"), "secret");
+    symlinkSync(join(outside, "secret"), join(path, "file"));
+    symlinkSync(outside, join(path, "folder"));
+    symlinkSync(outside, join(directory.path, "alias"));
+    const alias = new FolderStore(directory.path).bucket("alias");
+    for (const attempt of [
+      () => bucket.get("file", NEVER),
+      () => buffer(bucket.stream("file", NEVER)),
+      () => namesIn(bucket, "file"),
+      () => bucket.get("folder/secret", NEVER),
+      () => namesIn(bucket, "folder/"),
+      () => bucket.put("folder/new/file", Buffer.of(1), NEVER),
+      () => bucket.delete("folder/secret", NEVER),
+      () => alias.get("secret", NEVER),
+      () => alias.put("new", Buffer.of(1), NEVER),
+    ])
+      await expect(attempt(), String(attempt)).rejects.toMatchObject({ reason: "denied" });
+    expect(readdirSync(outside)).toEqual(["secret"]);
+    symlinkSync(directory.path, join(path, "store"));
+    expect(await namesIn(new FolderStore(join(path, "store")).bucket("outside"), "")).toEqual(["secret"]);
+  });
+
+  it("neither waits for a pipe nor reads a huge file into memory", async () => {
+    const { bucket, path } = bucketWith("planted");
+    writeFileSync(join(path, "huge"), "");
+    truncateSync(join(path, "huge"), OBJECT_BYTES_MAX + 1);
+    await expect(bucket.get("huge", NEVER).then(() => "read")).rejects.toMatchObject({ reason: "too-large" });
+    execFileSync("mkfifo", [join(path, "pipe")]);
+    expect(await bucket.get("pipe", NEVER)).toBeUndefined();
   });
 
   it("sends nothing more to a mount that hangs, and drops the calls that gave up", async () => {

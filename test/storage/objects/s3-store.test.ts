@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { OBJECT_BYTES_MAX } from "../../../core/object-store.js";
 import { S3Store } from "../../../storage/objects/s3-store.js";
 import { needs } from "../../harness/requirements.js";
 import { Receiver } from "../../support/receiver.js";
@@ -45,6 +46,21 @@ describe("requests to S3", () => {
     await expect(bucket().get("a", NEVER)).rejects.toMatchObject({ reason: "unreachable" });
     receiver.respond = () => ({ status: 200, body: "<h1>Welcome</h1>" });
     await expect(namesIn(bucket(), "")).rejects.toThrow("did not respond with an S3 object list");
+  });
+
+  it.each([
+    ["InvalidBucketName", "denied"],
+    ["KeyTooLongError", "denied"],
+    ["RequestTimeout", "unreachable"],
+  ])("that fail with %s count as %s", async (code, reason) => {
+    receiver.respond = () => ({ status: 400, body: `<Error><Code>${code}</Code></Error>` });
+    await expect(bucket().put("a", Buffer.of(1), NEVER)).rejects.toMatchObject({ reason });
+  });
+
+  it("do not read a huge object into memory", async () => {
+    receiver.respond = () => ({ status: 200, body: "x".repeat(OBJECT_BYTES_MAX + 2 ** 20) });
+    const reading = bucket().get("a", NEVER);
+    await expect(reading.then(() => "read")).rejects.toMatchObject({ reason: "too-large" });
   });
 
   it("use the credentials of a container's role, and renew them before they expire", async () => {
