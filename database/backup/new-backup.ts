@@ -8,7 +8,7 @@ import type { PartitionChanges } from "./partition-changes.js";
 import { backupId, pinNameOf, withoutKeys, type BackupRecord } from "./records/backup-record.js";
 import { putBackup, type Backups } from "./records/backups.js";
 
-/** Concurrent requests may exceed it, and so may DeleteTable's backup. */
+/** Concurrent requests may exceed it. DeleteTable's backups do not count, because nobody can delete them to make room. */
 const BACKUPS_MAX = 10_000;
 const ATTEMPTS_MAX = 16;
 
@@ -66,7 +66,8 @@ export async function startBackup(
     await group.refresh();
     const known = backups.byRequest(wanted.request);
     if (known === undefined) {
-      if (wanted.origin !== "deletedTable" && backups.all().length >= BACKUPS_MAX) {
+      const counted = backups.all().filter(({ backup }) => backup.origin !== "deletedTable");
+      if (wanted.origin !== "deletedTable" && counted.length >= BACKUPS_MAX) {
         const message = `Subscriber limit exceeded: There is a limit of ${BACKUPS_MAX} backups`;
         throw new CoveyError("LimitExceededException", message);
       }

@@ -59,6 +59,10 @@ export class Migration {
       bucket: settings.bucket,
       ownsStream,
     });
+    // Whoever can write to the target could otherwise have another of the source's tables copied to it.
+    const { stream } = progress.state;
+    if (stream !== undefined && stream.arn.split("/")[1] !== source.TableName)
+      throw progress.deadEnd("the progress in the target names the stream of another table");
     this.canResume = true;
     if (progress.state.stream === undefined) await this.#startStream(source);
     progress.checkRetention();

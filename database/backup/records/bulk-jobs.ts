@@ -20,8 +20,9 @@ const HOUR_MS = 3_600_000;
 /** As in DynamoDB, a client token is valid until eight hours after its job has ended. */
 const TOKEN_MS = 8 * HOUR_MS;
 const HISTORY_MS = 90 * 24 * HOUR_MS;
-/** Every node keeps these records in memory, so only this many of each kind remain. */
+/** Every node keeps these records in memory, so only this many of each kind remain, and fewer if they are large. */
 const HISTORY_MAX = 1_000;
+const HISTORY_BYTES_MAX = 4 * 2 ** 20;
 /** A start deletes at most this many old records, to keep its log entry small. */
 const DELETIONS_MAX = 16;
 const ATTEMPTS_MAX = 32;
@@ -233,9 +234,14 @@ export class BulkJobs<State> {
 
   /** Returns the changes that delete expired records, and the oldest ones if there are too many. */
   #oldRecords(all: readonly BulkJob<State>[]): readonly SystemChange[] {
+    let bytes = 0;
+    const isSurplus = ({ id }: BulkJob<State>, place: number): boolean => {
+      bytes += this.#options.group.get(this.#prefix + id)?.value.length ?? 0;
+      return bytes > HISTORY_BYTES_MAX || place >= HISTORY_MAX - 1;
+    };
     return all
       .filter(({ endedAtMs }) => endedAtMs !== undefined)
-      .filter((job, place) => place >= HISTORY_MAX - 1 || this.#endedBefore(job, HISTORY_MS))
+      .filter((job, place) => isSurplus(job, place) || this.#endedBefore(job, HISTORY_MS))
       .slice(-DELETIONS_MAX)
       .map(({ id, version }) => ({ key: this.#prefix + id, expectedVersion: version }));
   }

@@ -40,6 +40,16 @@ export class LoadFailure extends Error implements JobFailure {
   }
 }
 
+/**
+ * Input that a parser does not expect must not end the process, because every node would take the job over and end too.
+ * The error's own message may quote an item, so only its type and place are reported.
+ */
+function failUnlessExpected(error: unknown): never {
+  if (error instanceof CoveyError || error instanceof LoadFailure || !(error instanceof Error)) throw error;
+  const place = /^ +at (?:async )?([\w.#$]+) \(/m.exec(error.stack?.replace(error.message, "") ?? "")?.[1];
+  throw new LoadFailure("InternalError", `Reading the items failed with ${error.name} in ${place ?? "Covey"}`);
+}
+
 /** Takes the items of one attempt. */
 export interface ItemSink<State> {
   readonly table: TableDefinition;
@@ -76,7 +86,7 @@ export class LoadRun<State extends LoadState> {
       const { table } = this.#checkedEntry();
       const loader = new TableLoader(this.#options.partitions, table, run);
       if (!run.job.state.isLoaded) {
-        const result = await this.#source.read(this.#sinkFor(table, loader));
+        const result = await this.#source.read(this.#sinkFor(table, loader)).catch(failUnlessExpected);
         await loader.flush();
         await run.save({ ...result, state: { ...result.state, isLoaded: true } });
       }

@@ -124,13 +124,15 @@ async function allowedFiles(
   services: Services,
 ): Promise<readonly ListedObject[]> {
   const bucket = clientBucket(name, prefix, services);
+  // The usual message would name a file that the caller may not see.
+  const refusal = `Not authorized to perform: s3:GetObject on every file under arn:aws:s3:::${name}/${prefix}`;
   try {
     const files = await beforeDeadline(context, services, (signal) =>
       listImportFiles(bucket, prefix, signal),
     );
     for (const file of files)
       await services.slice.run(() => {
-        context.authorize?.(objectPermission("s3:GetObject", name, file.name));
+        context.authorize?.({ ...objectPermission("s3:GetObject", name, file.name), refusal });
         // S3 allows names that the job could not open, such as "a//b".
         checkObjectName(file.name);
       });

@@ -126,6 +126,19 @@ describe.concurrent("covey migrate", () => {
     expect(await values()).toEqual(["a=new", "b=new", "c=new"]);
   });
 
+  it("does not read another table's stream, whatever the target says", async () => {
+    const { to, migrate } = await tablesFor("hostile");
+    const other = await tablesFor("private", "NEW_IMAGE");
+    const arn = (await node.api.call("DescribeTable", { TableName: other.from })).Table!.LatestStreamArn!;
+    await migrate({ verify: true });
+    const lane = { TableName: `${to}.covey-migration`, Key: { covey_migration_lane: { N: "0" } } };
+    const Item = (await node.api.call("GetItem", { ...lane, ConsistentRead: true })).Item!;
+    const state = JSON.parse(Item["state"]!.S!) as State;
+    const S = JSON.stringify({ ...state, stream: { ...state.stream, arn, positions: {} } });
+    await node.api.call("PutItem", { TableName: lane.TableName, Item: { ...Item, state: { S } } });
+    await expect(migrate({ verify: true })).rejects.toThrow("the stream of another table");
+  });
+
   it("names planted differences, but not an item that changes before every read", async () => {
     const { from, to, put, migrate, notes } = await tablesFor("planted");
     await migrate({ verify: true });

@@ -57,6 +57,18 @@ it("a system backup cannot be deleted, and expires after 35 days, but not when t
   expect(await node.list()).toEqual([]);
 });
 
+it("system backups, which nobody can delete, do not use up the limit on backups", async () => {
+  const node = await BackupNode.start();
+  const { backups } = node.database.backup;
+  const entry = backups.byArn(await node.backUp())!;
+  const fill = (origin: "user" | "deletedTable") =>
+    vi.spyOn(backups, "all").mockReturnValue(Array(10_000).fill({ ...entry, backup: { ...entry.backup, origin } }));
+  fill("user");
+  await expect(node.startBackup("refused")).rejects.toThrow("limit of 10000");
+  fill("deletedTable");
+  await node.startBackup("accepted");
+});
+
 it("a table that is deleted right after recovery was turned on still gets its backup", async () => {
   const node = await BackupNode.start();
   await node.put("only");

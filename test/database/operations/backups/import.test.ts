@@ -281,6 +281,14 @@ describe("the job", () => {
     await runUntil(node.clock, () => node.tables.byName("New") === undefined);
   });
 
+  it("fails after an unexpected error, without ending the process or quoting the input", async () => {
+    const node = nodeWith({ "1": line("a") });
+    node.objects.before = (action) => void (action === "get" && JSON.parse("secret"));
+    const description = await ended(node, await start(node));
+    expect(description).toMatchObject({ FailureCode: "InternalError" });
+    expect(JSON.stringify([node.logged, description])).not.toContain("secret");
+  });
+
   it("is cancelled by DeleteTable", async () => {
     const node = nodeWith({ "1": line("a") });
     node.objects.before = (action) => {
@@ -320,7 +328,18 @@ describe("the requests", () => {
       node.call("ImportTable", requestFor(), asAlice(allow("ImportTable"), ...statements));
     for (const statements of [[], [s3("Allow", "in/1")], [s3("Allow", "in/*"), s3("Deny", "in/private")]])
       await expect(attempt(...statements)).rejects.toThrow("s3:GetObject");
+    await expect(attempt(s3("Allow", "in/?"), s3("Allow", "in/"))).rejects.toThrow(/data\/in\/$/);
     await attempt(s3("Allow", "in/*"));
+  });
+
+  it("are forgotten sooner if they are large, because every node keeps them in memory", async () => {
+    const node = nodeWith({});
+    const InputFormatOptions = { Csv: { HeaderList: ["\u0001".repeat(65_000)] } };
+    for (let i = 0; i < 14; i++) {
+      await node.call("ImportTable", requestFor({ InputFormat: "CSV", InputFormatOptions }, `New${i}`));
+      await node.untilJobsEnd();
+    }
+    expect(node.group.list("bulk-job/import/")).toHaveLength(11);
   });
 
   it("share an import by their client token for eight hours, and list it for 90 days", async () => {
