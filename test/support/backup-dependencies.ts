@@ -16,7 +16,8 @@ export function backupDependencies(
     objects: undefined,
     backupBucket: "covey-backups",
     compression: INLINE_COMPRESSION,
-    formats: LAZY_FORMATS,
+    // Virtual time has no limit on real time.
+    formats: { ...LAZY_FORMATS, within: (_limitMs, work) => work() },
     scratch: new MemoryScratch(),
     secrets: undefined,
     membersWithout: () => Promise.resolve([]),

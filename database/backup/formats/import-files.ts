@@ -35,7 +35,7 @@ export async function* decompress(
   { compression, formats }: { readonly compression: Compression; readonly formats: LazyFormats },
 ): AsyncGenerator<Uint8Array> {
   if (type === "NONE") return yield* chunks;
-  if (type === "ZSTD") return yield* (await formats.zstd()).unzstd(chunks);
+  if (type === "ZSTD") return yield* (await formats.zstd()).unzstd(chunks, formats.within);
   try {
     yield* compression.gunzipStream(chunks);
   } catch (error) {

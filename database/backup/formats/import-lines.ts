@@ -4,7 +4,7 @@
  * Source: "Amazon S3 import formats for DynamoDB" in the Amazon DynamoDB Developer Guide.
  */
 import type { KeyAttribute } from "../../expressions/expressions.js";
-import { InvalidInput } from "./invalid-input.js";
+import { InvalidInput, type Within } from "./invalid-input.js";
 
 export interface ImportFormat {
   readonly name: "DYNAMODB_JSON" | "ION" | "CSV";
@@ -24,9 +24,12 @@ export interface LineParser {
 
 /** Loads the files of this folder that need a library. Most nodes never do. */
 export interface LazyFormats {
+  readonly within: Within;
   csv(): Promise<{ readonly newCsvParser: (format: ImportFormat) => LineParser }>;
-  ion(): Promise<{ readonly parseIonLine: LineParser["parse"] }>;
-  zstd(): Promise<{ readonly unzstd: (chunks: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array> }>;
+  ion(): Promise<{ readonly parseIonLine: (text: string, within: Within) => unknown }>;
+  zstd(): Promise<{
+    readonly unzstd: (chunks: AsyncIterable<Uint8Array>, within: Within) => AsyncIterable<Uint8Array>;
+  }>;
 }
 
 /** Loads the format's library, and returns a parser for a new file. */
@@ -34,8 +37,10 @@ export async function newLineParser(format: ImportFormat, lazy: LazyFormats): Pr
   switch (format.name) {
     case "DYNAMODB_JSON":
       return { parse: parseJsonLine };
-    case "ION":
-      return { parse: (await lazy.ion()).parseIonLine };
+    case "ION": {
+      const { parseIonLine } = await lazy.ion();
+      return { parse: (text) => parseIonLine(text, lazy.within) };
+    }
     case "CSV":
       return (await lazy.csv()).newCsvParser(format);
   }

@@ -7,7 +7,7 @@ import {
   type MutableItem,
 } from "../../../core/items/attribute-value.js";
 import { NESTING_LEVELS_MAX, TOO_DEEP } from "../../../core/items/nesting.js";
-import { InvalidInput } from "./invalid-input.js";
+import { InvalidInput, type Within } from "./invalid-input.js";
 
 const SET_TYPES: ReadonlyMap<string, "S" | "N" | "B"> = new Map([
   ["$dynamodb_SS", "S"],
@@ -15,8 +15,17 @@ const SET_TYPES: ReadonlyMap<string, "S" | "N" | "B"> = new Map([
   ["$dynamodb_BS", "B"],
 ]);
 
-/** Throws InvalidInput. */
-export function parseIonLine(text: string): unknown {
+/** The library takes many seconds for some long lines, but a fraction of this for the largest valid item. */
+const LINE_MS_MAX = 1_000;
+/** A time limit costs more than parsing a short line. */
+const SHORT_LENGTH = 16 * 1024;
+
+/** Throws InvalidInput, or the error of `within`. */
+export function parseIonLine(text: string, within: Within): unknown {
+  return text.length <= SHORT_LENGTH ? parse(text) : within(LINE_MS_MAX, () => parse(text));
+}
+
+function parse(text: string): unknown {
   try {
     const reader = makeReader(text);
     const line = reader.next() === IonTypes.STRUCT ? valueOf(reader, -1).M : undefined;

@@ -8,7 +8,7 @@
  */
 import { Decompress } from "fzstd";
 import xxhash from "xxhash-wasm";
-import { InvalidInput } from "./invalid-input.js";
+import { InvalidInput, type Within } from "./invalid-input.js";
 
 const FRAME_MAGIC = 0xfd2fb528;
 /** Without its last four bits, which may have any value. */
@@ -16,20 +16,22 @@ const SKIPPABLE_MAGIC = 0x184d2a5;
 /** Enough for the compression levels up to 20. */
 const WINDOW_BYTES_MAX = 32 * 1024 * 1024;
 const BLOCK_BYTES_MAX = 128 * 1024;
+/** A valid block takes a few milliseconds. fzstd spends minutes on one whose matches add up to gigabytes. */
+const BLOCK_MS_MAX = 500;
 const CHECKSUM_FLAG = 0x04;
 const REPEATED_BYTE_BLOCK = 1;
 const NO_BYTES = new Uint8Array(0);
 
 const hashing = xxhash();
 
-/** Yields chunks of at most 128 KiB, some of them empty. Throws InvalidInput, or the error of `chunks`. */
-export async function* unzstd(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+/** Yields chunks of at most 128 KiB, some of them empty. Throws InvalidInput, or the error of `chunks` or `within`. */
+export async function* unzstd(chunks: AsyncIterable<Uint8Array>, within: Within): AsyncGenerator<Uint8Array> {
   const iterator = chunks[Symbol.asyncIterator]();
   const input = new Input(iterator);
   try {
     while (await input.has(1)) {
       const magic = await input.take(4);
-      if (magic.readUInt32LE() === FRAME_MAGIC) yield* readFrame(input, magic);
+      if (magic.readUInt32LE() === FRAME_MAGIC) yield* readFrame(input, magic, within);
       else if (magic.readUInt32LE() >>> 4 === SKIPPABLE_MAGIC) yield* skipFrame(input);
       else throw damaged();
     }
@@ -46,7 +48,7 @@ async function* skipFrame(input: Input): AsyncGenerator<Uint8Array> {
   } while (left > 0);
 }
 
-async function* readFrame(input: Input, magic: Buffer): AsyncGenerator<Uint8Array> {
+async function* readFrame(input: Input, magic: Buffer, within: Within): AsyncGenerator<Uint8Array> {
   const header = await readHeader(input);
   const hash = header.hasChecksum ? (await hashing).create64() : undefined;
   const output: Uint8Array[] = [];
@@ -59,11 +61,14 @@ async function* readFrame(input: Input, magic: Buffer): AsyncGenerator<Uint8Arra
     isLast = (fields & 1) === 1;
     if (size > BLOCK_BYTES_MAX) throw damaged();
     const content = await input.take(((fields >> 1) & 3) === REPEATED_BYTE_BLOCK ? 1 : size);
-    try {
-      decoder.push(Buffer.concat([...before, blockHeader, content]), isLast);
-    } catch {
-      throw damaged();
-    }
+    const block = Buffer.concat([...before, blockHeader, content]);
+    within(BLOCK_MS_MAX, () => {
+      try {
+        decoder.push(block, isLast);
+      } catch {
+        throw damaged();
+      }
+    });
     for (const bytes of output.splice(0)) {
       hash?.update(bytes);
       yield bytes;

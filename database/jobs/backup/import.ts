@@ -9,7 +9,7 @@ import { ObjectStoreError, type Bucket, type ListedObject } from "../../../core/
 import { RECORD_BYTES_MAX, RecordSplitter, type InputRecord } from "../../../core/record-splitter.js";
 import { decompress, digestOfFiles, listImportFiles } from "../../backup/formats/import-files.js";
 import { newLineParser, type LineParser } from "../../backup/formats/import-lines.js";
-import { InvalidInput } from "../../backup/formats/invalid-input.js";
+import { InvalidInput, SlowInput } from "../../backup/formats/invalid-input.js";
 import type { JobFailure, JobUpdate } from "../../backup/records/bulk-jobs.js";
 import type { ImportState } from "../../backup/records/load-jobs.js";
 import { STORED_ITEM_BYTES_MAX } from "../../commands/size-limits.js";
@@ -113,6 +113,8 @@ class ImportSource implements LoadSource<ImportState> {
       }
       await take(splitter.end());
     } catch (error) {
+      if (error instanceof SlowInput)
+        throw new LoadFailure("ItemValidationError", `${name}, line ${lastLine + 1}: ${error.message}`);
       if (!(error instanceof InvalidInput)) throw error;
       this.#report(name, lastLine + 1, `${error.message}. The rest of the file was skipped`);
     }

@@ -47,7 +47,10 @@ export class LoadFailure extends Error implements JobFailure {
 function failUnlessExpected(error: unknown): never {
   if (error instanceof CoveyError || error instanceof LoadFailure || !(error instanceof Error)) throw error;
   const place = /^ +at (?:async )?([\w.#$]+) \(/m.exec(error.stack?.replace(error.message, "") ?? "")?.[1];
-  throw new LoadFailure("InternalError", `Reading the items failed with ${error.name} in ${place ?? "Covey"}`);
+  throw new LoadFailure(
+    "InternalError",
+    `Reading the items failed with ${error.name} in ${place ?? "Covey"}`,
+  );
 }
 
 /** Takes the items of one attempt. */

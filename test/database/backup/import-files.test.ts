@@ -2,6 +2,7 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { ObjectStoreError } from "../../../core/object-store.js";
 import { decompress } from "../../../database/backup/formats/import-files.js";
+import { newLineParser, type LazyFormats } from "../../../database/backup/formats/import-lines.js";
 import { InvalidInput } from "../../../database/backup/formats/invalid-input.js";
 import { LAZY_FORMATS } from "../../../node/composition/lazy-formats.js";
 import { THREADED_COMPRESSION } from "../../../node/composition/node-backup.js";
@@ -13,7 +14,9 @@ const ZSTD = Buffer.from(
   "base64",
 );
 const SKIPPABLE_FRAME = Buffer.from("532a4d18020000000102", "hex");
-const DECODERS = { compression: THREADED_COMPRESSION, formats: LAZY_FORMATS };
+/** Without a time limit, which a valid file could exceed on an overloaded machine. */
+const formats: LazyFormats = { ...LAZY_FORMATS, within: (_limitMs, work) => work() };
+const DECODERS = { compression: THREADED_COMPRESSION, formats };
 const FILES = { GZIP: gzipSync(TEXT), ZSTD };
 
 async function* chunksOf(bytes: Uint8Array, size: number, error?: Error): AsyncGenerator<Uint8Array> {
@@ -70,4 +73,16 @@ describe.each(["GZIP", "ZSTD"] as const)("a file in %s", (type) => {
 
 it("refuses a Zstandard frame that asks for a window of 1 GiB", async () => {
   await expect(textOf("ZSTD", zstdBomb("a0", 1))).rejects.toThrow("window of more than 32 MiB");
+});
+
+it("interrupts input that would keep the event loop busy for minutes", async () => {
+  // Which error it is depends on how busy the machine is.
+  const interrupted = /took too long|too busy/;
+  // One block with 98,047 matches of 64 KiB each.
+  const matches = Buffer.from("28b52ffd00385500000861ffffff5400003401", "hex");
+  const limited = decompress(chunksOf(matches, 100), "ZSTD", { ...DECODERS, formats: LAZY_FORMATS });
+  await expect(limited.next()).rejects.toThrow(interrupted);
+  const ion = await newLineParser({ name: "ION", delimiter: "", header: undefined, keys: [] }, LAZY_FORMATS);
+  const symbols = '$ion_symbol_table::{imports:$ion_symbol_table,symbols:["a"]} '.repeat(60_000);
+  expect(() => ion.parse(symbols)).toThrow(interrupted);
 });

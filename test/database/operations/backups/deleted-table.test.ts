@@ -62,7 +62,9 @@ it("system backups, which nobody can delete, do not use up the limit on backups"
   const { backups } = node.database.backup;
   const entry = backups.byArn(await node.backUp())!;
   const fill = (origin: "user" | "deletedTable") =>
-    vi.spyOn(backups, "all").mockReturnValue(Array(10_000).fill({ ...entry, backup: { ...entry.backup, origin } }));
+    vi
+      .spyOn(backups, "all")
+      .mockReturnValue(Array(10_000).fill({ ...entry, backup: { ...entry.backup, origin } }));
   fill("user");
   await expect(node.startBackup("refused")).rejects.toThrow("limit of 10000");
   fill("deletedTable");

@@ -2,6 +2,7 @@ import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CoveyError } from "../../../../core/errors.js";
+import { SlowInput } from "../../../../database/backup/formats/invalid-input.js";
 import { decodeLoadResult } from "../../../../database/commands/load-command.js";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
 import { BulkJobDriver } from "../../../../database/jobs/backup/bulk-job-driver.js";
@@ -287,6 +288,17 @@ describe("the job", () => {
     const description = await ended(node, await start(node));
     expect(description).toMatchObject({ FailureCode: "InternalError" });
     expect(JSON.stringify([node.logged, description])).not.toContain("secret");
+  });
+
+  it("fails if a line takes too long to decode", async () => {
+    const within = () => {
+      throw new SlowInput("too slow");
+    };
+    const node = new LoadingNode({ backup: { formats: { ...LAZY_FORMATS, within } } });
+    node.objects.objectsIn("data").set("in/1", Buffer.from(`{Item:{p:"a"}}\n${"1".repeat(20_000)}`));
+    expect(await ended(node, await start(node, { InputFormat: "ION" }))).toMatchObject({
+      FailureMessage: "in/1, line 2: too slow",
+    });
   });
 
   it("is cancelled by DeleteTable", async () => {
