@@ -55,6 +55,8 @@ function check(shape: Shape, value: unknown, place: Place, deep: boolean): void 
     case "timestamp":
       if (typeof value === "string") throw serializationError("STRING_VALUE cannot be converted to Date");
       if (typeof value !== "number") throw notConvertible(value, "Date");
+      // JSON.parse turns 1e999 into Infinity, which no record could store.
+      if (!Number.isFinite(value * 1_000)) throw serializationError("The number is too large for a Date");
       return;
     case "boolean":
       if (typeof value === "string") throw serializationError("Unexpected token received from parser");

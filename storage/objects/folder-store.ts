@@ -192,7 +192,10 @@ export class FolderBucket implements Bucket {
 
   /** Resolves to the real path. It also refuses another spelling of a name, which a policy would not recognize. */
   async #refuseLinks(path: string): Promise<string> {
-    const real = await realpath(path);
+    const real = await realpath(path).catch(async (error: unknown) => {
+      // A link to nowhere would otherwise count as a failure that may pass.
+      throw (await orAbsent(lstat(path)))?.isSymbolicLink() === true ? linkError(path) : error;
+    });
     if (real !== join(await realpath(this.#root), relative(this.#root, path))) throw linkError(path);
     return real;
   }

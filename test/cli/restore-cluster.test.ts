@@ -6,7 +6,7 @@ import { formatTime } from "../../core/format-time.js";
 import { createAdminHandlers } from "../../node/admin/admin-handlers.js";
 import { allow, ARN, SECRET, trust } from "../access/iam/iam-node.js";
 import { runThrough, runUntil } from "../support/run-clock.js";
-import { startCluster, twoClusters, type ClusterOptions } from "./lost-clusters.js";
+import { startCluster, twoClusters } from "./lost-clusters.js";
 
 const TABLES = "arn:aws:dynamodb:us-east-1:000000000000:table";
 

@@ -85,6 +85,7 @@ describe("a folder", () => {
     symlinkSync(join(outside, "secret"), join(path, "file"));
     symlinkSync(outside, join(path, "folder"));
     symlinkSync(outside, join(directory.path, "alias"));
+    symlinkSync(join(outside, "absent"), join(path, "dangling"));
     const alias = new FolderStore(directory.path).bucket("alias");
     for (const attempt of [
       () => bucket.get("file", NEVER),
@@ -94,6 +95,7 @@ describe("a folder", () => {
       () => namesIn(bucket, "folder/"),
       () => bucket.put("folder/new/file", Buffer.of(1), NEVER),
       () => bucket.delete("folder/secret", NEVER),
+      () => bucket.put("dangling/file", Buffer.of(1), NEVER),
       () => alias.get("secret", NEVER),
       () => alias.put("new", Buffer.of(1), NEVER),
     ])

@@ -127,6 +127,20 @@ describe("DescribeBackup", () => {
   );
 });
 
+it.each([Infinity, -1e308])("a time of %d is the client's error", async (time) => {
+  const { database } = await BackupNode.start();
+  for (const [operation, input] of [
+    [
+      "RestoreTableToPointInTime",
+      { SourceTableName: TableName, TargetTableName: "New", RestoreDateTime: time },
+    ],
+    ["ExportTableToPointInTime", { TableArn: TableName, S3Bucket: "data", ExportTime: time }],
+  ] as const)
+    await expect(database.execute(operation, input, {})).rejects.toMatchObject({
+      code: "SerializationException",
+    });
+});
+
 it("ListBackups filters by table, time and type, and continues after a deleted backup", async () => {
   const node = await BackupNode.start();
   await createTable(node, "Others", "id:S");
