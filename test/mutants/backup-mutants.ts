@@ -25,7 +25,7 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B1",
     "a write does not raise its partition's clock",
-    30,
+    15,
     patch(CHANGE_ROWS, "{ clock: second, changesEnd: second + 1 }", "{ changesEnd: second + 1 }"),
   ),
   mutant(
@@ -167,7 +167,7 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B13",
     "the log is kept from the floor, not from the start of its base",
-    109,
+    34,
     patch(
       GARBAGE,
       "from >= base.logFrom && from < to",
@@ -178,7 +178,7 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B13",
     "objects are deleted before a head without them is stored",
-    13,
+    21,
     patch(GARBAGE, "const catalog = await this.#rounds.storeIntactHead();"),
     patch(
       GARBAGE,
@@ -208,7 +208,7 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B16",
     "an archive continues after an unsafe recovery",
-    26,
+    70,
     patch(
       ROUNDS,
       "return recoveryEpoch < Math.max(partitionsEpoch, this.#context.lastRecovery());",
