@@ -4,15 +4,16 @@ import type { Item } from "../../client/dynamodb/api.js";
 import { findTable } from "../../client/dynamodb/tables.js";
 import { forEachBounded } from "../../core/for-each-bounded.js";
 import { formatTime } from "../../core/format-time.js";
-import { CommandError } from "../command-context.js";
+import { CommandError, EXIT_TIMEOUT } from "../command-context.js";
 import { describeTable, type Session } from "../data/session.js";
 import { Job } from "../data/transfer/job.js";
-import { counted, formatBytes } from "../format.js";
+import { counted, formatBytes, formatDuration } from "../format.js";
 import { poll } from "./backups.js";
 import { PatientAdmin, type AdminOptions } from "./patient-admin.js";
 import { sourceOf, startRestore, untilRestored, type Source } from "./restore-table.js";
 
 const SCAN_SEGMENTS = 4;
+const STALL_MS = 5_000;
 
 export interface VerifyOptions extends AdminOptions {
   readonly drill?: true;
@@ -35,10 +36,13 @@ export async function verify(
       "arn" in source ? { backupArn: source.arn } : { table, tableId },
       job.signal,
     );
+    const watchStore = storeWatcher(session, admin, job, options.timeout);
     const result = await poll(session, job.signal, async () => {
       const now = await admin.call("verification", { id }, job.signal);
       job.bar.show(counted(now.objects, "object"), now.fraction);
-      return now.state === "running" ? undefined : now;
+      if (now.state !== "running") return now;
+      await watchStore(`${now.objects} ${now.fraction}`);
+      return undefined;
     });
     for (const problem of result.problems) job.note(problem);
     if (result.state === "failed")
@@ -50,6 +54,26 @@ export async function verify(
       job.note(`the two newest copies of the table agree at ${formatTime(result.comparedAt)}`);
   });
   if (options.drill) await drill(session, source, admin, new Job(session, options));
+}
+
+/**
+ * A node waits for an unusable store forever. The returned function takes the job's progress and, while that stays the
+ * same, reports such a store. It throws CommandError after `timeoutMs`.
+ */
+function storeWatcher({ clock }: Session, admin: PatientAdmin, job: Job, timeoutMs: number) {
+  let last = { progress: "", atMs: 0, isNoted: false };
+  return async (progress: string): Promise<void> => {
+    if (progress !== last.progress) last = { progress, atMs: clock.monotonicMs(), isNoted: false };
+    const stalledMs = clock.monotonicMs() - last.atMs;
+    if (stalledMs < Math.min(STALL_MS, timeoutMs)) return;
+    const { nodes } = await admin.call("backupStatus", undefined, job.signal);
+    const node = nodes.find(({ storeProblem }) => storeProblem !== "");
+    if (node === undefined) return;
+    const problem = `${node.name} cannot use the object store: ${node.storeProblem}`;
+    if (stalledMs >= timeoutMs) throw new CommandError(problem, EXIT_TIMEOUT);
+    if (!last.isNoted) job.note(`${problem}; waiting for up to ${formatDuration(timeoutMs)}`);
+    last.isNoted = true;
+  };
 }
 
 async function drill(session: Session, source: Source, admin: PatientAdmin, job: Job): Promise<void> {

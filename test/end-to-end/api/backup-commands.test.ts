@@ -145,7 +145,11 @@ it("runs every example in the help of backup and restore", async () => {
   await example("backup delete orders before-upgrade --yes");
   expect(await covey(old, "backup list")).not.toContain("before-upgrade");
 
+  await covey(old, "backup pitr orders on");
   rmSync(join(store, "covey-backups"), { recursive: true });
+  expect(await covey(old, "backup verify orders --timeout 1s")).toMatch(
+    /^error: .* cannot use the object store/m,
+  );
   expect(await covey(old, "backup adopt-store")).toContain("error: canceled");
   expect(await example("backup adopt-store --yes")).toContain("the cluster now uses");
   expect(await covey(old, "backup list")).not.toContain("AVAILABLE");
