@@ -1,5 +1,8 @@
 import { withTimeLimit } from "./time-limit.js";
 
+/** A call that has taken this long may never end. */
+const HUNG_MS = 3_000;
+
 /**
  * Runs a folder store's file operations one at a time. A call to a network mount that hangs cannot be cancelled, and it
  * occupies one of the few threads that the journal also needs. This way, such a mount can never take more than one.
@@ -28,8 +31,17 @@ export class FileQueue {
     this.#isRunning = true;
     for (const start of this.#waiting) {
       this.#waiting.delete(start);
-      await start();
+      await killingOnExitIfHung(start());
     }
     this.#isRunning = false;
   }
+}
+
+/** Node waits for its threads before it exits, so a node that is stopped or has failed would stay, and not be restarted. */
+async function killingOnExitIfHung(call: Promise<void>): Promise<void> {
+  const kill = (): void => void process.kill(process.pid, "SIGKILL");
+  const timer = setTimeout(() => process.on("exit", kill), HUNG_MS).unref();
+  await call;
+  clearTimeout(timer);
+  process.off("exit", kill);
 }
