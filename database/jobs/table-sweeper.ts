@@ -9,6 +9,7 @@
  */
 import { forEachBounded } from "../../core/for-each-bounded.js";
 import type { PartitionId } from "../../core/ids.js";
+import { Turns } from "../../core/turns.js";
 import { rangesOfTable } from "../records/derived-key.js";
 import { rangeOfTableLock } from "../records/table-lock.js";
 import { sweepRanges } from "../tables/range-sweep.js";
@@ -20,6 +21,8 @@ import type { TableChanges } from "./table-changes.js";
 import { TableCloser } from "./table-closer.js";
 
 const PARTITION_CONCURRENCY = 8;
+/** For all tables together. Thousands of scans at once take gigabytes of the store's memory. */
+const SWEEPS_AT_ONCE = 16;
 /** How long after a table's deletion other nodes take over its sweep. */
 const TAKE_OVER_MS = 30_000;
 
@@ -37,6 +40,7 @@ export class TableSweeper implements Job<SweepTask> {
   readonly #context: BackupJobContext;
   readonly #changes: TableChanges;
   readonly #closer: TableCloser;
+  readonly #sweeps = new Turns(SWEEPS_AT_ONCE);
 
   constructor(context: BackupJobContext, changes: TableChanges) {
     this.#context = context;
@@ -65,7 +69,7 @@ export class TableSweeper implements Job<SweepTask> {
     // The lock comes last, because it must outlast the items (F2).
     const ranges = [...rangesOfTable(table.id, table.hasDerivedData), rangeOfTableLock(table.id)];
     await forEachBounded(withRows, PARTITION_CONCURRENCY, (partition) =>
-      sweepRanges(partitions, partition, ranges),
+      this.#sweeps.take(() => sweepRanges(partitions, partition, ranges)),
     );
     await tables.forget(table);
   }

@@ -9,6 +9,7 @@
  */
 import { setMaxListeners } from "node:events";
 import { CoveyError } from "../../../core/errors.js";
+import { Turns } from "../../../core/turns.js";
 import type { WriteOptions } from "../../../replication/partitions.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import { adoptEverywhere } from "../../tables/adopt-everywhere.js";
@@ -17,7 +18,6 @@ import type { TableCatalog } from "../../tables/table-catalog.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { baseFor, type Archive, type EndReason } from "../records/archive-record.js";
 import { commitPlan } from "../records/record-map.js";
-import { Turns } from "../records/turns.js";
 import type { ArchiveContext } from "./archive-context.js";
 import { BaseScan } from "./base-scan.js";
 import { Rounds } from "./rounds.js";

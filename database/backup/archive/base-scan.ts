@@ -3,12 +3,12 @@
  * after each object, so any node can continue. Of two nodes that scan at once, the one that fails to save stops.
  */
 import { CoveyError } from "../../../core/errors.js";
+import { Turns } from "../../../core/turns.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import { BaseWriter } from "../objects/base-writer.js";
 import type { Base } from "../objects/point.js";
 import type { Archive, Scan } from "../records/archive-record.js";
 import { commitPlan } from "../records/record-map.js";
-import { Turns } from "../records/turns.js";
 import type { ArchiveContext } from "./archive-context.js";
 import type { Rounds } from "./rounds.js";
 

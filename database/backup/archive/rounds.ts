@@ -7,12 +7,12 @@ import { CoveyError } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
 import type { Epoch, PartitionId } from "../../../core/ids.js";
 import { pause } from "../../../core/pause.js";
+import { sharedRuns } from "../../../core/turns.js";
 import { SegmentWriter } from "../objects/segment-writer.js";
 import type { ClockState } from "../partition-changes.js";
 import type { Archive, EndReason, Log, Round } from "../records/archive-record.js";
 import { headName, type Head } from "../records/head.js";
 import { commitPlan } from "../records/record-map.js";
-import { sharedRuns } from "../records/turns.js";
 import { DamagedObjectError } from "../store/backup-store.js";
 import type { ArchiveContext } from "./archive-context.js";
 

@@ -1,12 +1,12 @@
 /** Typed access to the JSON records of the system group. */
 import type { z } from "zod";
 import { CoveyError } from "../../../core/errors.js";
+import { Turns } from "../../../core/turns.js";
 import {
   parseRecord,
   type SystemChange,
   type SystemGroup,
 } from "../../../replication/system-group/system-group.js";
-import { Turns } from "./turns.js";
 
 const ATTEMPTS_MAX = 32;
 /** After a conflict, the plans of one node take turns, or each would keep defeating the others. */

@@ -204,8 +204,14 @@ describe("many requests at once", () => {
     };
     await Promise.all(names.map((name) => t.archiver.setRecovery(name, 35, {})));
     await runUntil(t.clock, () => t.archives.open().filter(({ bases }) => bases.length > 0).length === 30);
-    await runThrough(t.clock, t.node.database.stop());
     expect(reads.most).toBeLessThan(15);
+    await runThrough(
+      t.clock,
+      Promise.all(names.map((TableName) => t.node.run("DeleteTable", { TableName }))),
+    );
+    await runUntil(t.clock, () => t.node.tables.deleted().length === 0);
+    await runThrough(t.clock, t.node.database.stop());
+    expect(reads.most).toBeLessThan(25);
   });
 });
 

@@ -1,4 +1,4 @@
-/** Keeps the work for hundreds of tables, or for hundreds of backups, from all reaching the cluster at once. */
+/** Limits work that many independent callers start, such as that for each of hundreds of tables. */
 
 /** Runs at most `max` calls at a time. The others wait in the order of their arrival. */
 export class Turns {
