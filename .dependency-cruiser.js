@@ -63,7 +63,7 @@ const browserCode = [
   "^node/admin/api/",
   "^ring/replication-factor[.]ts$",
   "^client/dynamodb/",
-  "^core/(format-time|random|record-splitter)[.]ts$",
+  "^core/(random|record-splitter)[.]ts$",
   "^core/(expressions|partiql)/",
   "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",
   "^cli/format[.]ts$",

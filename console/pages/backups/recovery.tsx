@@ -2,7 +2,6 @@
 import { Button, Card, Group, NumberInput, SegmentedControl, Stack, Text, TextInput } from "@mantine/core";
 import { HistoryIcon, TableIcon } from "@primer/octicons-react";
 import { useState } from "react";
-import { formatTime } from "../../../core/format-time.js";
 import { useAddress } from "../../api/address.js";
 import { useClients } from "../../api/clients.js";
 import { ConfirmDialog } from "../../components/confirm-dialog.js";
@@ -106,7 +105,8 @@ function TimePicker({
   const zoom = zooms.find(({ value }) => value === parameters.zoom);
   const second = secondOf(parameters.time) ?? latest;
   const choose = (chosen: number | undefined): void => {
-    const time = chosen === undefined ? undefined : formatTime(chosen);
+    const time =
+      chosen === undefined ? undefined : new Date(chosen * 1_000).toISOString().replace(".000", "");
     setParameters({ time }, { replace: true });
   };
   const problem = draft === "" ? "Enter a date and a time." : problemWith(table, second);
