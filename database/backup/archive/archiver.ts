@@ -26,7 +26,7 @@ import { Rounds } from "./rounds.js";
 const ADOPTIONS_AT_ONCE = 2;
 
 /** One step that a table's archives need. It resolves to false if another node is doing the same work. */
-type Step = () => Promise<boolean | void>;
+type Step = () => Promise<boolean> | Promise<void>;
 
 export class Archiver {
   readonly rounds: Rounds;
@@ -289,9 +289,11 @@ export class Archiver {
     try {
       await tables.change(name, ({ table }) => {
         if (table.id !== id || !this.#needsAttaching(table)) return table;
-        const { archive: _archive, ...derived } = derivedDataOf(table);
+        const derived = { ...derivedDataOf(table) };
         const archive = this.#attachmentFor(id);
-        return withDerivedData(table, { ...derived, ...(archive && { archive }) });
+        if (archive === undefined) delete derived.archive;
+        else derived.archive = archive;
+        return withDerivedData(table, derived);
       });
     } catch (error) {
       const table = tables.byId(id);

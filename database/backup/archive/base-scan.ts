@@ -87,9 +87,8 @@ export class BaseScan {
       if (after === undefined) partition++;
     }
     if (partition === partitions.partitionCount) return await writer.finish(signal);
-    const { after: _after, ...rest } = scan;
     const cursor = { partition, ...(after && { after: Buffer.from(after).toString("base64") }) };
-    return { ...rest, ...cursor, written: await writer.flush(signal) };
+    return { start: scan.start, logFrom: scan.logFrom, ...cursor, written: await writer.flush(signal) };
   }
 
   /** Records the base once the log reaches past everything that the scan can have seen (B10). */

@@ -260,14 +260,14 @@ export class Archives {
   /** Returns the changes that end open archives at the last round, and then replace that round with `next`. */
   roundChanges(next: Round, endings: ReadonlyMap<Archive, EndReason> = new Map()): SystemChange[] {
     const changes: SystemChange[] = [];
-    const logs = { ...next.logs };
+    const logs = new Map(Object.entries(next.logs));
     for (const [archive, reason] of endings) {
       const ended = { second: this.end, logEnd: this.logOf(archive).end, reason, isCleared: false };
       changes.push(this.#open.change(String(archive.tableId), undefined), this.change({ ...archive, ended }));
       changes.push(this.scanChange(archive, undefined));
-      delete logs[archive.id];
+      logs.delete(archive.id);
     }
-    return [...changes, this.#round.change("", { ...next, logs })];
+    return [...changes, this.#round.change("", { ...next, logs: Object.fromEntries(logs) })];
   }
 
   #archivesOf({ id }: Pick<TableDefinition, "id">): Archive[] {
