@@ -89,6 +89,8 @@ const RENAMED: Readonly<Record<string, string>> = {
   kmsMasterKeyArn: "KMSMasterKeyArn",
   sseDescription: "SSEDescription",
   sseType: "SSEType",
+  sseSpecification: "SSESpecification",
+  kmsMasterKeyId: "KMSMasterKeyId",
   eventId: "eventID",
   eventName: "eventName",
   eventVersion: "eventVersion",

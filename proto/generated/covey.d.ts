@@ -2840,6 +2840,9 @@ export namespace covey {
             /** Only recorded. */
             s3SseAlgorithm?: (string|null);
 
+            /** ExportDescription s3BucketOwner. */
+            s3BucketOwner?: (string|null);
+
             /**
              * Creates a new ExportDescription instance using the specified properties.
              * @param [properties] Properties to set
@@ -2928,6 +2931,9 @@ export namespace covey {
 
                 /** Only recorded. */
                 s3SseAlgorithm?: (string|null);
+
+                /** ExportDescription s3BucketOwner */
+                s3BucketOwner?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -3543,6 +3549,9 @@ export namespace covey {
             /** S3BucketSource s3KeyPrefix. */
             s3KeyPrefix?: (string|null);
 
+            /** S3BucketSource s3BucketOwner. */
+            s3BucketOwner?: (string|null);
+
             /**
              * Creates a new S3BucketSource instance using the specified properties.
              * @param [properties] Properties to set
@@ -3580,6 +3589,9 @@ export namespace covey {
 
                 /** S3BucketSource s3KeyPrefix */
                 s3KeyPrefix?: (string|null);
+
+                /** S3BucketSource s3BucketOwner */
+                s3BucketOwner?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -3765,6 +3777,9 @@ export namespace covey {
             /** TableCreationParameters globalSecondaryIndexes. */
             globalSecondaryIndexes: covey.v1.GlobalSecondaryIndex.$Properties[];
 
+            /** TableCreationParameters sseSpecification. */
+            sseSpecification?: (covey.v1.SseSpecification.$Properties|null);
+
             /**
              * Creates a new TableCreationParameters instance using the specified properties.
              * @param [properties] Properties to set
@@ -3818,12 +3833,92 @@ export namespace covey {
                 /** TableCreationParameters globalSecondaryIndexes */
                 globalSecondaryIndexes?: (covey.v1.GlobalSecondaryIndex.$Properties[]|null);
 
+                /** TableCreationParameters sseSpecification */
+                sseSpecification?: (covey.v1.SseSpecification.$Properties|null);
+
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
             }
 
             /** Shape of a TableCreationParameters. */
             type $Shape = covey.v1.TableCreationParameters.$Properties;
+        }
+
+        /**
+         * Properties of a SseSpecification.
+         * @deprecated Use covey.v1.SseSpecification.$Properties instead.
+         */
+        interface ISseSpecification extends covey.v1.SseSpecification.$Properties {
+        }
+
+        /** Represents a SseSpecification. */
+        class SseSpecification {
+
+            /**
+             * Constructs a new SseSpecification.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.SseSpecification.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** SseSpecification enabled. */
+            enabled?: (boolean|null);
+
+            /** SseSpecification sseType. */
+            sseType?: (string|null);
+
+            /** SseSpecification kmsMasterKeyId. */
+            kmsMasterKeyId?: (string|null);
+
+            /**
+             * Creates a new SseSpecification instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns SseSpecification instance
+             */
+            static create(properties: covey.v1.SseSpecification.$Shape): covey.v1.SseSpecification & covey.v1.SseSpecification.$Shape;
+            static create(properties?: covey.v1.SseSpecification.$Properties): covey.v1.SseSpecification;
+
+            /**
+             * Encodes the specified SseSpecification message. Does not implicitly {@link covey.v1.SseSpecification.verify|verify} messages.
+             * @param message SseSpecification message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.SseSpecification.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a SseSpecification message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.SseSpecification & covey.v1.SseSpecification.$Shape} SseSpecification
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.SseSpecification & covey.v1.SseSpecification.$Shape;
+        }
+
+        namespace SseSpecification {
+
+            /** Properties of a SseSpecification. */
+            interface $Properties {
+
+                /** SseSpecification enabled */
+                enabled?: (boolean|null);
+
+                /** SseSpecification sseType */
+                sseType?: (string|null);
+
+                /** SseSpecification kmsMasterKeyId */
+                kmsMasterKeyId?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a SseSpecification. */
+            type $Shape = covey.v1.SseSpecification.$Properties;
         }
 
         /**

@@ -3929,6 +3929,7 @@ export const covey = $root.covey = (() => {
             ExportDescription.prototype.exportType = 0;
             ExportDescription.prototype.incrementalExportSpecification = null;
             ExportDescription.prototype.s3SseAlgorithm = null;
+            ExportDescription.prototype.s3BucketOwner = null;
 
             let $oneOfFields;
 
@@ -3977,6 +3978,12 @@ export const covey = $root.covey = (() => {
             // Virtual OneOf for proto3 optional field
             $Object.defineProperty(ExportDescription.prototype, "_s3SseAlgorithm", {
                 get: $util.oneOfGetter($oneOfFields = ["s3SseAlgorithm"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ExportDescription.prototype, "_s3BucketOwner", {
+                get: $util.oneOfGetter($oneOfFields = ["s3BucketOwner"]),
                 set: $util.oneOfSetter($oneOfFields)
             });
 
@@ -4029,6 +4036,8 @@ export const covey = $root.covey = (() => {
                     $root.covey.v1.IncrementalExportSpecification.encode(message.incrementalExportSpecification, writer.uint32(146).fork(), _depth + 1).ldelim();
                 if (message.s3SseAlgorithm != null && $Object.hasOwnProperty.call(message, "s3SseAlgorithm"))
                     writer.uint32(154).string(message.s3SseAlgorithm);
+                if (message.s3BucketOwner != null && $Object.hasOwnProperty.call(message, "s3BucketOwner"))
+                    writer.uint32(162).string(message.s3BucketOwner);
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -4203,6 +4212,13 @@ export const covey = $root.covey = (() => {
                                 break;
                             message.s3SseAlgorithm = reader.stringVerify();
                             message._s3SseAlgorithm = "s3SseAlgorithm";
+                            continue;
+                        }
+                    case 20: {
+                            if (wireType !== 2)
+                                break;
+                            message.s3BucketOwner = reader.stringVerify();
+                            message._s3BucketOwner = "s3BucketOwner";
                             continue;
                         }
                     }
@@ -5030,12 +5046,19 @@ export const covey = $root.covey = (() => {
 
             S3BucketSource.prototype.s3Bucket = "";
             S3BucketSource.prototype.s3KeyPrefix = null;
+            S3BucketSource.prototype.s3BucketOwner = null;
 
             let $oneOfFields;
 
             // Virtual OneOf for proto3 optional field
             $Object.defineProperty(S3BucketSource.prototype, "_s3KeyPrefix", {
                 get: $util.oneOfGetter($oneOfFields = ["s3KeyPrefix"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(S3BucketSource.prototype, "_s3BucketOwner", {
+                get: $util.oneOfGetter($oneOfFields = ["s3BucketOwner"]),
                 set: $util.oneOfSetter($oneOfFields)
             });
 
@@ -5054,6 +5077,8 @@ export const covey = $root.covey = (() => {
                     writer.uint32(10).string(message.s3Bucket);
                 if (message.s3KeyPrefix != null && $Object.hasOwnProperty.call(message, "s3KeyPrefix"))
                     writer.uint32(18).string(message.s3KeyPrefix);
+                if (message.s3BucketOwner != null && $Object.hasOwnProperty.call(message, "s3BucketOwner"))
+                    writer.uint32(26).string(message.s3BucketOwner);
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -5101,6 +5126,13 @@ export const covey = $root.covey = (() => {
                                 break;
                             message.s3KeyPrefix = reader.stringVerify();
                             message._s3KeyPrefix = "s3KeyPrefix";
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.s3BucketOwner = reader.stringVerify();
+                            message._s3BucketOwner = "s3BucketOwner";
                             continue;
                         }
                     }
@@ -5330,6 +5362,7 @@ export const covey = $root.covey = (() => {
             TableCreationParameters.prototype.provisionedThroughput = null;
             TableCreationParameters.prototype.onDemandThroughput = null;
             TableCreationParameters.prototype.globalSecondaryIndexes = $util.emptyArray;
+            TableCreationParameters.prototype.sseSpecification = null;
 
             TableCreationParameters.create = function(properties) {
                 return new TableCreationParameters(properties);
@@ -5359,6 +5392,8 @@ export const covey = $root.covey = (() => {
                 if (message.globalSecondaryIndexes != null && message.globalSecondaryIndexes.length)
                     for (let i = 0; i < message.globalSecondaryIndexes.length; ++i)
                         $root.covey.v1.GlobalSecondaryIndex.encode(message.globalSecondaryIndexes[i], writer.uint32(58).fork(), _depth + 1).ldelim();
+                if (message.sseSpecification != null && $Object.hasOwnProperty.call(message, "sseSpecification"))
+                    $root.covey.v1.SseSpecification.encode(message.sseSpecification, writer.uint32(66).fork(), _depth + 1).ldelim();
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -5446,6 +5481,12 @@ export const covey = $root.covey = (() => {
                             message.globalSecondaryIndexes.push($root.covey.v1.GlobalSecondaryIndex.decode(reader, reader.size(), $undefined, _depth + 1));
                             continue;
                         }
+                    case 8: {
+                            if (wireType !== 2)
+                                break;
+                            message.sseSpecification = $root.covey.v1.SseSpecification.decode(reader, reader.size(), $undefined, _depth + 1, message.sseSpecification);
+                            continue;
+                        }
                     }
                     reader.skipType(wireType, _depth, tag);
                     if (!reader.discardUnknown) {
@@ -5464,6 +5505,130 @@ export const covey = $root.covey = (() => {
             };
 
             return TableCreationParameters;
+        })();
+
+        v1.SseSpecification = (function() {
+
+            const SseSpecification = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            SseSpecification.prototype.enabled = null;
+            SseSpecification.prototype.sseType = null;
+            SseSpecification.prototype.kmsMasterKeyId = null;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(SseSpecification.prototype, "_enabled", {
+                get: $util.oneOfGetter($oneOfFields = ["enabled"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(SseSpecification.prototype, "_sseType", {
+                get: $util.oneOfGetter($oneOfFields = ["sseType"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(SseSpecification.prototype, "_kmsMasterKeyId", {
+                get: $util.oneOfGetter($oneOfFields = ["kmsMasterKeyId"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            SseSpecification.create = function(properties) {
+                return new SseSpecification(properties);
+            };
+
+            SseSpecification.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.enabled != null && $Object.hasOwnProperty.call(message, "enabled"))
+                    writer.uint32(8).bool(message.enabled);
+                if (message.sseType != null && $Object.hasOwnProperty.call(message, "sseType"))
+                    writer.uint32(18).string(message.sseType);
+                if (message.kmsMasterKeyId != null && $Object.hasOwnProperty.call(message, "kmsMasterKeyId"))
+                    writer.uint32(26).string(message.kmsMasterKeyId);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            SseSpecification.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.SseSpecification();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            message.enabled = reader.bool();
+                            message._enabled = "enabled";
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.sseType = reader.stringVerify();
+                            message._sseType = "sseType";
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 2)
+                                break;
+                            message.kmsMasterKeyId = reader.stringVerify();
+                            message._kmsMasterKeyId = "kmsMasterKeyId";
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return SseSpecification;
         })();
 
         v1.ImportTableDescription = (function() {
