@@ -30,7 +30,12 @@ const LONG_ONLY = [
   "test/end-to-end/{kubernetes,autoscale,backup}/**",
   "test/end-to-end/topology/{changes,growth,kills}.test.ts",
   "test/end-to-end/faults/{chaos,restart-all}.test.ts",
-  "test/end-to-end/operations/terraform.test.ts",
+  "test/end-to-end/operations/{terraform,package}.test.ts",
+  "test/end-to-end/machines/**",
+  "test/end-to-end/faults/import-export.test.ts",
+  "test/end-to-end/api/many-tables.test.ts",
+  "test/end-to-end/console/{data-pages,items}.test.ts",
+  "test/end-to-end/transactions/bank.test.ts",
 ];
 
 export default defineConfig({
