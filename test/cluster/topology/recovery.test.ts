@@ -10,8 +10,9 @@ test("a survivor's bound on epochs covers a document that it has applied but not
   const cluster = new TopologyCluster(world, { initialMembers: 3, partitionCount: 8 });
   for (const node of cluster.nodes) node.start();
   await world.run(3_000);
-  const { disk, parts, nodeId } = cluster.serving[2]!;
-  disk.readMs = 10_000;
+  const { parts, nodeId } = cluster.serving[2]!;
+  // The replica applies entries, but the node's copy of the system group does not get them.
+  parts.systemGroup.applied = () => undefined;
   // Simulate losing the other nodes before they send the document directly.
   parts.topology.receive = () => undefined;
   cluster.add("node-4").start();

@@ -12,15 +12,20 @@ test("a node that has not heard of a decommission yet cancels it", async () => {
   await world.run(3_000);
   const adminOf = (i: number) =>
     new TopologyAdmin(cluster.serving[i]!.parts.topology, {} as Recovery, () => []);
-  const { disk, parts } = cluster.serving[2]!;
-  disk.readMs = 500;
+  const { parts } = cluster.serving[2]!;
+  const { systemGroup } = parts;
+  const applied = systemGroup.applied.bind(systemGroup);
+  const held: Parameters<typeof applied>[] = [];
+  systemGroup.applied = (...change) => void held.push(change);
   parts.topology.receive = () => undefined;
   await world.within(5_000, adminOf(0).commit({ change: "decommission", node: "n4" }, { basedOn: 1 }));
   expect(memberOf(cluster.newest, "n4")?.state).toBe("leaving");
   expect(parts.topology.newestEpoch).toBe(1);
 
-  disk.readMs = 0;
-  expect(await world.within(30_000, adminOf(2).cancel())).toMatchObject({ kind: "changed" });
+  const canceled = adminOf(2).cancel();
+  systemGroup.applied = applied;
+  for (const change of held) applied(...change);
+  expect(await world.within(30_000, canceled)).toMatchObject({ kind: "changed" });
   await world.run(world.nowMs + 30_000);
   expect(memberOf(cluster.newest, "n4")?.state).toBe("active");
 });

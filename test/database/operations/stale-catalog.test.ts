@@ -44,7 +44,7 @@ function staleCoordinator(): (
 ) => Promise<unknown> {
   const { group, partitions, clock, secrets } = node;
   const missed: string[] = [];
-  let listener: (keys: readonly string[]) => void;
+  const listeners: ((keys: readonly string[]) => void)[] = [];
   group.onChange((keys) => missed.push(...keys));
   const copy: SystemGroup = {
     get version() {
@@ -54,12 +54,13 @@ function staleCoordinator(): (
     list: (prefix) => group.list(prefix),
     compareAndSet: (changes) => group.compareAndSet(changes),
     untilEverywhere: () => Promise.resolve(),
-    onChange: (one) => ((listener = one), () => undefined),
+    onChange: (one) => (listeners.push(one), () => undefined),
     refresh: async () => {
       refreshes++;
       await group.refresh();
       if (isSystemGroupDown) throw new CoveyError("ServiceUnavailable", "no majority");
-      listener(missed.splice(0));
+      const keys = missed.splice(0);
+      for (const listener of listeners) listener(keys);
     },
   };
   const database = createDatabase({

@@ -44,6 +44,7 @@ export interface RunningParts {
   readonly clock: SimulatedClock;
   readonly replication: ReplicationDriver;
   readonly topology: TopologyDriver;
+  readonly systemGroup: SystemGroupFollower;
 }
 
 const CLUSTER_NAME = "simulated";
@@ -224,7 +225,7 @@ export class TopologyNode {
     await replication.start();
     if (clock.stopped) return;
     await systemGroup.start();
-    this.#parts = { clock, replication, topology: driver };
+    this.#parts = { clock, replication, systemGroup, topology: driver };
     options.onTopology?.(this, topology);
     await driver.start();
   }
