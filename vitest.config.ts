@@ -27,7 +27,7 @@ const END_TO_END = ["test/{end-to-end,clients}/**/*.test.ts"];
 
 /** The slowest end-to-end tests. CI's 20 minutes have no room for them, so only `npm run test:long` runs them. */
 const LONG_ONLY = [
-  "test/end-to-end/{kubernetes,autoscale,backup}/**",
+  "test/end-to-end/{kubernetes,backup}/**",
   "test/end-to-end/topology/{bootstrap,changes,cores,growth,kills}.test.ts",
   "test/end-to-end/faults/{chaos,handoff,restart-all}.test.ts",
   "test/end-to-end/operations/{terraform,package}.test.ts",

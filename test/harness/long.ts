@@ -83,11 +83,11 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
       "runs several nodes on each of three machines, kills one machine under load, and changes --cores",
     command: endToEnd("topology/cores.test.ts", "operations/cores.test.ts"),
   },
-  autoscale: { summary: "doubles the load on an autoscaled cluster", command: endToEnd("autoscale") },
   disks: { summary: "repeats power cuts and other disk faults (root)", command: endToEnd("disks") },
-  kubelet: {
-    summary: "runs the Kubernetes manifests on a test network, with 1 GB of data (root)",
-    command: endToEnd("kubernetes"),
+  kubernetes: {
+    summary: "installs, scales, upgrades, repairs and restores Covey in the cluster that KUBECONFIG names",
+    // One file kills a machine, which the other must not notice.
+    command: (seed) => [...endToEnd("kubernetes")(seed), "--no-file-parallelism"],
   },
   package: {
     summary: "installs the package with Vitest and Jest, on Node.js 20, 22 and 24 (micromamba)",
