@@ -37,6 +37,7 @@ jobs:
             package,
             machines,
             terraform,
+            docs,
             soak,
           ]
     steps:

@@ -105,6 +105,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "creates, updates and destroys examples/terraform with OpenTofu (conda-forge)",
     command: endToEnd("operations/terraform.test.ts"),
   },
+  docs: {
+    summary: "runs the code blocks of the documentation, builds the site and checks its links (Linux)",
+    command: endToEnd("docs"),
+  },
   soak: {
     summary: "watches memory and pauses for an hour, with 5 GB of data (Linux)",
     command: () => ["node", "dist/bench/soak.js"],

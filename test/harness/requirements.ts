@@ -44,6 +44,10 @@ const CHECKS = {
     awsProviderFolder() === undefined ? "opentofu and terraform-provider-aws from conda-forge" : undefined,
   prometheus: () => programs("prometheus", "promtool"),
   ps: () => programs("ps"),
+  "reader's tools": () =>
+    linux() ??
+    programs("aws", "curl", "ip", "jq", "pytest", "script", "unshare") ??
+    (spawnSync("unshare", ["--map-root-user", "--net", "true"]).status === 0 ? undefined : "user namespaces"),
   script: () => linux() ?? programs("script"),
   seaweedfs: () => (programs("weed") === undefined ? undefined : "seaweedfs from conda-forge"),
   strace: () => linux() ?? programs("strace"),

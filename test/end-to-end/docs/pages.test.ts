@@ -1,0 +1,26 @@
+/** Goal: every page works for a reader who follows it from top to bottom. */
+import { execFileSync } from "node:child_process";
+import { beforeAll, describe, it } from "vitest";
+import { needs } from "../../harness/requirements.js";
+import { allBlocksOf, testedPages } from "../../support/code-blocks.js";
+import { REPOSITORY } from "../../support/local-nodes.js";
+import { follow } from "./reader.js";
+import { isForReader, scriptOf } from "./script.js";
+
+const RUNBOOKS = "docs/runbooks/";
+const pages = testedPages().filter((page) => allBlocksOf(page).some(isForReader));
+const script = (page: string): string => scriptOf(page, allBlocksOf(page));
+
+describe("a reader follows", needs("reader's tools"), () => {
+  beforeAll(() => {
+    execFileSync("npm", ["exec", "--call", "node dist/client/package/pack.js"], { cwd: REPOSITORY });
+  });
+
+  for (const page of pages) if (!page.startsWith(RUNBOOKS)) it(page, () => follow(script(page)));
+
+  // The runbooks share the cluster that their README starts.
+  it(RUNBOOKS, needs("prometheus"), () => {
+    const runbooks = new Set([`${RUNBOOKS}README.md`, ...pages.filter((page) => page.startsWith(RUNBOOKS))]);
+    return follow([...runbooks].map(script).join(""));
+  });
+});

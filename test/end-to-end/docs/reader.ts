@@ -1,0 +1,40 @@
+/** Follows a page as its reader would. README.md in this folder has the rules. */
+import { execFile } from "node:child_process";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { delimiter, join } from "node:path";
+import { promisify } from "node:util";
+import manifest from "../../../package.json" with { type: "json" };
+import { TemporaryDirectory } from "../../support/guard.js";
+import { MAIN, REPOSITORY } from "../../support/local-nodes.js";
+import { PATIENCE_MS } from "../support/patience.js";
+
+/** The page gets its own ports and mounts, and all its processes end with its shell. */
+const UNSHARE = ["--map-root-user", "--net", "--pid", "--kill-child", "--mount-proc"];
+const PAGE_SECONDS_MAX = 540;
+
+/** Runs a script from `scriptOf` in an empty folder. Rejects with the block that failed, and its output. */
+export async function follow(script: string): Promise<void> {
+  const scratch = new TemporaryDirectory("covey-docs-");
+  const folder = (name: string): string => mkdirSync(join(scratch.path, name), { recursive: true })!;
+  const [HOME, STATE, TMPDIR, bin] = [folder("home"), folder("state"), folder("tmp"), folder("bin")];
+  writeFileSync(join(bin, "covey"), `#!/bin/sh\nexec "${process.execPath}" "${MAIN}" "$@"\n`, {
+    mode: 0o755,
+  });
+  writeFileSync(join(STATE, "page.sh"), `source "${join(import.meta.dirname, "reader.sh")}"\n${script}`);
+  const env = {
+    ...{ HOME, STATE, TMPDIR, REPOSITORY },
+    PATH: bin + delimiter + process.env["PATH"]!,
+    VERSION: manifest.version,
+    PATIENCE_SECONDS: String(PATIENCE_MS / 1000),
+    COVEY_BALLAST_SIZE: "0",
+    LANG: "C.UTF-8",
+    NO_COLOR: "1",
+    npm_config_update_notifier: "false",
+  };
+  const shell = ["timeout", "--kill-after=5", String(PAGE_SECONDS_MAX), "bash", join(STATE, "page.sh")];
+  try {
+    await promisify(execFile)("unshare", [...UNSHARE, ...shell], { cwd: HOME, env });
+  } finally {
+    await scratch.remove();
+  }
+}
