@@ -1,6 +1,6 @@
-// The lint rules that need no types (.oxlintrc.json has the others). They include a structural rule of ARCHITECTURE.md:
-// time, timers, sockets and randomness reach the layers below node as arguments. Which folder may import which is in
-// .dependency-cruiser.js.
+// The structural rules that need ESLint's selectors: time, timers, sockets and randomness reach the layers below node as
+// arguments. ESLint is slow, so it reads only the folders that these rules name. The general rules are in .oxlintrc.json,
+// and which folder may import which is in .dependency-cruiser.js.
 import tseslint from "typescript-eslint";
 import { injected, pure } from "./.dependency-cruiser.js";
 
@@ -49,16 +49,10 @@ const impure = [
 ];
 
 export default tseslint.config(
-  { ignores: ["node_modules", "dist", "proto/generated/*.js"] },
-  ...tseslint.configs.strict,
+  { ignores: ["node_modules", "dist", "proto/generated", "docs"] },
   {
-    rules: {
-      "@typescript-eslint/no-non-null-assertion": "off",
-      "@typescript-eslint/no-unused-vars": ["error", { argsIgnorePattern: "^_" }],
-      "no-console": "error",
-      "no-eval": "error",
-      eqeqeq: "error",
-    },
+    files: [...injected, ...pure, "client/dynamodb", "console"].map((folder) => `${folder}/**/*.{ts,tsx}`),
+    languageOptions: { parser: tseslint.parser },
   },
   {
     // Time, timers and randomness are injected. core/system.ts provides the real implementations.
@@ -99,26 +93,5 @@ export default tseslint.config(
         },
       ],
     },
-  },
-  {
-    files: ["test/**/*.ts"],
-    // These spread ports and retries across processes, which must not share a seed.
-    ignores: ["test/support/free-placement.ts", "test/chaos/load/clients.ts"],
-    rules: {
-      "no-restricted-properties": [
-        "error",
-        { object: "Math", property: "random", message: "Use a SeededRandom with the SEED of test/harness." },
-      ],
-    },
-  },
-  {
-    files: [
-      "bench/**/*.ts",
-      "examples/**/*.ts",
-      "node/local-cluster.ts",
-      "deploy/**/*.{ts,mjs}",
-      "test/**/*.ts",
-    ],
-    rules: { "no-console": "off" },
   },
 );

@@ -232,10 +232,21 @@ export interface ControlMessage {
 
 /** A message handled by one of the receiver's replicas (see partition-replica.ts). */
 export type ReplicaMessage =
-  ConsensusMessage | CatchUpRequest | HintOffer | TransferRequest | TransferChunk | ScrubQuestion | ScrubHeal;
+  | ConsensusMessage
+  | CatchUpRequest
+  | HintOffer
+  | TransferRequest
+  | TransferChunk
+  | ScrubQuestion
+  | ScrubHeal;
 
 /** A message about one partition, handled by its replica or by a node-wide component. */
 export type PartitionMessage =
-  ReplicaMessage | AnyScrubReply | QuorumReadRequest | QuorumReadReply | HintRequest | HintsReply;
+  | ReplicaMessage
+  | AnyScrubReply
+  | QuorumReadRequest
+  | QuorumReadReply
+  | HintRequest
+  | HintsReply;
 
 export type PeerMessage = PartitionMessage | Digest | Forward | ForwardReply | ControlMessage;

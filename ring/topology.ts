@@ -167,7 +167,8 @@ export function voterCountFor(members: readonly MemberDescription[]): 1 | 3 | 5 
 /** Chooses the initial voters, spread over as many zones as possible and preferring the lowest ids. */
 export function chooseVoters(members: readonly TopologyMember[]): NodeId[] {
   const voters: TopologyMember[] = [];
-  for (let count = voterCountFor(members); voters.length < count;) voters.push(nextVoter(voters, members)!);
+  const count = voterCountFor(members);
+  while (voters.length < count) voters.push(nextVoter(voters, members)!);
   return voters.map(({ nodeId }) => nodeId);
 }
 

@@ -21,7 +21,8 @@ export interface RestoreOptions extends AdminOptions {
 
 /** A backup, or a table at a Unix second, by default the latest. `items` is an estimate. */
 export type Source = { readonly items: number } & (
-  { readonly arn: string } | { readonly table: string; readonly second: number | undefined }
+  | { readonly arn: string }
+  | { readonly table: string; readonly second: number | undefined }
 );
 
 export async function restoreTable(session: Session, table: string, options: RestoreOptions): Promise<void> {

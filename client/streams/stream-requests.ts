@@ -53,7 +53,11 @@ export interface GetShardIteratorInput {
   readonly streamArn: string;
   readonly shardId: string;
   readonly shardIteratorType:
-    "TRIM_HORIZON" | "LATEST" | "AT_SEQUENCE_NUMBER" | "AFTER_SEQUENCE_NUMBER" | "AT_TIMESTAMP";
+    | "TRIM_HORIZON"
+    | "LATEST"
+    | "AT_SEQUENCE_NUMBER"
+    | "AFTER_SEQUENCE_NUMBER"
+    | "AT_TIMESTAMP";
   readonly sequenceNumber?: string;
   readonly timestamp?: Date;
 }

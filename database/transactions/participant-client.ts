@@ -26,7 +26,8 @@ export type CallOptions = Pick<WriteOptions, "deadlineMs" | "session" | "trace">
 
 /** The final outcome of an attempt. */
 export type Settled =
-  ({ readonly kind: "committed"; readonly hash: Uint8Array } & Commit) | { readonly kind: "canceled" };
+  | ({ readonly kind: "committed"; readonly hash: Uint8Array } & Commit)
+  | { readonly kind: "canceled" };
 
 /** All methods are safe to retry, and throw CoveyError if a partition does not reply in time. */
 export class ParticipantClient {

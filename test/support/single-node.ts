@@ -359,7 +359,7 @@ export class LocalPartitions implements Partitions, Replicas {
 }
 
 /** An untyped response, so that tests can inspect it without declaring its shape. */
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
+// oxlint-disable-next-line typescript/no-explicit-any
 type Json = any;
 
 /** A single node that exposes its internals to tests. */

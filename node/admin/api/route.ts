@@ -3,7 +3,11 @@ import type { z } from "zod";
 
 /** An action that a policy must allow on the resource `*`. */
 export type AdminPermission =
-  "covey:Read" | "covey:ChangeTopology" | "covey:RecoverUnsafely" | "covey:ManageKeys" | "covey:Administer";
+  | "covey:Read"
+  | "covey:ChangeTopology"
+  | "covey:RecoverUnsafely"
+  | "covey:ManageKeys"
+  | "covey:Administer";
 
 interface RouteBase {
   /** Matched exactly, without the query string and without percent-decoding. */
