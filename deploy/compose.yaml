@@ -70,8 +70,8 @@ services:
     depends_on: *provisioned
     ports: ["127.0.0.1:9090:9090"]
     volumes:
-      - ./monitoring/prometheus.yaml:/etc/prometheus/prometheus.yaml:ro
-      - ./monitoring/alerts.yaml:/etc/prometheus/alerts.yaml:ro
+      - ./chart/monitoring/prometheus.yaml:/etc/prometheus/prometheus.yaml:ro
+      - ./chart/monitoring/alerts.yaml:/etc/prometheus/alerts.yaml:ro
       - ca:/etc/prometheus/ca:ro
       - prometheus:/prometheus
 
@@ -82,7 +82,7 @@ services:
       GF_AUTH_ANONYMOUS_ORG_ROLE: Admin
     ports: ["127.0.0.1:3000:3000"]
     volumes:
-      - ./monitoring/dashboard.json:/dashboards/covey.json:ro
+      - ./chart/monitoring/dashboard.json:/dashboards/covey.json:ro
     configs:
       - source: datasource
         target: /etc/grafana/provisioning/datasources/prometheus.yaml

@@ -1,4 +1,4 @@
-/** What `covey status` and `covey doctor` say about backups. The limits are those of the alerts in deploy/monitoring. */
+/** What `covey status` and `covey doctor` say about backups. The limits are those of the alerts in deploy/chart/monitoring. */
 import { formatTime } from "../../core/format-time.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { counted, formatBytes, formatDuration } from "../format.js";

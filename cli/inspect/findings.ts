@@ -1,4 +1,4 @@
-/** The checks of `covey doctor`. Where an alert in deploy/monitoring checks the same, the limit is the same. */
+/** The checks of `covey doctor`. Where an alert in deploy/chart/monitoring checks the same, the limit is the same. */
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { healthOf } from "../../node/admin/api/summary.js";
 import { counted, formatDuration, formatPercent } from "../format.js";

@@ -1,21 +1,16 @@
+# The chart with its default values, as the release `covey` in the namespace `covey`.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: covey
 resources:
   - namespace.yaml
-  - service-account.yaml
-  - provision-secret.yaml
-  - services.yaml
-  - stateful-set.yaml
-  - pod-disruption-budget.yaml
-  - network-policy.yaml
-labels:
-  - pairs:
-      app.kubernetes.io/part-of: covey
-configMapGenerator:
-  # Do not name this `covey`: kustomize would also add its hash suffix where a Role refers to the StatefulSet.
-  - name: covey-settings
-    envs: [settings.env]
-images:
-  - name: covey
-    newTag: 0.1.0
+  - rendered/cluster-secret.yaml
+  - rendered/controller.yaml
+  - rendered/network-policy.yaml
+  - rendered/nodes.yaml
+  - rendered/stateful-set.yaml
+patches:
+  # A Job cannot be changed. Helm deletes this one; here it deletes itself, so that the next `kubectl apply` can rerun it.
+  - target: { kind: Job }
+    patch: |-
+      - { op: add, path: /spec/ttlSecondsAfterFinished, value: 0 }

@@ -10,7 +10,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { needs } from "../harness/requirements.js";
 
 const root = join(import.meta.dirname, "..", "..");
-const rulesFile = join(root, "deploy", "monitoring", "alerts.yaml");
+const rulesFile = join(root, "deploy", "chart", "monitoring", "alerts.yaml");
 const rules = readFileSync(rulesFile, "utf8");
 const alerts = [...rules.matchAll(/- alert: (\w+)/g)].map(([, name]) => name!);
 
@@ -165,19 +165,5 @@ describe("alert rules", () => {
     const pages = [...rules.matchAll(/runbook_url: (\S+)/g)].map(([, page]) => page!);
     expect(pages).toHaveLength(alerts.length);
     expect(pages.filter((page) => !existsSync(join(root, page)))).toEqual([]);
-  });
-
-  it("are the same for the Prometheus operator", async () => {
-    const head = `# Made from alerts.yaml by test/deploy/alerts.test.ts: run it with -u after a change there.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: covey
-spec:
-`;
-    const indented = rules.slice(rules.indexOf("groups:")).replace(/^(?=.)/gm, "  ");
-    await expect(head + indented).toMatchFileSnapshot(
-      join(root, "deploy", "monitoring", "prometheus-rule.yaml"),
-    );
   });
 });

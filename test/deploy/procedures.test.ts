@@ -1,31 +1,26 @@
-/** Checks that the Kubernetes procedures in docs/operations.md match the manifests. */
+/** Checks that the procedures in docs/kubernetes.md match the chart. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { DEPLOY } from "../support/kubernetes/kubectl.js";
 
-const guide = readFileSync(join(DEPLOY, "../docs/operations.md"), "utf8");
+const guide = readFileSync(join(DEPLOY, "../docs/kubernetes.md"), "utf8");
 
-it("a deleted StatefulSet is created again from its copy, because an autoscaled overlay has no replica count", () => {
+it("a deleted StatefulSet is created again from its copy, because the chart has no replica count", () => {
   const next = [...guide.matchAll(/delete statefulset .*\n(.*)/g)].map(([, line]) => line!.trim());
-  expect(next).toEqual(["kubectl create -f statefulset.yaml"]);
-  // The guide must remove this annotation before copying the StatefulSet. Otherwise the next `kubectl apply` would
-  // reset an autoscaled cluster to one pod.
-  expect(guide).toMatch(/last-applied-configuration- &&\n.*patch statefulset covey --dry-run/);
+  expect(next).toEqual([expect.stringContaining("-f statefulset.json")]);
 });
 
 it("no procedure assumes three nodes", () => {
   expect(guide).not.toMatch(/in 0 1 2|--replicas=3/);
 });
 
-it("uninstalling ignores the Jobs, which must remove themselves so that an upgrade can change their image", () => {
-  for (const job of ["base/provision-secret.yaml", "components/autoscaling/provision-key.yaml"])
-    expect(readFileSync(join(DEPLOY, job), "utf8")).toContain("ttlSecondsAfterFinished: 0");
+it("uninstalling with kubectl ignores the Job, which has removed itself", () => {
   expect(guide).toContain("kubectl delete -k OVERLAY --ignore-not-found");
 });
 
 it("the guide names the label that production pods need on their machines", () => {
-  const placement = readFileSync(join(DEPLOY, "overlays/production/placement.yaml"), "utf8");
-  const [, label] = /topologySpreadConstraints:\s+- topologyKey: (\S+)/.exec(placement)!;
+  const set = readFileSync(join(DEPLOY, "overlays/production/rendered/stateful-set.yaml"), "utf8");
+  const [, label] = /topologySpreadConstraints:\s+- topologyKey: (\S+)/.exec(set)!;
   expect(guide).toContain(`kubectl label node MACHINE ${label}=`);
 });

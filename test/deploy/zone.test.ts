@@ -13,7 +13,7 @@ import { promisify } from "node:util";
 import { expect, it } from "vitest";
 import { needs } from "../harness/requirements.js";
 
-const SCRIPT = fileURLToPath(new URL("../../deploy/components/zone-from-node/zone.mjs", import.meta.url));
+const SCRIPT = fileURLToPath(new URL("../../deploy/chart/zone.mjs", import.meta.url));
 
 it("writes the zone of the pod's machine into a configuration file", needs("openssl"), async () => {
   const directory = mkdtempSync(join(tmpdir(), "covey-zone-"));

@@ -23,7 +23,7 @@ declare module "vitest" {
 /** Returns the missing requirement, or undefined if it is met. */
 type Check = () => string | undefined;
 
-/** Minimum major version of Kustomize. Older versions cannot render the components in deploy/. */
+/** Minimum major version of Kustomize. Older versions cannot render the overlays in deploy/. */
 const KUSTOMIZE_MAJOR_MIN = 5;
 
 /** Where `.ci/install` keeps the system's haproxy package, for tests to install on their own machines. */
@@ -38,6 +38,7 @@ const CHECKS = {
   chromium: () => programs("chromium"),
   fish: () => programs("fish"),
   haproxy: () => (existsSync(HAPROXY_PACKAGE) ? undefined : "Debian's haproxy package"),
+  helm: () => (programs("helm") === undefined ? undefined : "helm (kubernetes-helm from conda-forge)"),
   micromamba: () => programs("micromamba"),
   openssl: () => programs("openssl"),
   opentofu: () =>

@@ -3,11 +3,3 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../../base
-patches:
-  - path: small.yaml
-configMapGenerator:
-  - name: covey-settings
-    behavior: merge
-    literals:
-      - COVEY_MEMORY_SIZE_MAX=160MiB
-      - COVEY_CACHE_SIZE=32MiB

@@ -1,32 +1,16 @@
-# One node per machine, spread over zones, with dedicated resources. Adjust resources.yaml, storage.yaml and the image.
+# The chart with values-production.yaml: one pod per machine, spread over zones, with resources of its own.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../../base
-  - priority-class.yaml
-# components:
-#   - ../../monitoring
-#   - ../../components/autoscaling
-#   - ../../components/backups
-#   - ../../components/own-certificate
-#   - ../../components/zone-from-node # before Kubernetes 1.35
-# configMapGenerator: # for components/backups
-#   - name: covey-settings
-#     behavior: merge
-#     literals:
-#       - COVEY_OBJECT_STORE=https://s3.eu-west-1.amazonaws.com
-#       - COVEY_BACKUP_BUCKET=my-covey-backups
-# replicas: # 3 by default; the autoscaler sets it by itself. A new cluster needs the same number as COVEY_EXPECT.
-#   - name: covey
-#     count: 5
 patches:
-  - path: placement.yaml
-  - path: protect-secret.yaml
-    target: { kind: Job, name: covey-provision-secret }
-  - path: resources.yaml
-  - path: storage.yaml
-    target: { kind: StatefulSet, name: covey }
+  - path: rendered/cluster-secret.yaml
+  - path: rendered/controller.yaml
+  - path: rendered/stateful-set.yaml
+  # Add your own changes here, such as the number of pods and the storage class:
+  # - target: { kind: StatefulSet }
+  #   patch: |-
+  #     - { op: replace, path: /metadata/annotations/covey~1pods, value: "5" }
+  #     - { op: add, path: /spec/volumeClaimTemplates/0/spec/storageClassName, value: fast-ssd }
 # images:
-#   - name: covey
-#     newName: registry.example.com/covey
-#     newTag: 0.1.0
+#   - { name: covey, newName: registry.example.com/covey }

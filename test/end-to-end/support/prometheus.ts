@@ -1,4 +1,4 @@
-/** Runs a real Prometheus against a test's nodes, using the rules in deploy/monitoring with shortened intervals. */
+/** Runs a real Prometheus against a test's nodes, using the rules in deploy/chart/monitoring with shortened intervals. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { REPOSITORY } from "../../support/local-nodes.js";
 
-export const MONITORING = join(REPOSITORY, "deploy", "monitoring");
+export const MONITORING = join(REPOSITORY, "deploy", "chart", "monitoring");
 
 export interface Alert {
   readonly labels: Readonly<Record<string, string>>;

@@ -14,21 +14,25 @@ export function environmentOf(
   objects: readonly KubernetesObject[],
   pod: Pod,
 ): Record<string, string> {
-  const { envFrom = [], env = [] } = containerOf(set);
   const labels = set.spec.template.metadata?.labels ?? {};
   const environment: Record<string, string> = {};
-  for (const { configMapRef } of envFrom) {
-    const map = objects.find(
-      ({ kind, metadata }) => kind === "ConfigMap" && metadata.name === configMapRef?.name,
-    );
-    if (map === undefined) throw new Error(`there is no ConfigMap ${configMapRef?.name}`);
-    Object.assign(environment, (map as KubernetesObject & { data: Record<string, string> }).data);
-  }
-  for (const { name, value, valueFrom } of env) {
-    const path = valueFrom?.fieldRef?.fieldPath;
-    environment[name] = path === undefined ? expanded(value ?? "", environment) : fieldOf(path, pod, labels);
+  for (const { name, value = "", valueFrom: { fieldRef, configMapKeyRef } = {} } of containerOf(set).env ??
+    []) {
+    if (fieldRef) environment[name] = fieldOf(fieldRef.fieldPath, pod, labels);
+    else if (configMapKeyRef) environment[name] = entryOf(objects, configMapKeyRef);
+    else environment[name] = expanded(value, environment);
   }
   return environment;
+}
+
+function entryOf(
+  objects: readonly KubernetesObject[],
+  { name, key }: { name?: string; key: string },
+): string {
+  const map = objects.find(({ kind, metadata }) => kind === "ConfigMap" && metadata.name === name);
+  const value = (map as { data?: Record<string, string> } | undefined)?.data?.[key];
+  if (value === undefined) throw new Error(`there is no ConfigMap ${name} with the key ${key}`);
+  return value;
 }
 
 /** Expands `$(NAME)` references to previously defined variables. */

@@ -1,0 +1,16 @@
+# A starting point for real data: one pod per machine, spread over zones, with resources of its own.
+# Add your image, storage class and backups. On Kubernetes before 1.35, also set zones.fromNode.
+onePodPerMachine: true
+zones:
+  spread: true
+# Requests equal limits, so that these pods are the last to be evicted.
+resources:
+  requests: { cpu: "2", memory: 4Gi, ephemeral-storage: 1Gi }
+  limits: { cpu: "2", memory: 4Gi, ephemeral-storage: 1Gi }
+extraEnv:
+  # The JavaScript heap of each node.
+  - { name: NODE_OPTIONS, value: --max-old-space-size=1024 }
+storage:
+  size: 200Gi
+clusterSecret:
+  protect: true

@@ -1,0 +1,48 @@
+# Values that turn on every option of the chart.
+pods: 5
+image: { repository: registry.example/covey, tag: 1.2.3, pullSecrets: [registry] }
+storage: { className: fast }
+settings:
+  partitions: 256
+  memorySizeMax: 1073741824
+  accountId: "000000000012"
+  enforceProvisioned: true
+  allowedOrigins: [https://a.example, https://b.example]
+clusterSecret: { existingSecret: own-secret }
+tls: { existingSecret: own-certificate }
+service:
+  type: LoadBalancer
+  hosts: [db.example, 192.0.2.1]
+  annotations: { example/internal: "true" }
+  loadBalancerSourceRanges: [192.0.2.0/24]
+backups:
+  bucket: mine
+  s3: { endpoint: "http://minio.storage:9000", region: eu-west-1, existingSecret: s3-key }
+controller: { replaceAfter: 30m }
+autoscaling: { enabled: true }
+sinks:
+  hook:
+    { kind: webhook, target: "https://app.example/changes", table: orders, existingSecret: key, replicas: 2 }
+  archive:
+    kind: files
+    target: /files/orders
+    table: orders
+    existingSecret: key
+    existingClaim: archive
+    args: [--wait, 5m]
+    serviceAccountName: archiver
+    resources: { limits: { memory: 1Gi } }
+monitoring: { enabled: true, dashboard: true, labels: { release: prometheus } }
+networkPolicy: { extraEgress: [{ ports: [{ port: 4318, protocol: TCP }] }] }
+zones: { spread: true, fromNode: true }
+onePodPerMachine: true
+nodeSelector: { pool: databases }
+tolerations: [{ key: databases, operator: Exists }]
+priorityClassName: databases
+podLabels: { team: shop }
+podAnnotations: { restarted: today }
+serviceAccount: { annotations: { eks.amazonaws.com/role-arn: "arn:aws:iam::000000000012:role/covey" } }
+extraEnv: [{ name: NODE_EXTRA_CA_CERTS, value: /etc/s3/ca.pem }]
+extraVolumes: [{ name: s3, configMap: { name: s3-ca } }]
+extraVolumeMounts: [{ name: s3, mountPath: /etc/s3 }]
+clusterDomain: k8s.example

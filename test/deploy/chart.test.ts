@@ -1,0 +1,269 @@
+/** Goal: whatever the values, the chart gives objects that Kubernetes accepts and nodes can run with. */
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { beforeAll, describe, expect, it } from "vitest";
+import { parse } from "yaml";
+import { publicNameOf, variableOf } from "../../node/config/names.js";
+import { resolveConfig } from "../../node/config/resolve.js";
+import { needs } from "../harness/requirements.js";
+import {
+  CHART,
+  DEPLOY,
+  helmTemplate,
+  kustomize,
+  objectsIn,
+  type KubernetesObject,
+  type Release,
+} from "../support/kubernetes/kubectl.js";
+import { environmentOf } from "../support/kubernetes/pod-environment.js";
+import { containerOf, statefulSetOf, type StatefulSet } from "../support/kubernetes/stateful-set.js";
+import { validationErrors } from "../support/kubernetes/validate.js";
+import { CHART_SETTINGS } from "./chart-values.js";
+
+type Labels = Readonly<Record<string, string>>;
+type Objects = readonly KubernetesObject[];
+
+const ALL_OPTIONS = parse(readFileSync(join(import.meta.dirname, "all-options.yaml"), "utf8")) as object;
+const PRODUCTION = parse(readFileSync(join(CHART, "values-production.yaml"), "utf8")) as object;
+const SECURE = { tls: true, auth: "verify", insecure: false };
+
+const render = (release?: Release): Objects => objectsIn(helmTemplate(release));
+
+function ofKind<T>(objects: Objects, pattern: string): (KubernetesObject & T)[] {
+  return objects.filter(({ kind }) => new RegExp(`^(${pattern})$`).test(kind)) as (KubernetesObject & T)[];
+}
+
+const workloadsOf = (objects: Objects) => ofKind<StatefulSet>(objects, "StatefulSet|Deployment|Job");
+
+/** Returns every value of the property `name`, at any depth. */
+function everywhere<T>(value: unknown, name: string): T[] {
+  if (typeof value !== "object" || value === null) return [];
+  return Object.entries(value).flatMap(([key, inner]) =>
+    key === name ? [inner as T] : everywhere<T>(inner, name),
+  );
+}
+
+function matches(selector: Labels, labels: Labels = {}): boolean {
+  return Object.entries(selector).every(([name, value]) => labels[name] === value);
+}
+
+/** Returns the configuration of the node in the pod with the highest ordinal that anyone is likely to run. */
+function configOf(objects: Objects, namespace = "covey") {
+  const set = statefulSetOf(objects);
+  const pod = { name: `${set.metadata!.name}-999`, namespace, ip: "10.0.0.1" };
+  const environment = { COVEY_DATA: "/data", ...environmentOf(set, objects, pod) };
+  const { config, warnings } = resolveConfig({ flags: {}, environment });
+  expect(warnings).toEqual([]);
+  return config;
+}
+
+describe("the chart", needs("helm"), () => {
+  let standard: Objects;
+  let full: Objects;
+  beforeAll(() => {
+    standard = render();
+    full = render({ name: "shop", namespace: "data", values: ALL_OPTIONS });
+  });
+
+  it("gives objects that Kubernetes accepts, and mistakes would be found", async () => {
+    const [service] = ofKind(standard, "Service");
+    const wrong = [{ ports: [{ port: "x" }] }, { selectorr: {} }].map((spec) => ({ ...service!, spec }));
+    const errors = await validationErrors([...standard, ...full, ...wrong]);
+    expect(errors).toEqual([
+      expect.stringMatching(/port must be integer/),
+      expect.stringMatching(/"port": "x"/),
+      expect.stringMatching(/selectorr.*does not exist/),
+    ]);
+  });
+
+  it.for([
+    ["dev", {}],
+    ["production", PRODUCTION],
+  ] as const)("gives the same objects as the overlay %s", needs("kubectl"), ([overlay, values]) => {
+    const byName = (objects: Objects) =>
+      Object.fromEntries(objects.map((object) => [`${object.kind} ${object.metadata.name}`, object]));
+    const { "Namespace covey": namespace, ...objects } = byName(kustomize(join(DEPLOY, "overlays", overlay)));
+    expect(namespace?.metadata.labels).toEqual({ "pod-security.kubernetes.io/enforce": "restricted" });
+    const expected = byName(render({ values }));
+    // Without Helm, the Job must remove itself, or the next `kubectl apply` could not change its image.
+    const job = expected["Job covey-provision-secret"] as KubernetesObject & { spec: object };
+    job.spec = { ...job.spec, ttlSecondsAfterFinished: 0 };
+    expect(objects).toEqual(expected);
+  });
+
+  it("puts everything in the release's namespace, and runs one image", () => {
+    const astray = full.filter(
+      ({ kind, metadata }) => !kind.startsWith("Cluster") && metadata.namespace !== "data",
+    );
+    expect(astray).toEqual([]);
+    expect(new Set(everywhere(full, "namespace"))).toEqual(new Set(["data"]));
+    expect(new Set(everywhere(full, "image"))).toEqual(new Set(["registry.example/covey:1.2.3"]));
+  });
+
+  it("keeps pods to the restricted security standard", () => {
+    expect(workloadsOf(full)).toHaveLength(5);
+    for (const workload of workloadsOf(full)) {
+      const { securityContext, containers, initContainers = [] } = workload.spec.template.spec!;
+      expect(securityContext).toMatchObject({
+        runAsNonRoot: true,
+        seccompProfile: { type: "RuntimeDefault" },
+      });
+      const rights = { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } };
+      for (const container of [...containers, ...initContainers])
+        expect(container.securityContext).toMatchObject(rights);
+    }
+  });
+
+  it("holds no Secret, and lets no role read or change one", () => {
+    const verbsOnSecrets = (objects: Objects) =>
+      ofKind<{ rules: { resources: string[]; verbs: string[] }[] }>(objects, "(Cluster)?Role")
+        .flatMap(({ rules }) => rules)
+        .flatMap(({ resources, verbs }) => (resources.includes("secrets") ? verbs : []));
+    expect(ofKind([...standard, ...full], "Secret")).toEqual([]);
+    expect(verbsOnSecrets(standard)).toEqual(["create"]);
+    // A mistyped `existingSecret` must not give the cluster a new secret.
+    expect(verbsOnSecrets(full)).toEqual([]);
+  });
+
+  it("gives the cluster secret only to the nodes and to `covey provision`, as a folder that follows a rotation", () => {
+    const commands = workloadsOf(full).flatMap(({ spec }) => {
+      const { volumes = [], containers, initContainers = [] } = spec.template.spec!;
+      const volume = volumes.find(({ secret }) => secret?.secretName === "own-secret");
+      return [...containers, ...initContainers]
+        .filter(({ volumeMounts = [] }) => volumeMounts.some(({ name }) => name === volume?.name))
+        .map(({ args }) => args?.[0]);
+    });
+    expect(commands.sort()).toEqual(["provision", "provision", "start"]);
+    expect(everywhere(full, "subPath")).toEqual([]);
+  });
+
+  it("leaves the number of pods to the controller, and changes it without restarting a node", () => {
+    const more = render({ values: { pods: 5 } });
+    expect(statefulSetOf(more).metadata!.annotations).toEqual({ "covey/pods": "5", "covey/expect": "3" });
+    expect(statefulSetOf(more).spec).toEqual(statefulSetOf(standard).spec);
+    expect(statefulSetOf(more).spec.replicas).toBeUndefined();
+    // `helm --wait` waits for the controller's new pod.
+    expect(ofKind(more, "Deployment")).not.toEqual(ofKind(standard, "Deployment"));
+  });
+
+  it("runs its only Job before everything else, so that it can neither block --wait nor refuse an upgrade", () => {
+    const hooks = full.filter(
+      ({ metadata }) => metadata.annotations?.["helm.sh/hook"] === "pre-install,pre-upgrade",
+    );
+    expect(hooks.map(({ kind }) => kind).sort()).toEqual(["Job", "Role", "RoleBinding", "ServiceAccount"]);
+    expect(ofKind(full, "Job")).toHaveLength(1);
+  });
+
+  it("gives nodes settings that they accept", () => {
+    expect(configOf(standard)).toMatchObject({
+      gossipHost: "10.0.0.1",
+      zone: "default",
+      expect: 3,
+      ...SECURE,
+    });
+    const folder = render({ values: { pods: 1, backups: { folder: { existingClaim: "nfs" } } } });
+    expect(configOf(folder)).toMatchObject({ expect: 1, objectStore: "/buckets" });
+    // The zone's file exists only in a pod.
+    const objects = render({ name: "shop", namespace: "data", values: { ...ALL_OPTIONS, zones: {} } });
+    expect(configOf(objects, "data")).toMatchObject({
+      ...SECURE,
+      advertiseHost: "shop-covey-999.shop-covey.data.svc.k8s.example",
+      allowedHosts: [
+        ...["", ".data", ".data.svc", ".data.svc.k8s.example"].map((suffix) => `shop-covey-client${suffix}`),
+        "db.example",
+        "192.0.2.1",
+      ],
+      partitions: 256,
+      memoryBytesMax: 2 ** 30,
+      accountId: "000000000012",
+      enforceProvisioned: true,
+      allowedOrigins: ["https://a.example", "https://b.example"],
+      objectStore: "http://minio.storage:9000",
+      backupBucket: "mine",
+    });
+  });
+
+  it("finds the variable of every setting, and sets none twice", () => {
+    const settings = Object.fromEntries(CHART_SETTINGS.map((name) => [publicNameOf(name), "x"]));
+    const args = ["template", CHART, "--skip-schema-validation", "--values", "-"];
+    const input = JSON.stringify({ ...ALL_OPTIONS, settings });
+    const objects = objectsIn(execFileSync("helm", args, { input, encoding: "utf8" }));
+    const variables = containerOf(statefulSetOf(objects)).env!.map(({ name }) => name);
+    expect(variables).toEqual(expect.arrayContaining(CHART_SETTINGS.map(variableOf)));
+    expect(variables).toEqual([...new Set(variables)]);
+  });
+
+  it("keeps two releases apart, even with the longest and oddest names", () => {
+    const namespace = "n".repeat(63);
+    const [first, second] = ["a", "b"].map((last) =>
+      render({ name: `1.${"x".repeat(50)}${last}`, namespace, values: { ...ALL_OPTIONS, zones: {} } }),
+    ) as [Objects, Objects];
+    const names = [...first, ...second].map(({ kind, metadata }) => `${kind} ${metadata.name}`);
+    expect(names).toEqual([...new Set(names)]);
+    for (const { metadata } of first) expect(metadata.name).toMatch(/^[a-z][-a-z0-9]{0,61}[a-z0-9]$/);
+    expect(`${configOf(first, namespace).name}-core48`.length).toBeLessThan(64);
+    expect(configOf(first, namespace).clusterName).not.toBe(configOf(second, namespace).clusterName);
+
+    const services = ofKind<{ spec: { selector: Labels } }>(first, "Service");
+    const selectors = [
+      ...everywhere<Labels>(first, "matchLabels"),
+      ...services.map(({ spec }) => spec.selector),
+    ];
+    const others = [...second, ...workloadsOf(second).map(({ spec }) => spec.template)];
+    expect(
+      selectors.filter((selector) => others.some(({ metadata }) => matches(selector, metadata?.labels))),
+    ).toEqual([]);
+  });
+
+  it("gives releases of one name in two namespaces different cluster names", () => {
+    expect(configOf(standard, "a").clusterName).not.toBe(configOf(standard, "b").clusterName);
+  });
+
+  it("opens only the ports that the options need to everyone", () => {
+    const open = (objects: Objects, direction: string) =>
+      everywhere<{ from?: object; to?: object; ports: object }[]>(ofKind(objects, "NetworkPolicy"), direction)
+        .flat()
+        .flatMap(({ from, to, ports }) => ((from ?? to) ? [] : everywhere<number>(ports, "port")));
+    expect(open(standard, "ingress")).toEqual([]);
+    expect(open(standard, "egress")).toEqual([53, 53]);
+    expect(open(full, "ingress")).toEqual([8000, 7000]);
+    expect(new Set(open(full, "egress"))).toEqual(new Set([53, 9000, 443, 6443, 8443, 4318]));
+  });
+
+  it("lets Prometheus find the admin port, and alerts only on this release's metrics", () => {
+    const [selector] = everywhere<Labels>(ofKind(full, "ServiceMonitor"), "matchLabels");
+    const found = ofKind(full, "Service").filter(({ metadata }) => matches(selector!, metadata.labels));
+    expect(found.map(({ metadata }) => metadata.name)).toEqual(["shop-covey"]);
+    expect(everywhere(found, "name")).toContain("admin");
+    expect(everywhere(full, "replacement")).toEqual(["data/shop-covey"]);
+
+    const expressions = everywhere<string>(full, "expr");
+    const metrics = expressions.flatMap((expr) => expr.match(/\b(up|covey_\w+|nodejs_\w+)\b(\{[^,}]*)?/g)!);
+    expect(metrics.filter((metric) => !metric.endsWith('{job="data/shop-covey"'))).toEqual([]);
+    const withoutJob = (expr: string) => expr.replace(/\{job="[^"]*"\}|job="[^"]*",/g, "");
+    const source = everywhere<string>(
+      parse(readFileSync(join(CHART, "monitoring/alerts.yaml"), "utf8")),
+      "expr",
+    );
+    expect(expressions.map(withoutJob)).toEqual(source.map(withoutJob));
+  });
+
+  const sink = { kind: "files", target: "/tmp/orders", table: "orders", existingSecret: "key" };
+
+  it.each<[object, RegExp, RegExp]>([
+    [{ replicas: 5, storage: { class: "fast" } }, /'replicas' not allowed/, /'class' not allowed/],
+    [{ settings: { httpPort: 80, durability: "fsnc" } }, /'httpPort' not allowed/, /one of 'fsync', 'os'/],
+    [{ pods: 10, autoscaling: { enabled: true } }, /maxPods \(9\)/, /at least pods \(10\)/],
+    [
+      { backups: { s3: { endpoint: "https://s3" }, folder: { existingClaim: "nfs" } } },
+      /one object store/,
+      /either/,
+    ],
+    [{ sinks: { archive: sink } }, /sinks.archive would lose its files/, /existingClaim/],
+  ])("refuses %j, and says why", (values, ...reasons) => {
+    expect(() => helmTemplate({ values })).toThrow(
+      new RegExp(reasons.map(({ source }) => `(?=[^]*${source})`).join("")),
+    );
+  });
+});
