@@ -8,6 +8,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { dirname, join, normalize } from "node:path";
 import { describe, expect, it } from "vitest";
+import { anchorOf } from "../docs/.vitepress/links.js";
 
 const root = join(import.meta.dirname, "..");
 const ELSEWHERE = new Set(["node_modules", "dist", "generated", "coverage"]);
@@ -75,11 +76,5 @@ function pathsIn(folder: string): string[] {
 /** Returns the anchors that GitHub generates for a document's headings. */
 function anchorsOf(path: string): string[] {
   const headings = readFileSync(join(root, path), "utf8").matchAll(/^#+ (.+)$/gm);
-  return [...headings].map(
-    ([, heading]) =>
-      `#${heading!
-        .toLowerCase()
-        .replace(/[^\p{L}\p{N} _-]/gu, "")
-        .replaceAll(" ", "-")}`,
-  );
+  return [...headings].map(([, heading]) => `#${anchorOf(heading!)}`);
 }

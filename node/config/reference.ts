@@ -13,6 +13,7 @@ one line names the setting, the value and its source.
 This file is for the first of three machines. The other two differ only in \`host\`, and all three have the same secret,
 which \`covey secret new\` prints.
 
+<!-- test: by test/node/config/reachability.test.ts -->
 \`\`\`json
 {
   "dataDirectory": "/var/lib/covey",

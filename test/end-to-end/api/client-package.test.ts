@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { blocksOf } from "../../support/code-blocks.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
 import { useNodes } from "../support/use-nodes.js";
 
-const README = join(REPOSITORY, "client", "package", "README.md");
 const MODULES = join(REPOSITORY, "node_modules");
 const COMPILER = [
   join(MODULES, "typescript", "bin", "tsc"),
@@ -53,11 +53,11 @@ describe("the package covey-client, installed in an empty folder", () => {
   });
 
   it("runs the examples of its README, one after the other", async () => {
-    const examples = (await readFile(README, "utf8")).matchAll(/```ts\n(.*?)```/gs);
+    const examples = blocksOf("client/package/README.md").filter(({ language }) => language === "ts");
     const names: string[] = [];
-    for (const [, example] of examples) {
+    for (const { text } of examples) {
       const name = `example-${names.length}`;
-      await writeFile(join(folder, `${name}.ts`), example!.replace("127.0.0.1:7000", nodes().grpc[0]!));
+      await writeFile(join(folder, `${name}.ts`), text.replace("127.0.0.1:7000", nodes().grpc[0]!));
       names.push(name);
     }
     await run(process.execPath, ...COMPILER, ...names.map((name) => `${name}.ts`));

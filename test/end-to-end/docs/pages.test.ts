@@ -11,7 +11,7 @@ const RUNBOOKS = "docs/runbooks/";
 const pages = testedPages().filter((page) => allBlocksOf(page).some(isForReader));
 const script = (page: string): string => scriptOf(page, allBlocksOf(page));
 
-describe("a reader follows", needs("reader's tools"), () => {
+describe("a reader follows", needs("reader's tools", "prometheus"), () => {
   beforeAll(() => {
     execFileSync("npm", ["exec", "--call", "node dist/client/package/pack.js"], { cwd: REPOSITORY });
   });
@@ -19,7 +19,7 @@ describe("a reader follows", needs("reader's tools"), () => {
   for (const page of pages) if (!page.startsWith(RUNBOOKS)) it(page, () => follow(script(page)));
 
   // The runbooks share the cluster that their README starts.
-  it(RUNBOOKS, needs("prometheus"), () => {
+  it(RUNBOOKS, () => {
     const runbooks = new Set([`${RUNBOOKS}README.md`, ...pages.filter((page) => page.startsWith(RUNBOOKS))]);
     return follow([...runbooks].map(script).join(""));
   });

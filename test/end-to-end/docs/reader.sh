@@ -129,6 +129,12 @@ start_secured() {
   export COVEY_CLUSTER_SECRET_FILE=$PWD/.covey/cluster-secret
 }
 
+# Starts Prometheus on its default port, for the node with this admin address.
+start_prometheus() {
+  echo "{global: {scrape_interval: 1s}, scrape_configs: [{job_name: covey, static_configs: [{targets: ['$1']}]}]}" > "$STATE/prometheus.yaml"
+  _serve "prometheus --config.file=$STATE/prometheus.yaml --storage.tsdb.path=$STATE/metrics" "Server is ready"
+}
+
 # Lets the AWS CLI reach a node that verifies no signatures.
 any_credentials() { export AWS_DEFAULT_REGION=us-east-1 AWS_ACCESS_KEY_ID=any AWS_SECRET_ACCESS_KEY=any; }
 
@@ -155,6 +161,7 @@ npm() {
     "start "*) node "$REPOSITORY/dist/node/local-cluster.js" "${@:3}" ;;
     "pack "*) touch "covey-$VERSION.tgz" && echo "covey-$VERSION.tgz" ;;
     "run client:pack") echo "covey-client-$VERSION.tgz" ;;
+    "run bench") (cd "$REPOSITORY" && node dist/bench/main.js "${@:4}") ;;
     "install "*) for _package in "${@:2}"; do _install "$_package" || return; done ;;
     *) command npm --offline "$@" ;;
   esac

@@ -4,11 +4,12 @@
  * `apt-get`, `ssh`, `scp` and the download of the AWS SDK. Everything else is real.
  */
 import { execFile, execFileSync } from "node:child_process";
-import { readFileSync, symlinkSync } from "node:fs";
+import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import manifest from "../../../package.json" with { type: "json" };
 import { IS_LONG } from "../../harness/mode.js";
 import { HAPROXY_PACKAGE } from "../../harness/requirements.js";
+import { blocksOf } from "../../support/code-blocks.js";
 import { TemporaryDirectory } from "../../support/guard.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
 import { Machine } from "../../support/network/machine.js";
@@ -88,13 +89,12 @@ export class GuideReader {
     await Promise.all([...this.#machines.values()].map((machine) => machine.booted()));
     symlinkSync(join(REPOSITORY, "deploy"), join(this.#home.path, "deploy"));
 
-    const guide = readFileSync(join(REPOSITORY, "docs/machines.md"), "utf8");
     let outputs: string[] = [];
-    for (const [, block] of guide.matchAll(/^```sh\n(.*?)^```$/gms)) {
-      const hosts = HOSTS_OF[/^# On ([^,\n]+)/.exec(block!)?.[1] ?? ""];
-      if (hosts === undefined) throw new Error(`this block does not say where it runs:\n${block!}`);
+    for (const { text: block } of blocksOf("docs/machines.md")) {
+      const hosts = HOSTS_OF[/^# On ([^,\n]+)/.exec(block)?.[1] ?? ""];
+      if (hosts === undefined) throw new Error(`this block does not say where it runs:\n${block}`);
       const edited = (host: string) =>
-        block!.replace(/(?<=^COVEY_HOST=).*/m, `${this.network.address(host)}\nCOVEY_CORES=${CORES}`);
+        block.replace(/(?<=^COVEY_HOST=).*/m, `${this.network.address(host)}\nCOVEY_CORES=${CORES}`);
       outputs = await Promise.all(hosts.map((host) => this.run(host, edited(host))));
     }
     return outputs.join("");

@@ -11,6 +11,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
 import { IS_LONG } from "../../harness/mode.js";
 import { needs } from "../../harness/requirements.js";
+import { blocksOf } from "../../support/code-blocks.js";
 import { TemporaryDirectory } from "../../support/guard.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
 
@@ -58,9 +59,8 @@ class Project {
 
   /** Saves the code block of docs/testing.md that starts with this file's name in a comment. */
   copyExample(file: string): void {
-    const blocks = readFileSync(join(REPOSITORY, "docs/testing.md"), "utf8").split(/^```\w*\n/m);
-    const example = blocks.find((block) => block.startsWith(`// ${file}\n`));
-    writeFileSync(join(this.folder, file), example!);
+    const example = blocksOf("docs/testing.md").find(({ options }) => options.file === file)!;
+    writeFileSync(join(this.folder, file), example.text);
   }
 
   async expectVitestExampleToPass(): Promise<void> {

@@ -3,7 +3,7 @@ import { DynamoDB } from "@aws-sdk/client-dynamodb";
 import { IAM } from "@aws-sdk/client-iam";
 import { STS, type AssumeRoleRequest } from "@aws-sdk/client-sts";
 import { execFile } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -12,12 +12,13 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import type * as testing from "../../../cli/testing/index.js";
 import { needs } from "../../harness/requirements.js";
 import { awsProviderFolder } from "../../harness/aws-provider.js";
+import { blocksOf } from "../../support/code-blocks.js";
 import { LocalNodes, REPOSITORY } from "../../support/local-nodes.js";
 
 const TESTING = pathToFileURL(join(REPOSITORY, "dist/cli/testing/index.js")).href;
 const { startCovey } = (await import(TESTING)) as typeof testing;
 
-const PAGE = readFileSync(join(REPOSITORY, "docs/terraform.md"), "utf8");
+const [PROVIDER, COMMANDS] = blocksOf("docs/terraform.md").map(({ text }) => text);
 const REGION = "eu-west-1";
 const TableName = "orders";
 const OTHER_KEY = "arn:aws:kms:eu-west-1:111122223333:key/other";
@@ -145,9 +146,7 @@ describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
     const nodes = await LocalNodes.start({ security: "full", environment });
     onTestFinished(() => nodes.remove());
     const config = nodes.sdkConfig(0);
-    const provider = /```hcl\n([^`]+)```/
-      .exec(PAGE)![1]!
-      .replaceAll("https://localhost:8000", config.endpoint);
+    const provider = PROVIDER!.replaceAll("https://localhost:8000", config.endpoint);
     const tofu = workspace(
       { "provider.tf": provider, "ca.pem": nodes.ca },
       {
@@ -161,7 +160,7 @@ describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
   it("does the same on covey dev, set up only by environment variables", async () => {
     const db = await startCovey({ region: REGION });
     onTestFinished(() => db.stop());
-    const variables = /^export (.+)$/m.exec(PAGE)![1]!.replace("http://localhost:8000", db.endpoint);
+    const variables = /^export (.+)$/m.exec(COMMANDS!)![1]!.replace("http://localhost:8000", db.endpoint);
     const environment = Object.fromEntries(variables.split(" ").map((variable) => variable.split("=")));
     await lifecycle(workspace({}, environment), db.config);
   });

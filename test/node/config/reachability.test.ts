@@ -1,8 +1,8 @@
 import { isIP } from "node:net";
 import { describe, expect, it } from "vitest";
 import { checkReachable } from "../../../node/config/reachability.js";
-import { configurationReference } from "../../../node/config/reference.js";
 import { resolveConfig, type ConfigSources } from "../../../node/config/resolve.js";
+import { blocksOf } from "../../support/code-blocks.js";
 
 type Flags = ConfigSources["flags"];
 
@@ -69,7 +69,7 @@ it.each<[string, Flags]>([
 });
 
 it("accepts the example in the reference", async () => {
-  const example = JSON.parse(/```json([^`]+)```/.exec(configurationReference())![1]!) as object;
+  const example = JSON.parse(blocksOf("docs/configuration.md")[0]!.text) as object;
   const flags = Object.fromEntries(Object.entries(example).map(([name, value]) => [name, String(value)]));
   expect(flags).toHaveProperty("clusterSecretFile");
   expect(await check(flags)).toEqual([]);
