@@ -7,6 +7,7 @@ zones:
 resources:
   requests: { cpu: "2", memory: 4Gi, ephemeral-storage: 1Gi }
   limits: { cpu: "2", memory: 4Gi, ephemeral-storage: 1Gi }
+# Helm does not merge lists, so repeat this variable if you add others.
 extraEnv:
   # The JavaScript heap of each node.
   - { name: NODE_OPTIONS, value: --max-old-space-size=1024 }

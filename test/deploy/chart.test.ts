@@ -149,7 +149,7 @@ describe("the chart", needs("helm"), () => {
 
   it("runs its only Job before everything else, so that it can neither block --wait nor refuse an upgrade", () => {
     const hooks = full.filter(
-      ({ metadata }) => metadata.annotations?.["helm.sh/hook"] === "pre-install,pre-upgrade",
+      ({ metadata }) => metadata.annotations?.["helm.sh/hook"] === "pre-install,pre-upgrade,pre-rollback",
     );
     expect(hooks.map(({ kind }) => kind).sort()).toEqual(["Job", "Role", "RoleBinding", "ServiceAccount"]);
     expect(ofKind(full, "Job")).toHaveLength(1);

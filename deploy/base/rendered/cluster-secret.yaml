@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/instance: "covey"
     app.kubernetes.io/component: provision
   annotations:
-    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook: pre-install,pre-upgrade,pre-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/instance: "covey"
     app.kubernetes.io/component: provision
   annotations:
-    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook: pre-install,pre-upgrade,pre-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 rules:
   # RBAC cannot restrict `create` by name.
@@ -39,14 +39,14 @@ metadata:
     app.kubernetes.io/instance: "covey"
     app.kubernetes.io/component: provision
   annotations:
-    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook: pre-install,pre-upgrade,pre-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: covey-provision-secret }
 subjects:
   - { kind: ServiceAccount, name: covey-provision-secret, namespace: "covey" }
 ---
 # Creates the cluster's Secret unless it exists, and writes the CA certificates to a ConfigMap. Neither belongs to the
-# release, so no upgrade, rollback or uninstall changes them. The Job may not change or delete a Secret.
+# release, so Helm neither replaces nor deletes them. The Job may not change or delete a Secret.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -57,7 +57,7 @@ metadata:
     app.kubernetes.io/instance: "covey"
     app.kubernetes.io/component: provision
   annotations:
-    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook: pre-install,pre-upgrade,pre-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-weight: "1"
 spec:

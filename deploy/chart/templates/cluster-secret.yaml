@@ -7,7 +7,7 @@
 {{- define "covey.hook" -}}
 {{ include "covey.metadata" (list . "provision" "-provision-secret") }}
 annotations:
-  helm.sh/hook: pre-install,pre-upgrade
+  helm.sh/hook: pre-install,pre-upgrade,pre-rollback
   helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 {{- end }}
 
@@ -15,7 +15,7 @@ annotations:
 {{- include "covey.account" (dict "metadata" (include "covey.hook" .) "rules" (include "covey.clusterSecretRules" .)) }}
 ---
 # Creates the cluster's Secret unless it exists, and writes the CA certificates to a ConfigMap. Neither belongs to the
-# release, so no upgrade, rollback or uninstall changes them. The Job may not change or delete a Secret.
+# release, so Helm neither replaces nor deletes them. The Job may not change or delete a Secret.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,6 +1,6 @@
 # Rendered from deploy/chart by test/deploy/generated.test.ts. Do not edit.
 # Creates the cluster's Secret unless it exists, and writes the CA certificates to a ConfigMap. Neither belongs to the
-# release, so no upgrade, rollback or uninstall changes them. The Job may not change or delete a Secret.
+# release, so Helm neither replaces nor deletes them. The Job may not change or delete a Secret.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -11,7 +11,7 @@ metadata:
     app.kubernetes.io/instance: "covey"
     app.kubernetes.io/component: provision
   annotations:
-    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook: pre-install,pre-upgrade,pre-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-weight: "1"
 spec:
