@@ -31,7 +31,7 @@ export const pure = [
   "replication/consensus",
   "cluster/changes",
   "database/capacity/buckets",
-  "cli/autoscale/rules",
+  "cli/controller/rules",
 ];
 
 /** Modules that pure folders may import, besides each other. */

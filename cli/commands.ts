@@ -1,6 +1,6 @@
 /** Commands for a running cluster. They call the admin port of any node, as an operator would with curl. */
 import { InvalidArgumentError, type Command } from "commander";
-import { addAutoscaleCommand } from "./autoscale/command.js";
+import { addControllerCommand } from "./controller/command.js";
 import { CommandError, type CommandContext } from "./command-context.js";
 import { withConnectionOptions } from "./connection-flags.js";
 import type { ConsoleOptions } from "./console-link.js";
@@ -103,7 +103,7 @@ export function addClusterCommands(program: Command, context: CommandContext): v
 
   program.commandsGroup("Kubernetes:");
   addProvisionCommands(program, context, report);
-  addAutoscaleCommand(program, context, report);
+  addControllerCommand(program, context, report);
 }
 
 /** Loads the handlers, runs one of them and reports its failure. */

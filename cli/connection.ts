@@ -2,6 +2,7 @@
  * How commands connect to a cluster: TLS, trusted CAs and signing credentials (docs/security/tls.md). Secrets and CAs
  * are reloaded periodically, so a long-running command picks up rotations.
  */
+import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { request as httpRequest, type IncomingMessage } from "node:http";
 import { request as httpsRequest } from "node:https";
@@ -26,6 +27,8 @@ export const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\]):\d+$/;
 export interface ConnectionOptions {
   readonly clusterSecretFile?: string | undefined;
   readonly caFile?: string | undefined;
+  /** Only the controller has this flag. See `readKeyFile`. */
+  readonly keyFile?: string | undefined;
 }
 
 export interface HttpRequest {
@@ -232,13 +235,22 @@ async function readSettings(
   // AWS_CA_BUNDLE turns on TLS only if it holds cluster CAs, because it may be meant for something else, such as a
   // corporate proxy.
   const suggestsTls = (ownCa !== undefined || isClusterCa) && environment["COVEY_INSECURE"] !== "true";
+  const ownKey =
+    options.keyFile === undefined ? accessKeyOf("COVEY", environment) : await readKeyFile(options.keyFile);
   const administrator = secrets && administratorKey(secrets[0]!);
   return {
     usesTls: environment["COVEY_TLS"] ? environment["COVEY_TLS"] !== "false" : suggestsTls,
     ca,
     serverName: isClusterCa ? ANY_NODE_NAME : undefined,
-    credentials: accessKeyOf("COVEY", environment) ?? administrator ?? accessKeyOf("AWS", environment),
+    credentials: ownKey ?? administrator ?? accessKeyOf("AWS", environment),
   };
+}
+
+/** Reads a file with an access key's id, a space and its secret. */
+export async function readKeyFile(file: string): Promise<Credentials> {
+  if (!existsSync(file)) throw new Error(`there is no access key in ${file} yet`);
+  const [accessKeyId = "", secretAccessKey = ""] = (await readFile(file, "utf8")).trim().split(" ");
+  return { accessKeyId, secretAccessKey };
 }
 
 async function readAuthorities(file: string | undefined): Promise<string | undefined> {

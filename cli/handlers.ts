@@ -4,7 +4,7 @@
  */
 export { AdminClient } from "./admin/admin-client.js";
 export { printPage } from "./admin/page.js";
-export { autoscale } from "./autoscale/main-loop.js";
+export { control } from "./controller/main-loop.js";
 export { Connection } from "./connection.js";
 export { showConsoleLink } from "./console-link.js";
 export { drain, undrain } from "./drain.js";

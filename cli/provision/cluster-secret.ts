@@ -8,9 +8,7 @@ import { authorityCertificates } from "../../access/tls/authority.js";
 import { CommandError } from "../command-context.js";
 import type { KubernetesObjects } from "./objects.js";
 
-const SECRET = "covey-cluster-secret";
 const KEY = "cluster-secret";
-const AUTHORITIES = "covey-ca";
 /**
  * Blocks deletion of the Secret, because volumes and snapshots that need it may outlive the namespace (K5). No
  * controller removes this finalizer, so an operator has to.
@@ -20,6 +18,9 @@ const FINALIZER = "covey/back-up-before-deleting";
 export interface ClusterSecretOptions {
   /** The path where the Secret is mounted, if it exists. */
   readonly mounted: string;
+  /** Names of the Secret, and of the ConfigMap with the certificates. */
+  readonly secret: string;
+  readonly caConfigMap: string;
   readonly protect?: true;
 }
 
@@ -35,21 +36,21 @@ export async function provisionClusterSecret(
     ? await readSecrets({ clusterSecretFile: options.mounted })
     : undefined;
   const secrets = existing ?? [await create(objects, options)];
-  await objects.putConfigMap(AUTHORITIES, { "ca.pem": authorityCertificates(secrets) });
-  return existing ? `kept the Secret ${SECRET}` : `created the Secret ${SECRET}: back it up`;
+  await objects.putConfigMap(options.caConfigMap, { "ca.pem": authorityCertificates(secrets) });
+  return existing ? `kept the Secret ${options.secret}` : `created the Secret ${options.secret}: back it up`;
 }
 
 async function create(
   objects: KubernetesObjects,
-  { mounted, protect }: ClusterSecretOptions,
+  { mounted, secret: name, caConfigMap, protect }: ClusterSecretOptions,
 ): Promise<ClusterSecret> {
-  if (await objects.has("Secret", SECRET))
-    throw new CommandError(`the Secret ${SECRET} exists, but its key ${KEY} has not appeared as ${mounted}`);
-  if (await objects.has("ConfigMap", AUTHORITIES))
+  if (await objects.has("Secret", name))
+    throw new CommandError(`the Secret ${name} exists, but its key ${KEY} has not appeared as ${mounted}`);
+  if (await objects.has("ConfigMap", caConfigMap))
     throw new CommandError(
-      `the Secret ${SECRET} was deleted, and a new one could not decrypt the data: restore it, or delete the volumes and the ConfigMap ${AUTHORITIES}`,
+      `the Secret ${name} was deleted, and a new one could not decrypt the data: restore it, or delete the volumes and the ConfigMap ${caConfigMap}`,
     );
   const secret = new ClusterSecret();
-  await objects.createSecret(SECRET, { [KEY]: secret.toLine() }, protect ? [FINALIZER] : []);
+  await objects.createSecret(name, { [KEY]: secret.toLine() }, protect ? [FINALIZER] : []);
   return secret;
 }

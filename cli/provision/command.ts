@@ -1,5 +1,5 @@
 /**
- * The Jobs in `deploy/` run `covey provision`, so that one `kubectl apply` is enough and no manifest contains a secret.
+ * The manifests in `deploy/` run `covey provision`, so that one `kubectl apply` is enough and no manifest contains a secret.
  */
 import type { Command } from "commander";
 import type { CommandContext } from "../command-context.js";
@@ -11,31 +11,26 @@ export function addProvisionCommands(
   context: CommandContext,
   report: (done: Promise<void>) => Promise<void>,
 ): void {
-  const parent = program
-    .command("provision")
-    .description("create the Secrets of a cluster in Kubernetes; retries until it succeeds");
-  const add = (name: string, description: string): Command =>
-    parent
-      .command(name)
-      .description(description)
-      .option("--namespace <name>", "default: this pod's namespace")
-      .option(
-        "--api-server <url>",
-        "Kubernetes API server, such as kubectl proxy; default: the in-cluster one",
-      );
+  const parent = program.command("provision").description("create the secrets of a cluster in Kubernetes");
 
-  add("cluster-secret", "create the cluster secret unless it exists, and publish the certificates to trust")
+  parent
+    .command("cluster-secret")
+    .description("create the cluster secret unless it exists, and publish the certificates to trust")
     .requiredOption("--mounted <file>", "where the Secret is mounted if it exists (required)")
+    .option("--secret <name>", "name of the Secret", "covey-cluster-secret")
+    .option("--ca-config-map <name>", "name of the ConfigMap for the certificates", "covey-ca")
     .option("--protect", "give a new Secret a finalizer, which blocks its deletion")
+    .option("--namespace <name>", "default: this pod's namespace")
+    .option("--api-server <url>", "Kubernetes API server, such as kubectl proxy; default: the in-cluster one")
     .action((options: SecretOptions) =>
       report(import("../handlers.js").then(({ provision }) => provision.clusterSecret(options, context))),
     );
 
-  withConnectionOptions(add("autoscaler-key", "create the autoscaler's access key unless it exists"))
-    .option("--admin <host:port>", "admin port of the nodes, ready or not", "covey:8080")
+  withConnectionOptions(parent.command("controller-key"))
+    .description("keep a valid access key for the controller in a file; runs until stopped")
+    .requiredOption("--key-file <file>", "the file, which the controller also reads (required)")
     .option("--endpoint <host:port>", "DynamoDB endpoint", "covey-client:8000")
-    .option("--statefulset <name>", "name of the StatefulSet", "covey")
     .action((options: KeyOptions) =>
-      report(import("../handlers.js").then(({ provision }) => provision.autoscalerKey(options, context))),
+      report(import("../handlers.js").then(({ provision }) => provision.controllerKey(options, context))),
     );
 }

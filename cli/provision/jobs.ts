@@ -1,73 +1,61 @@
 /** What the subcommands of `covey provision` do. */
 import { pause } from "../../core/pause.js";
 import { StartError } from "../../core/start-error.js";
-import { AdminClient, AdminError } from "../admin/admin-client.js";
-import { ApiClient, ApiError } from "../autoscale/kubernetes/api-client.js";
-import { apiServer, ownNamespace } from "../autoscale/kubernetes/in-pod.js";
-import { StatefulSet } from "../autoscale/kubernetes/stateful-set.js";
+import { ApiClient, ApiError } from "../controller/kubernetes/api-client.js";
+import { apiServer, ownNamespace, stopSignal } from "../controller/kubernetes/in-pod.js";
 import { Connection, type ConnectionOptions } from "../connection.js";
 import { IamClient } from "../identities/iam-client.js";
 import { CommandError, type CommandContext } from "../command-context.js";
-import { provisionAutoscalerKey } from "./autoscaler-key.js";
 import { provisionClusterSecret, type ClusterSecretOptions } from "./cluster-secret.js";
+import { provisionControllerKey } from "./controller-key.js";
 import { KubernetesObjects } from "./objects.js";
 
 const RETRY_MS = 2_000;
+const KEY_CHECK_MS = 15_000;
 
-interface KubernetesOptions {
+export interface SecretOptions extends ClusterSecretOptions {
   readonly namespace?: string;
   readonly apiServer?: string;
 }
 
-export type SecretOptions = KubernetesOptions & ClusterSecretOptions;
-
-export interface KeyOptions extends KubernetesOptions, ConnectionOptions {
-  readonly admin: string;
+export interface KeyOptions extends ConnectionOptions {
   readonly endpoint: string;
-  readonly statefulset: string;
+  readonly keyFile: string;
 }
 
-type Attempt = (api: ApiClient, namespace: string) => Promise<string>;
-
-export function clusterSecret(options: SecretOptions, context: CommandContext): Promise<void> {
-  const attempt: Attempt = (api, namespace) =>
-    provisionClusterSecret(new KubernetesObjects(api, namespace), options);
-  return untilDone(attempt, options, context);
+/** Retries without a limit, because a Job that gave up would be removed along with its log. */
+export async function clusterSecret(options: SecretOptions, { clock, print }: CommandContext): Promise<void> {
+  const api = new ApiClient(apiServer(options.apiServer, process.env));
+  const objects = new KubernetesObjects(api, options.namespace ?? ownNamespace());
+  const attempt = reporting(() => provisionClusterSecret(objects, options), print);
+  while (!(await attempt())) await pause(clock, RETRY_MS);
 }
 
-export function autoscalerKey(options: KeyOptions, context: CommandContext): Promise<void> {
-  const connection = Connection.of(options);
-  const attempt: Attempt = (api, namespace) =>
-    provisionAutoscalerKey(new KubernetesObjects(api, namespace), {
-      admin: new AdminClient(options.admin, connection),
-      iam: new IamClient(options.endpoint, connection),
-      statefulSet: new StatefulSet(api, namespace, options.statefulset),
-    });
-  return untilDone(attempt, options, context);
-}
-
-/**
- * Retries `attempt` until it succeeds. There is no limit, because a Job that gave up would be removed along with its
- * log.
- */
-async function untilDone(
-  attempt: Attempt,
-  options: KubernetesOptions,
+export async function controllerKey(
+  { endpoint, keyFile, ...administrator }: KeyOptions,
   { clock, print }: CommandContext,
 ): Promise<void> {
-  const api = new ApiClient(apiServer(options.apiServer, process.env));
+  const iam = new IamClient(endpoint, Connection.of(administrator));
+  const attempt = reporting(() => provisionControllerKey(iam, keyFile), print);
+  const stop = stopSignal();
+  while (!stop.aborted) await pause(clock, (await attempt()) ? KEY_CHECK_MS : RETRY_MS, stop);
+}
+
+/** Wraps `attempt` so that it prints its outcome, unless that is the same as before, and resolves to whether it succeeded. */
+function reporting(attempt: () => Promise<string>, print: CommandContext["print"]): () => Promise<boolean> {
   let said = "";
-  for (;;) {
+  const say = (line: string): void => {
+    if (line !== said) print(`${line}\n`);
+    said = line;
+  };
+  return async () => {
     try {
-      print(`${await attempt(api, options.namespace ?? ownNamespace())}\n`);
-      return;
+      say(await attempt());
+      return true;
     } catch (error) {
-      if (![CommandError, ApiError, AdminError, StartError].some((kind) => error instanceof kind))
-        throw error;
-      const { message } = error as Error;
-      if (message !== said) print(`waiting: ${message}\n`);
-      said = message;
+      if (![CommandError, ApiError, StartError].some((kind) => error instanceof kind)) throw error;
+      say(`waiting: ${(error as Error).message}`);
+      return false;
     }
-    await pause(clock, RETRY_MS);
-  }
+  };
 }

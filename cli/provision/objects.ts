@@ -1,5 +1,5 @@
 /** Creates Secrets and ConfigMaps in a namespace. It needs no permission to read them or to modify a Secret. */
-import { ApiError, type ApiClient } from "../autoscale/kubernetes/api-client.js";
+import { ApiError, type ApiClient } from "../controller/kubernetes/api-client.js";
 
 type Kind = "Secret" | "ConfigMap";
 type Texts = Readonly<Record<string, string>>;

@@ -13,6 +13,8 @@ export interface StandInTopology {
   readonly epoch: number;
   readonly members: readonly StandInMember[];
   readonly isMoving?: boolean;
+  /** The last entry of the node's log, which is also committed. */
+  readonly logIndex?: number;
 }
 
 const NOT_MEMBER = {
@@ -22,8 +24,6 @@ const NOT_MEMBER = {
 export class AdminStandIn {
   readonly #servers = new Map<string, Server>();
   readonly #topologies = new Map<string, StandInTopology>();
-  /** Called before a node returns its topology. */
-  onTopology: () => void = () => undefined;
 
   /** Sets a node's topology, and starts the node if it does not exist yet. */
   async set(name: string, topology: StandInTopology): Promise<void> {
@@ -50,7 +50,7 @@ export class AdminStandIn {
   }
 
   #page(name: string, path: string): RouteOutput<"status" | "load" | "topology"> | typeof NOT_MEMBER {
-    const { epoch, members, isMoving = false } = this.#topologies.get(name)!;
+    const { epoch, members, isMoving = false, logIndex = 0 } = this.#topologies.get(name)!;
     const waitingFor = epoch === 0 ? "waiting for others" : "";
     if (path === "/status") {
       const known = Array.from(this.#servers.keys(), (name) => ({
@@ -65,7 +65,14 @@ export class AdminStandIn {
         expect: 3,
       }));
       const node = known.find((member) => member.name === name)!;
-      const details = { clusterId: "c", epoch, version: "0", uptimeMs: 1, partitions: [] };
+      const indexes = {
+        lastIndex: logIndex,
+        commitIndex: logIndex,
+        appliedIndex: logIndex,
+        logFirstIndex: 0,
+      };
+      const partitions = [{ partition: 0, leading: false, logBytes: 0, ...indexes }];
+      const details = { clusterId: "c", epoch, version: "0", uptimeMs: 1, partitions };
       return { node, ready: epoch > 0, waitingFor, members: known, ...details };
     }
     if (path === "/load") {
@@ -74,7 +81,6 @@ export class AdminStandIn {
     }
     if (path !== "/topology") throw new Error(`unexpected request for ${path}`);
     if (epoch === 0) return NOT_MEMBER;
-    this.onTopology();
     return {
       nodeId: name,
       clusterId: "c",

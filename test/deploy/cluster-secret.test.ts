@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { parse } from "yaml";
 import { ClusterSecret, parseSecrets } from "../../access/secret/cluster-secret.js";
-import { ApiClient } from "../../cli/autoscale/kubernetes/api-client.js";
+import { ApiClient } from "../../cli/controller/kubernetes/api-client.js";
 import { provisionClusterSecret } from "../../cli/provision/cluster-secret.js";
 import { KubernetesObjects } from "../../cli/provision/objects.js";
 import { KubernetesApi } from "../support/kubernetes-api.js";
@@ -27,7 +27,12 @@ afterEach(async () => {
 
 function provision(options: { protect?: true } = {}): Promise<string> {
   const objects = new KubernetesObjects(new ApiClient({ url: api.url }), "covey");
-  return provisionClusterSecret(objects, { mounted: join(directory, "mounted"), ...options });
+  return provisionClusterSecret(objects, {
+    secret: "covey-cluster-secret",
+    caConfigMap: "covey-ca",
+    mounted: join(directory, "mounted"),
+    ...options,
+  });
 }
 
 it("keeps a Secret, mounted or not yet, and publishes an authority for each of its lines", async () => {

@@ -3,14 +3,17 @@
  * the Lease acts. Clocks are never compared across machines. A lease expires once this instance has seen it unchanged
  * for its full duration.
  *
- * The Lease also records which node is being removed. Writes to it fail once another instance has taken over, so an
+ * The Lease also holds the controller's notes and status. Writes to it fail once another instance has taken over, so an
  * instance that was paused finds out before it acts.
  */
 import { z } from "zod";
 import type { Clock } from "../../../core/clock.js";
 import { ApiError, type ApiClient } from "./api-client.js";
+import type { Notes } from "../rules/state.js";
 
-const REMOVING = "covey.dev/removing-ordinal";
+const RETIRING = "covey/retiring-claims";
+const REPLACING = "covey/replacing-claim";
+const STATUS = "covey/status";
 
 const schema = z.object({
   metadata: z.object({
@@ -56,10 +59,9 @@ export class Lease {
     return this.#known?.spec.holderIdentity ?? "";
   }
 
-  /** The ordinal of the node that is being removed. */
-  get removing(): number | undefined {
-    const ordinal = this.#known?.metadata.annotations?.[REMOVING];
-    return ordinal === undefined || ordinal === "" ? undefined : Number(ordinal);
+  get notes(): Notes {
+    const { [RETIRING]: retiring, [REPLACING]: replacing } = this.#known?.metadata.annotations ?? {};
+    return { retiring: retiring ? retiring.split(",") : [], replacing: replacing || undefined };
   }
 
   /**
@@ -73,20 +75,18 @@ export class Lease {
     this.#known = found;
     const isFree = this.holder === "" || nowMs - this.#seenMs > durationMs;
     if (this.holder !== identity && !isFree) return false;
-    return this.#writeIfUnchanged(identity, this.removing);
+    return this.#writeIfUnchanged(identity);
   }
 
-  /**
-   * Records which node is being removed, or undefined for none. Returns false if another instance has taken over the
-   * lease.
-   */
-  async noteRemoval(ordinal: number | undefined): Promise<boolean> {
-    return ordinal === this.removing || (await this.#writeIfUnchanged(this.#options.identity, ordinal));
+  /** Renews the lease, and stores the notes and the status. Returns false if another instance has taken over. */
+  async update({ retiring, replacing = "" }: Notes, status: string): Promise<boolean> {
+    const annotations = { [RETIRING]: retiring.join(), [REPLACING]: replacing, [STATUS]: status };
+    return await this.#writeIfUnchanged(this.#options.identity, annotations);
   }
 
   /** Releases the lease so that another instance can take over immediately. */
   async release(): Promise<void> {
-    if (this.holder === this.#options.identity) await this.#writeIfUnchanged("", this.removing);
+    if (this.holder === this.#options.identity) await this.#writeIfUnchanged("");
   }
 
   async #read(): Promise<LeaseObject | undefined> {
@@ -99,7 +99,7 @@ export class Lease {
     }
   }
 
-  async #writeIfUnchanged(holder: string, removing: number | undefined): Promise<boolean> {
+  async #writeIfUnchanged(holder: string, annotations: Record<string, string> = {}): Promise<boolean> {
     const { api, clock, namespace, name, durationMs } = this.#options;
     const { metadata, spec } = this.#known ?? {};
     const now = new Date(clock.wallMs()).toISOString().replace("Z", "000Z");
@@ -110,7 +110,7 @@ export class Lease {
       metadata: {
         name,
         namespace,
-        annotations: { ...metadata?.annotations, [REMOVING]: removing === undefined ? "" : String(removing) },
+        annotations: { ...metadata?.annotations, ...annotations },
         ...(metadata && { resourceVersion: metadata.resourceVersion }),
       },
       spec: {

@@ -25,3 +25,10 @@ export function ownNamespace(): string {
   const file = `${ACCOUNT}/namespace`;
   return existsSync(file) ? readFileSync(file, "utf8").trim() : "default";
 }
+
+/** Returns a signal that is aborted when the process is asked to stop. */
+export function stopSignal(): AbortSignal {
+  const stop = new AbortController();
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, () => stop.abort());
+  return stop.signal;
+}

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { cpuShareOf, LoadHistory, type NodeUsage } from "../../../cli/autoscale/rules/load-history.js";
+import { cpuShareOf, LoadHistory, type NodeUsage } from "../../../cli/controller/rules/load-history.js";
 
 const IDLE: NodeUsage = {
   uptimeMs: 1_000,

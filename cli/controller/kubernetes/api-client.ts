@@ -1,7 +1,7 @@
 /**
- * A minimal Kubernetes API client that reads and replaces objects. A client library would add about a hundred times as
- * much code for three object kinds and two verbs. Objects are polled instead of watched, because a poll is one small
- * request and misses nothing when a connection drops.
+ * A minimal Kubernetes API client for JSON requests. A client library would add about a hundred times as
+ * much code for a handful of requests. Objects are polled instead of watched, because a poll is a few small
+ * requests and misses nothing when a connection drops.
  */
 import { TLS_SETTINGS } from "../../../core/connections/tls-settings.js";
 import { readFile } from "node:fs/promises";
@@ -44,7 +44,7 @@ export class ApiClient {
   }
 
   /** Resolves to the parsed JSON response. Throws ApiError. */
-  async ask(method: "GET" | "POST" | "PUT", path: string, body?: object): Promise<unknown> {
+  async ask(method: "GET" | "POST" | "PUT" | "DELETE", path: string, body?: object): Promise<unknown> {
     const { url, tokenFile, caFile } = this.#server;
     const what = `${method} ${path}`;
     let response: IncomingMessage;

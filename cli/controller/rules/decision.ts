@@ -1,0 +1,75 @@
+/**
+ * Decides the controller's next step from the current state alone, so a controller that restarts picks up where it left
+ * off. Each rule checks for itself that its step is safe. So a rule that has to wait does not hold up the others, one of
+ * which may remove the obstacle.
+ */
+import { wantedPods } from "./autoscaling.js";
+import { replaceStranded, replacingAfter } from "./replacement.js";
+import { repairBroken, restartOutdated } from "./restart.js";
+import { discardRetired, resize, restoreScaledAway, retiringAfter } from "./size.js";
+import {
+  at,
+  describePod,
+  lastOrdinal,
+  troubleOf,
+  wait,
+  type Cluster,
+  type Decision,
+  type NoCluster,
+  type Notes,
+  type Situation,
+} from "./state.js";
+
+export function decide(situation: Situation<Cluster | NoCluster>): Decision {
+  const { set, cluster, policy } = situation;
+  if (policy.isPaused) return wait("the annotation covey/paused is set");
+  if (set.replicas === 0) return wait("the cluster is stopped; scale the StatefulSet to 1 to start it");
+  const urgent = restoreScaledAway(situation) ?? repairBroken(situation);
+  if (urgent !== undefined) return urgent;
+  if ("why" in cluster) {
+    const pod = set.pods.find(({ phase }) => phase !== "ready");
+    return wait(pod === undefined ? cluster.why : `${describePod(set, pod.ordinal)}, and ${cluster.why}`);
+  }
+  const known = { ...situation, cluster };
+  const wanted = wantedPods(known);
+  const decisions = [
+    replaceStranded(known),
+    resize(known, wanted),
+    discardRetired(known),
+    rebalanceIfEmpty(cluster),
+    restartOutdated(known),
+    unsettled(known),
+  ].filter((decision) => decision !== undefined);
+  return (
+    decisions.find(({ kind }) => kind !== "wait") ?? decisions[0] ?? { kind: "rest", reason: wanted.reason }
+  );
+}
+
+/** Returns the notes to store before the decision is carried out. */
+export function notesAfter(situation: Situation<Cluster | NoCluster>, decision: Decision): Notes {
+  const { cluster, notes } = situation;
+  if ("why" in cluster) return notes;
+  const known = { ...situation, cluster };
+  return { retiring: retiringAfter(known, decision), replacing: replacingAfter(known, decision) };
+}
+
+function rebalanceIfEmpty(cluster: Cluster): Decision | undefined {
+  if (cluster.isMoving || troubleOf(cluster) !== undefined) return undefined;
+  const joined = cluster.members.find(({ state, partitions }) => state === "joining" && partitions === 0);
+  return joined && { kind: "rebalance", reason: `${joined.name} has no share of the partitions` };
+}
+
+/** Waits for whatever needs no help from the controller. */
+function unsettled({ set, cluster }: Situation): Decision | undefined {
+  const trouble = troubleOf(cluster);
+  if (trouble !== undefined) return wait(trouble);
+  if (cluster.isMoving) return wait("partitions are moving");
+  const leaving = cluster.members.find(({ state }) => state === "leaving");
+  if (leaving !== undefined) return wait(`${leaving.name} is leaving`);
+  for (let ordinal = set.firstOrdinal; ordinal <= lastOrdinal(set); ordinal++) {
+    if (at(set.pods, ordinal)?.phase !== "ready") return wait(describePod(set, ordinal));
+    if (at(cluster.members, ordinal) === undefined) return wait(`${set.name}-${ordinal} has not joined`);
+  }
+  const surplus = set.pods.find(({ ordinal }) => ordinal > lastOrdinal(set));
+  return surplus && wait(`${surplus.name} has not stopped yet`);
+}

@@ -1,0 +1,69 @@
+/**
+ * Restarts the pods whose template is out of date. Kubernetes' own rolling update would stop the last pod even while
+ * another one is down, so the StatefulSet uses the strategy OnDelete and leaves the order to these rules.
+ */
+import {
+  at,
+  describePod,
+  isProven,
+  lastOrdinal,
+  wait,
+  whyNeeded,
+  type Cluster,
+  type Decision,
+  type NoCluster,
+  type Pod,
+  type Situation,
+} from "./state.js";
+
+/**
+ * Replaces an outdated pod that serves nobody, without waiting for the others. This is what makes a rollback work. A pod
+ * whose template works elsewhere is left alone while the new template is untested: it may be about to recover.
+ */
+export function repairBroken({ set, cluster }: Situation<Cluster | NoCluster>): Decision | undefined {
+  if (set.revision === undefined) return undefined;
+  const isNodeDown = (ordinal: number): boolean =>
+    "why" in cluster || cluster.members.every((member) => member.ordinal !== ordinal || member.isDead);
+  const pod = set.pods.find(({ revision, phase, ordinal }) => {
+    if (revision === set.revision) return false;
+    // A node that is not ready may still be needed for a majority.
+    if (phase === "running") return isNodeDown(ordinal) && !isProven(set, revision);
+    const isBroken = phase === "stopped" || phase === "unschedulable";
+    return isBroken && (isProven(set, set.revision) || !isProven(set, revision));
+  });
+  return pod && { kind: "deletePod", pod, reason: "it does not work, and its template has changed" };
+}
+
+/** Restarts one pod, if the cluster can do without it. A pod that is down goes first, and otherwise the last one. */
+export function restartOutdated(situation: Situation): Decision | undefined {
+  const { set } = situation;
+  if (set.revision === undefined) return wait("Kubernetes has not processed the latest change yet");
+  const outdated = set.pods
+    .filter(({ ordinal, phase }) => ordinal <= lastOrdinal(set) && phase !== "terminating")
+    // A claim that is being deleted goes away with its pod. Better now than at a moment that nobody has checked.
+    .filter(
+      ({ ordinal, revision }) => revision !== set.revision || at(set.claims, ordinal)?.isDeleting === true,
+    )
+    .toSorted((a, b) => b.ordinal - a.ordinal);
+  const pod = outdated.find(({ phase }) => phase !== "ready") ?? outdated[0];
+  if (pod === undefined) return undefined;
+  const obstacle = whyNeeded(situation, pod.ordinal) ?? whyNotNow(situation, pod);
+  if (obstacle !== undefined) return wait(`${pod.name} cannot restart yet: ${obstacle}`);
+  // An eviction also fails if `kubectl drain` has just taken another pod. But pods that hold no data count against the
+  // budget too, and must not keep a pod that is down from being repaired.
+  const kind = pod.phase === "ready" ? "evict" : "deletePod";
+  return {
+    kind,
+    pod,
+    reason: pod.revision === set.revision ? "its claim was deleted" : "its template has changed",
+  };
+}
+
+function whyNotNow({ set, cluster }: Situation, pod: Pod): string | undefined {
+  if (pod.phase === "silent") return describePod(set, pod.ordinal);
+  if (pod.phase !== "ready") return undefined;
+  if (cluster.isMoving) return "partitions are moving";
+  for (let ordinal = set.firstOrdinal; ordinal <= lastOrdinal(set); ordinal++)
+    if (at(set.pods, ordinal)?.phase !== "ready") return describePod(set, ordinal);
+  return set.available < set.replicas ? "a pod has not been ready for minReadySeconds" : undefined;
+}

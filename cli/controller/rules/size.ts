@@ -1,0 +1,98 @@
+/**
+ * Changes the number of pods. Kubernetes always stops the pod with the highest ordinal, so that pod is decommissioned,
+ * then removed, and then its claim is deleted. A decommission is never canceled, because some nodes of the pod may have
+ * left already. If the pod is wanted again, it starts over with a new volume.
+ */
+import type { Wanted } from "./autoscaling.js";
+import {
+  at,
+  lastOrdinal,
+  percent,
+  troubleOf,
+  wait,
+  type Cluster,
+  type Decision,
+  type NoCluster,
+  type Situation,
+} from "./state.js";
+
+/** No pod is removed if its data would fill another disk beyond this. */
+const DISK_MAX = 0.9;
+
+/**
+ * Starts the pods that may have data. While the cluster cannot say which these are, their claims do. That covers a
+ * StatefulSet that was created again or scaled down by hand, so that the cluster has no majority.
+ */
+export function restoreScaledAway(situation: Situation<Cluster | NoCluster>): Decision | undefined {
+  const { set, cluster, policy, notes } = situation;
+  const needed =
+    "why" in cluster
+      ? set.claims.filter(
+          ({ uid, isBound, isDeleting }) => isBound && !isDeleting && !notes.retiring.includes(uid),
+        )
+      : cluster.members.filter(({ isFenced }) => !isFenced);
+  const highest = Math.max(-1, ...needed.map(({ ordinal }) => ordinal));
+  const replicas = highest - set.firstOrdinal + 1;
+  if ("why" in cluster && Math.max(replicas, set.replicas) < policy.expect && policy.expect <= policy.pods)
+    return { kind: "setReplicas", replicas: policy.expect, reason: "this many pods form the cluster" };
+  if (replicas <= set.replicas) return undefined;
+  return { kind: "setReplicas", replicas, reason: `${set.name}-${highest} has not been decommissioned` };
+}
+
+export function resize(situation: Situation, { pods, reason }: Wanted): Decision | undefined {
+  const { set, cluster } = situation;
+  if (pods === set.replicas) return undefined;
+  if (pods > set.replicas)
+    return cluster.withoutMajority > 0 ? undefined : { kind: "setReplicas", replicas: pods, reason };
+  const last = lastOrdinal(set);
+  const name = `${set.name}-${last}`;
+  const own = cluster.members.filter(({ ordinal }) => ordinal === last);
+  if (own.some(({ state }) => state === "leaving")) return wait(`${name} is handing over its data`);
+  const obstacle = troubleOf(cluster, last) ?? (own.length === 0 ? undefined : whyNotDecommission(situation));
+  if (obstacle !== undefined) return wait(`${name} cannot be removed yet: ${obstacle}`);
+  // All members have responded, so the topology is current and the pod has no data.
+  if (own.length === 0)
+    return { kind: "setReplicas", replicas: set.replicas - 1, reason: `${name} has no data` };
+  return { kind: "decommission", member: own[0]!, reason };
+}
+
+function whyNotDecommission({ cluster, policy }: Situation): string | undefined {
+  const { members, replicationFactor, isMoving, disk } = cluster;
+  if (isMoving || members.some(({ state }) => state === "leaving")) return "partitions are moving";
+  if (members.length <= replicationFactor) return `the replication factor is ${replicationFactor}`;
+  const diskAfter = (disk * members.length) / (members.length - 1);
+  if (policy.disk < 1 && diskAfter > DISK_MAX)
+    return `a disk would be ${percent(diskAfter)} full (covey/target-disk: "100" turns this check off)`;
+  return undefined;
+}
+
+/**
+ * Deletes the claims of decommissioned pods. A later pod could not use them if their machine is gone, or if a node was
+ * down when it left and so never learned that it may start over.
+ */
+export function discardRetired({ set, cluster, notes }: Situation): Decision | undefined {
+  if (troubleOf(cluster) !== undefined) return undefined;
+  for (const claim of set.claims) {
+    if (at(cluster.members, claim.ordinal) !== undefined) continue;
+    const pod = at(set.pods, claim.ordinal);
+    const isWanted = claim.ordinal <= lastOrdinal(set);
+    if (claim.isDeleting && pod !== undefined && pod.phase !== "terminating")
+      return { kind: "deletePod", pod, reason: "it starts over with a new volume" };
+    if (!claim.isDeleting && notes.retiring.includes(claim.uid) && (isWanted || pod === undefined))
+      return { kind: "deleteClaim", claim, reason: "its nodes were decommissioned" };
+  }
+  return undefined;
+}
+
+/** Includes decommissions that an operator started. A claim is dropped from the list if its pod joins again. */
+export function retiringAfter({ set, cluster, notes }: Situation, decision: Decision): string[] {
+  const retiring = set.claims.filter(({ uid, ordinal }) => {
+    // A pod without partitions will have left by the next poll.
+    if (decision.kind === "decommission" && decision.member.ordinal === ordinal) return true;
+    const own = cluster.members.filter((member) => member.ordinal === ordinal);
+    // A member that was replaced or declared lost is fenced. It has not handed over its data.
+    if (own.length > 0) return own.every(({ state, isFenced }) => state === "leaving" && !isFenced);
+    return notes.retiring.includes(uid);
+  });
+  return retiring.map(({ uid }) => uid);
+}

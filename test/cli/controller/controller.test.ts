@@ -1,0 +1,190 @@
+/** Goal: the controller resizes, restarts and repairs a cluster without risking data, and says what it waits for. */
+import { describe, expect, it } from "vitest";
+import { nextInteger } from "../../../core/random.js";
+import { BAD_REVISIONS, MINUTE_MS, ModelCluster, POLL_MS } from "./model-cluster.js";
+
+const HOUR_MS = 60 * MINUTE_MS;
+const REPLACING = { "covey/replace-after": "30m" };
+
+describe("the number of pods", () => {
+  it("starts the pods that form a cluster, and then the rest", async () => {
+    const cluster = new ModelCluster({ "covey/pods": "5" });
+    await cluster.settle();
+    expect([cluster.steps, cluster.members.size]).toEqual([["scale to 3", "scale to 5"], 5]);
+  });
+
+  it("goes from five to three, although the controller restarts before every poll", async () => {
+    const cluster = await ModelCluster.of(5);
+    cluster.annotations["covey/pods"] = "3";
+    await cluster.runUntil(() => {
+      cluster.restartController();
+      return cluster.claims.size === 3;
+    });
+    expect(cluster.steps.filter((step) => !step.startsWith("delete"))).toEqual([
+      "decommission covey-4",
+      "scale to 4",
+      "decommission covey-3",
+      "scale to 3",
+    ]);
+  });
+
+  it("lets a pod start over if it is wanted again while it is leaving", async () => {
+    const cluster = await ModelCluster.of(4);
+    cluster.annotations["covey/pods"] = "3";
+    await cluster.run(POLL_MS);
+    cluster.annotations["covey/pods"] = "4";
+    await cluster.settle();
+    expect(cluster.steps).toEqual(["decommission covey-3", "delete data-covey-3", "restart covey-3"]);
+  });
+
+  it("grows again after removing a pod that was down", async () => {
+    const cluster = await ModelCluster.of(4);
+    cluster.crash(3, HOUR_MS);
+    for (const pods of [3, 4]) {
+      cluster.annotations["covey/pods"] = String(pods);
+      await cluster.settle();
+      expect(cluster.members.size).toBe(pods);
+    }
+  });
+
+  it("stays at 0, and comes back from any other number with all its data", async () => {
+    const cluster = await ModelCluster.of(5);
+    cluster.replicas = 0;
+    await cluster.run(HOUR_MS);
+    expect([cluster.steps, cluster.status]).toEqual([[], expect.stringContaining("stopped")]);
+    cluster.replicas = 1;
+    await cluster.settle();
+    expect(cluster.steps).toEqual(["scale to 5"]);
+  });
+
+  it.each<[string, (cluster: ModelCluster) => unknown]>([
+    ["covey/paused is set", (cluster) => (cluster.annotations["covey/paused"] = "true")],
+    ['covey/pods is "three"', (cluster) => (cluster.annotations["covey/pods"] = "three")],
+    ["covey-1 is unhealthy: dead", (cluster) => cluster.crash(1, 2 * HOUR_MS)],
+    ["a disk would be 93 % full", (cluster) => (cluster.disk = 0.7)],
+    ["the replication factor is 4", (cluster) => (cluster.replicationFactor = 4)],
+  ])("is not lowered while %s, and an Event says so", async (reason, arrange) => {
+    const cluster = await ModelCluster.of(4);
+    cluster.annotations["covey/pods"] = "3";
+    arrange(cluster);
+    cluster.events.length = 0;
+    await cluster.run(HOUR_MS);
+    expect(cluster.steps).toEqual([]);
+    expect(cluster.events).toEqual(Array(6).fill(expect.stringContaining(reason)));
+  });
+});
+
+describe("a rolling restart", () => {
+  it("waits while another node is down or catching up", async () => {
+    const cluster = await ModelCluster.of(3);
+    cluster.revision = "2";
+    cluster.killMachine(0);
+    await cluster.run(HOUR_MS);
+    cluster.bootMachines();
+    cluster.behind.add(0);
+    await cluster.run(HOUR_MS);
+    expect([cluster.steps, cluster.status]).toEqual([
+      [],
+      "waiting: covey-2 cannot restart yet: covey-0 is catching up",
+    ]);
+    cluster.behind.clear();
+    await cluster.settle();
+    expect(cluster.steps).toEqual(["restart covey-2", "restart covey-1", "restart covey-0"]);
+  });
+
+  it.each(BAD_REVISIONS)("stops at the first pod with a %s, which a rollback repairs", async (revision) => {
+    const cluster = await ModelCluster.of(3, REPLACING);
+    cluster.revision = revision;
+    await cluster.run(HOUR_MS);
+    cluster.crash(0);
+    await cluster.run(HOUR_MS);
+    cluster.revision = "1";
+    await cluster.settle();
+    expect(cluster.steps).toEqual(["restart covey-2", "restart covey-2"]);
+  });
+
+  it.each(BAD_REVISIONS)("repairs a first installation with a %s", async (revision) => {
+    const cluster = new ModelCluster({ "covey/pods": "3" });
+    cluster.revision = revision;
+    await cluster.run(HOUR_MS);
+    cluster.revision = "2";
+    await cluster.settle();
+    expect(cluster.members.size).toBe(3);
+  });
+});
+
+describe("a pod on a dead machine", () => {
+  it("is replaced after the set time, with its local volume", async () => {
+    const cluster = await ModelCluster.of(3, REPLACING);
+    cluster.killMachine(1);
+    await cluster.run(30 * MINUTE_MS);
+    expect(cluster.steps).toEqual([]);
+    await cluster.settle();
+    expect(cluster.steps).toEqual(["force covey-1", "delete data-covey-1", "restart covey-1"]);
+  });
+
+  it("keeps its volume if the machine returns after the first step", async () => {
+    const cluster = await ModelCluster.of(3, REPLACING);
+    cluster.killMachine(1);
+    await cluster.run(33 * MINUTE_MS);
+    cluster.bootMachines();
+    await cluster.settle();
+    expect(cluster.steps).toEqual(["force covey-1"]);
+  });
+
+  it("is replaced while a rolling restart waits for it", async () => {
+    const cluster = await ModelCluster.of(3, REPLACING);
+    cluster.killMachine(1);
+    cluster.revision = "2";
+    await cluster.settle();
+    expect(cluster.steps).toContain("delete data-covey-1");
+  });
+
+  it.each<[string, (cluster: ModelCluster) => unknown]>([
+    ["covey/replace-after is not set", (cluster) => delete cluster.annotations["covey/replace-after"]],
+    ["partitions have no majority", (cluster) => cluster.killMachine(2)],
+    ["covey-0 is catching up", (cluster) => cluster.behind.add(0)],
+  ])("is kept while %s", async (reason, arrange) => {
+    const cluster = await ModelCluster.of(5, REPLACING);
+    cluster.killMachine(1);
+    arrange(cluster);
+    await cluster.run(3 * HOUR_MS);
+    expect(cluster.steps).toEqual([]);
+    expect(cluster.events).toContainEqual(expect.stringContaining(reason));
+  });
+});
+
+it("takes no unsafe step under random faults and changes, and settles when they end", async () => {
+  for (let seed = 1; seed <= 40; seed++) {
+    const cluster = await ModelCluster.of(4, { "covey/replace-after": "5m" }, seed);
+    const below = (bound: number): number => nextInteger(cluster.random, bound);
+    const events = [
+      () => (cluster.annotations["covey/pods"] = String(3 + below(4))),
+      () => (cluster.revision = String(below(3))),
+      () => (cluster.revision = BAD_REVISIONS[below(3)]!),
+      () => (cluster.replicas = below(8)),
+      () => cluster.restartController(),
+      () => cluster.crash(below(6)),
+      () => cluster.killMachine(below(6)),
+      () => cluster.bootMachines(),
+      () => cluster.behind.add(below(6)),
+      () => cluster.behind.clear(),
+    ];
+    try {
+      for (let event = 0; event < 25; event++) {
+        events[below(events.length)]!();
+        await cluster.run(POLL_MS * 2 ** below(6));
+      }
+      cluster.bootMachines();
+      cluster.behind.clear();
+      cluster.revision = "last";
+      cluster.replicas ||= 1;
+      await cluster.settle();
+    } catch (cause) {
+      throw new Error(`seed ${seed}: ${(cause as Error).message}`, { cause });
+    }
+    const pods = Number(cluster.annotations["covey/pods"]);
+    const revisions = Array.from(cluster.pods.values(), ({ revision }) => revision);
+    expect([cluster.members.size, revisions], `seed ${seed}`).toEqual([pods, Array(pods).fill("last")]);
+  }
+});

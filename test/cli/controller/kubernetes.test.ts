@@ -1,0 +1,84 @@
+/** Goal: the controller reads Kubernetes' objects correctly, and only one instance acts. */
+import { expect, it, onTestFinished } from "vitest";
+import { ApiClient } from "../../../cli/controller/kubernetes/api-client.js";
+import { Lease } from "../../../cli/controller/kubernetes/lease.js";
+import { Workload } from "../../../cli/controller/kubernetes/workload.js";
+import { KubernetesApi } from "../../support/kubernetes-api.js";
+import { ManualClock } from "../../support/single-node.js";
+
+const metadata = (name: string, more = {}): object => ({ name, uid: name, resourceVersion: "7", ...more });
+
+function workloadOf(pods: object[], claims: object[] = [], observedGeneration = 2): Workload {
+  const set = {
+    metadata: metadata("db", { generation: 2 }),
+    spec: { replicas: 3, selector: { matchLabels: { a: "1", b: "2" } } },
+    status: { observedGeneration, updateRevision: "db-new" },
+  };
+  const objects: Record<string, object> = {
+    "/apis/apps/v1/namespaces/shop/statefulsets/db": set,
+    "/api/v1/namespaces/shop/pods?labelSelector=a%3D1%2Cb%3D2": { items: pods },
+    "/api/v1/namespaces/shop/persistentvolumeclaims?labelSelector=a%3D1%2Cb%3D2": { items: claims },
+  };
+  return new Workload({ ask: (_method, path) => Promise.resolve(objects[path]) }, "shop", "db");
+}
+
+it("tells a pod on a dead machine from one that fails or cannot be scheduled", async () => {
+  const running = [{ state: { running: {} } }];
+  const conditions = (Ready: string, ContainersReady: string): object[] =>
+    Object.entries({ Ready, ContainersReady }).map(([type, status]) => ({ type, status }));
+  const message = "0/3 nodes are available: 3 Insufficient cpu. preemption: 0/3 nodes are available";
+  const statuses = [
+    { conditions: conditions("True", "True"), containerStatuses: running, podIP: "10.0.0.1" },
+    { conditions: conditions("False", "True"), containerStatuses: running, podIP: "10.0.0.2" },
+    { conditions: conditions("False", "False"), containerStatuses: running },
+    { containerStatuses: [{ state: { waiting: { reason: "ImagePullBackOff" } } }] },
+    { conditions: [{ type: "PodScheduled", status: "False", message }] },
+  ];
+  const pods = statuses.map((status, ordinal) => ({ metadata: metadata(`db-${ordinal}`), status }));
+  const terminating = { metadata: metadata("db-5", { deletionTimestamp: "now" }), status: statuses[0] };
+  const view = await workloadOf([...pods, terminating]).read();
+  expect(view.pods.map(({ phase, detail }) => `${phase} ${detail}`.trim())).toEqual([
+    "ready",
+    "silent",
+    "running",
+    "stopped ImagePullBackOff",
+    "unschedulable 0/3 nodes are available: 3 Insufficient cpu",
+    "terminating",
+  ]);
+  expect(view.readyHosts).toEqual(["10.0.0.1"]);
+});
+
+it("ignores the claims of others, and a revision that is out of date", async () => {
+  const claims = ["data-db-1", "data-db-2-0", "backups"].map((name) => ({
+    metadata: metadata(name),
+    status: {},
+  }));
+  expect(await workloadOf([], claims).read()).toMatchObject({ revision: "db-new", claims: [{ ordinal: 1 }] });
+  expect((await workloadOf([], [], 1).read()).revision).toBeUndefined();
+});
+
+it("passes the notes on with the lease, and refuses those of the former holder", async () => {
+  const server = await KubernetesApi.start({ name: "db", namespace: "shop", replicas: 3 });
+  onTestFinished(() => server.stop());
+  const clock = new ManualClock();
+  const options = {
+    api: new ApiClient({ url: server.url }),
+    clock,
+    namespace: "shop",
+    name: "db",
+    durationMs: 30_000,
+  };
+  const [first, second] = [
+    new Lease({ ...options, identity: "a" }),
+    new Lease({ ...options, identity: "b" }),
+  ];
+  const notes = { retiring: ["x", "y"], replacing: "z" };
+  expect([await first.hold(), await first.update(notes, ""), await second.hold()]).toEqual([
+    true,
+    true,
+    false,
+  ]);
+  clock.advance(30_001);
+  expect([await second.hold(), await first.update({ ...notes, retiring: [] }, "")]).toEqual([true, false]);
+  expect(second.notes).toEqual(notes);
+});
