@@ -1,4 +1,4 @@
-/** The arguments, options and examples of `covey migrate` (docs/backup.md). */
+/** The arguments, options and examples of `covey migrate` (docs/from-dynamodb.md). */
 import type { Command } from "commander";
 import { durationOption } from "../../duration.js";
 import { examplesText } from "../../examples.js";
