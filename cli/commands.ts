@@ -10,7 +10,8 @@ import { examplesText } from "./examples.js";
 import { escapeControls } from "./format.js";
 import type * as handlers from "./handlers.js";
 import { addIdentityCommands } from "./identities/commands.js";
-import { addInspectCommands } from "./inspect/commands.js";
+import { addInspectCommands, withOutputOption } from "./inspect/commands.js";
+import type { InspectOptions } from "./inspect/options.js";
 import type { ChangeOptions } from "./member-change.js";
 import { addProvisionCommands } from "./provision/command.js";
 import { addKeysCommands, addPolicyCommand, addSecretCommands } from "./security-commands.js";
@@ -18,11 +19,7 @@ import { addKeysCommands, addPolicyCommand, addSecretCommands } from "./security
 const DAY_MS = 24 * 3_600_000;
 
 export function addClusterCommands(program: Command, context: CommandContext): void {
-  const add = (usage: string, description: string, examples: readonly string[]): Command =>
-    withConnectionOptions(program.command(usage))
-      .description(description)
-      .option("--admin <host:port>", "admin port of the node", context.adminAddress)
-      .addHelpText("after", examples.length > 0 ? examplesText(examples) : "");
+  const add = adderOf(program, context);
 
   program.commandsGroup("Operate a cluster:");
   addInspectCommands(add, context, report);
@@ -95,6 +92,8 @@ export function addClusterCommands(program: Command, context: CommandContext): v
     run(({ changeMembers }) => changeMembers({ change: "updateMembers" }, options, context)),
   );
 
+  addUpgradeCommands(program, context);
+
   program.commandsGroup("Security:");
   addSecretCommands(program, context, report);
   addIdentityCommands(program, context, report);
@@ -104,6 +103,27 @@ export function addClusterCommands(program: Command, context: CommandContext): v
   program.commandsGroup("Kubernetes:");
   addProvisionCommands(program, context, report);
   addControllerCommand(program, context, report);
+}
+
+function addUpgradeCommands(program: Command, context: CommandContext): void {
+  const add = adderOf(program.command("upgrade").description("check and finish a rolling upgrade"), context);
+  withOutputOption(
+    add("status", "show which release each node runs, and what to do next", ["covey upgrade status"]),
+  ).action((options: InspectOptions) => run(({ showUpgrade }) => showUpgrade(options, context)));
+  add("finish", "raise the cluster version once all nodes run the new release; this cannot be undone", [
+    "covey upgrade finish --yes",
+  ])
+    .option("--yes", "finish without asking")
+    .action((options: InspectOptions) => run(({ finishUpgrade }) => finishUpgrade(options, context)));
+}
+
+/** Returns a function that adds a subcommand with the options for reaching an admin port. */
+function adderOf(parent: Command, context: CommandContext) {
+  return (usage: string, description: string, examples: readonly string[]): Command =>
+    withConnectionOptions(parent.command(usage))
+      .description(description)
+      .option("--admin <host:port>", "admin port of the node", context.adminAddress)
+      .addHelpText("after", examples.length > 0 ? examplesText(examples) : "");
 }
 
 /** Loads the handlers, runs one of them and reports its failure. */

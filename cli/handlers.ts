@@ -13,4 +13,5 @@ export { changeMembers } from "./member-change.js";
 export { checkPolicy } from "./policy-check.js";
 export * as provision from "./provision/jobs.js";
 export * as secret from "./secret.js";
+export { finishUpgrade, showUpgrade } from "./upgrade.js";
 export { findLocalAdmin } from "./admin/local-admin.js";

@@ -6,7 +6,7 @@ import { Argument, Command, Option } from "commander";
 import { SystemClock } from "../core/system.js";
 import { DEFAULT_LISTENERS, localAddressOf } from "../node/config/exposure.js";
 import type { StartNode } from "../node/node-process.js";
-import { VERSION } from "../node/version.js";
+import { VERSION } from "../core/version.js";
 import { addBackupCommands } from "./backup/commands.js";
 import { addClusterCommands, report } from "./commands.js";
 import type { ConnectionOptions } from "./connection.js";

@@ -1,5 +1,6 @@
 /** `covey status` shows one node's view of the members, partitions, moves and backups. */
 import type { RouteOutput } from "../node/admin/api/routes.js";
+import { upgradeOf } from "../node/admin/api/summary.js";
 import { counted, escapeControls, formatBytes, formatDuration, table } from "./format.js";
 import { backupTroubles, summarizeBackups, type BackupStatus } from "./inspect/backup-findings.js";
 import { clientOf, jsonOf, type InspectOptions } from "./inspect/options.js";
@@ -14,12 +15,13 @@ const REASONS_MAX = 10;
 
 export async function showStatus(options: InspectOptions, { print }: CommandContext): Promise<void> {
   const node = clientOf(options);
-  const [status, topology, backups] = await Promise.all([
+  const [status, nodes, topology, backups] = await Promise.all([
     node.ask((client) => client.call("status")),
+    node.ask((client) => client.call("nodes")),
     node.ask((client) => client.call("topology")),
     node.ask((client) => client.call("backupStatus")),
   ]);
-  const overview = overviewOf(status, topology);
+  const overview = overviewOf(status, nodes, topology);
   print(
     options.output === "json"
       ? jsonOf({ ...overview, backups })
@@ -30,20 +32,27 @@ export async function showStatus(options: InspectOptions, { print }: CommandCont
 /** The output of `--output json`, except for the backups. */
 export type Overview = ReturnType<typeof overviewOf>;
 
-export function overviewOf(status: RouteOutput<"status">, topology: TopologyView) {
+export function overviewOf(
+  status: RouteOutput<"status">,
+  cluster: Pick<RouteOutput<"nodes">, "nodes">,
+  topology: TopologyView,
+) {
   const { clusterId, epoch, replicationFactor, progress, waiting, lostMajority, warnings } = topology;
   const replicaCounts = topology.partitions.map(({ replicas }) => replicas.length);
   const gossiped = new Map(status.members.map((member) => [member.nodeId, member]));
   return {
     clusterId,
     epoch,
+    clusterVersion: topology.clusterVersion,
+    upgrade: upgradeOf(cluster, topology),
     replicationFactor,
     partitions: topology.partitions.length,
     /** Range of current replica counts across partitions. */
     replicas: { min: Math.min(...replicaCounts), max: Math.max(...replicaCounts) },
     members: topology.members.map((member) => {
       const { state = "dead", draining = false } = gossiped.get(member.nodeId) ?? {};
-      return { ...member, health: state, draining };
+      const release = cluster.nodes.find(({ nodeId }) => nodeId === member.nodeId)?.details?.version;
+      return { ...member, health: state, draining, release };
     }),
     progress,
     waiting,
@@ -53,17 +62,20 @@ export function overviewOf(status: RouteOutput<"status">, topology: TopologyView
 }
 
 export function describe(overview: Overview): string {
-  const { clusterId, epoch, partitions, members } = overview;
+  const { clusterId, clusterVersion, epoch, partitions, members, upgrade } = overview;
   const hasMachines = members.some(({ name, machine }) => machine !== name);
-  const rows = members.map(({ name, machine, zone, state, health, draining, partitions, votes }) => [
-    name,
-    ...(hasMachines ? [machine] : []),
-    zone,
-    draining && health === "alive" ? "draining" : health,
-    state,
-    String(partitions),
-    votes ? "voter" : "",
-  ]);
+  const rows = members.map(
+    ({ name, machine, zone, state, health, draining, partitions, release = "", votes }) => [
+      name,
+      ...(hasMachines ? [machine] : []),
+      zone,
+      draining && health === "alive" ? "draining" : health,
+      state,
+      String(partitions),
+      release,
+      votes ? "voter" : "",
+    ],
+  );
   const head = [
     "NODE",
     ...(hasMachines ? ["MACHINE"] : []),
@@ -71,13 +83,15 @@ export function describe(overview: Overview): string {
     "HEALTH",
     "MEMBERSHIP",
     "REPLICAS",
+    "RELEASE",
     "SYSTEM GROUP",
   ];
   return [
-    `cluster ${clusterId}, epoch ${epoch}: ${counted(partitions, "partition")} with ${describeReplicas(overview)}\n\n`,
+    `cluster ${clusterId}, version ${clusterVersion}, epoch ${epoch}: ${counted(partitions, "partition")} with ${describeReplicas(overview)}\n\n`,
     table([head, ...rows]),
     `\n${describeMoves(overview.progress)}\n`,
     describeWaiting(overview.waiting),
+    upgrade.stage === "none" ? "" : `${escapeControls(upgrade.sentence)}\n`,
     describeWarnings(overview.warnings),
     describeLoss(overview.lostMajority),
   ].join("");

@@ -56,7 +56,7 @@ import { RECOVERY_TOPIC } from "../cluster/topology/recovery-message.js";
 import { TOPOLOGY_TOPIC } from "../cluster/topology/topology-message.js";
 import { readStoredTopology } from "../cluster/topology/topology-record.js";
 import type { Supervise } from "./supervision.js";
-import { VERSION } from "./version.js";
+import { VERSION } from "../core/version.js";
 
 /**
  * How long a restarted member waits for its seeds to reply before it starts serving. A seed may report that the member
@@ -144,6 +144,10 @@ class CoveyNode implements RunningNode {
     memory.register(this.#metrics.registry);
     this.#transport = new PeerTransport({
       self: directory,
+      versions: () => ({
+        ...directory.build.supported,
+        ...(directory.version && { min: directory.version.current }),
+      }),
       isOutdated: (start) => this.#nodeStore.memory?.isOutdated(start) ?? false,
       clock,
       random,
@@ -433,13 +437,13 @@ class CoveyNode implements RunningNode {
 
   /** Opens this node's replicas and starts serving. Called once the node belongs to a cluster. */
   async #serve(topology: Topology): Promise<void> {
-    const { clusterId, partitionCount } = topology;
+    const { clusterId, clusterVersion, partitionCount } = topology;
     this.#setTopology(topology);
     if (memberOf(topology, this.#directory.nodeId) === undefined)
       return this.#end("store-fenced", `was removed from cluster ${clusterId} at epoch ${topology.epoch}`);
-    await this.#directory.joinCluster({ clusterId, partitionCount });
+    await this.#directory.joinCluster(topology);
     this.#logger.info(
-      { clusterId, members: topology.members.length, partitionCount },
+      { clusterId, clusterVersion, members: topology.members.length, partitionCount },
       "cluster topology loaded",
     );
     this.#gossip!.setClusterId(clusterId);

@@ -12,7 +12,6 @@ import { FormatError, list, parseDocument, row, text } from "../core/json-docume
 import { replicationFactorSchema } from "./replication-factor.js";
 import { TOPOLOGY_LIMITS, type OwnershipState, type MovePhase, type Topology } from "./topology.js";
 
-const VERSION = 1;
 const BYTES_MAX = 16 * 1024 * 1024;
 const STATES: readonly OwnershipState[] = ["joining", "active", "leaving"];
 const PHASES: readonly MovePhase[] = ["stable", "learners", "joint"];
@@ -20,6 +19,7 @@ const PHASES: readonly MovePhase[] = ["stable", "learners", "joint"];
 /** Schemas shared by the topology document and the topology messages. */
 export const nameSchema = text(1, TOPOLOGY_LIMITS.text);
 export const epochSchema = z.int().min(1);
+export const clusterVersionSchema = z.int().min(1);
 export const partitionIdSchema = z
   .int()
   .min(0)
@@ -38,7 +38,7 @@ export const memberSchema = z.object({
 });
 
 const documentSchema = z.object({
-  version: z.literal(VERSION),
+  clusterVersion: clusterVersionSchema,
   clusterId: nameSchema,
   arnScope: arnScopeSchema,
   epoch: epochSchema,
@@ -83,7 +83,7 @@ export function encodeTopology(topology: Topology): Uint8Array {
   const positions = new Map(topology.members.map(({ nodeId }, position) => [nodeId, position]));
   const toPositions = (nodes: readonly NodeId[]): number[] => nodes.map((nodeId) => positions.get(nodeId)!);
   const document = {
-    version: VERSION,
+    clusterVersion: topology.clusterVersion,
     clusterId,
     arnScope: topology.arnScope,
     epoch,
@@ -131,6 +131,7 @@ export function decodeTopology(bytes: Uint8Array): Topology {
     clusterId,
     arnScope: document.arnScope,
     epoch,
+    clusterVersion: document.clusterVersion,
     partitionCount: partitions.length,
     replicationFactor,
     members,

@@ -16,6 +16,7 @@ import {
   type PartitionId,
   type StoreId,
 } from "../core/ids.js";
+import { CLUSTER_VERSIONS } from "../core/version.js";
 import { machineCountOf, replicaCountOn } from "./machines.js";
 import { place } from "./placement.js";
 import { REPLICATION_FACTOR_MAX } from "./replication-factor.js";
@@ -87,6 +88,8 @@ export interface Topology {
   readonly clusterId: ClusterId;
   readonly arnScope: ArnScope;
   readonly epoch: Epoch;
+  /** Nodes write and send nothing newer than this (S28). It never decreases. */
+  readonly clusterVersion: number;
   /** The number of partitions (Q). It is a power of two and never changes. */
   readonly partitionCount: number;
   readonly replicationFactor: number;
@@ -128,6 +131,8 @@ export interface TopologyInputs {
   readonly clusterId: ClusterId;
   /** Default: DEFAULT_ARN_SCOPE. */
   readonly arnScope?: ArnScope | undefined;
+  /** Default: the newest that this build supports. */
+  readonly clusterVersion?: number | undefined;
   readonly members: readonly MemberDescription[];
   readonly partitionCount: number;
   readonly replicationFactor: number;
@@ -144,6 +149,7 @@ export function initialTopology(inputs: TopologyInputs): Topology {
     clusterId,
     arnScope: inputs.arnScope ?? DEFAULT_ARN_SCOPE,
     epoch: 1,
+    clusterVersion: inputs.clusterVersion ?? CLUSTER_VERSIONS.max,
     partitionCount,
     replicationFactor,
     members,

@@ -2,6 +2,8 @@
  * The errors of a data directory or store. Match on `code`, never on the message. These errors are not meant for
  * clients. They stop the process or prevent it from starting.
  */
+import { describeRange, type Build, type StoredVersion } from "../core/version.js";
+
 export type StorageErrorCode =
   /** Another process has the directory open. */
   | "DirectoryInUse"
@@ -15,6 +17,8 @@ export type StorageErrorCode =
   | "WrongMode"
   /** The directory's data format is not supported by this version of Covey. */
   | "UnknownFormat"
+  /** This build does not support the version of the directory's cluster (S27). */
+  | "UnsupportedVersion"
   /**
    * The stored data is inconsistent. For example, a checksum is wrong, or the table files are ahead of the write-ahead
    * log.
@@ -79,6 +83,22 @@ export class UnknownFormatError extends StorageError {
       "UnknownFormat",
       `${directory} has data format ${String(found)}, which this version of Covey does not support: start the version that wrote it, or use another data directory`,
     );
+  }
+}
+
+export class UnsupportedVersionError extends StorageError {
+  /** `release` names a release that can run the directory, if one is known. */
+  constructor(
+    directory: string,
+    build: Build,
+    { current, minimum, release }: Omit<StoredVersion, "release"> & { release?: string },
+  ) {
+    const { supported } = build;
+    const problem =
+      minimum > supported.max
+        ? `needs cluster version ${minimum}, but Covey ${build.release} supports only ${describeRange(supported)}: start ${release === undefined ? "the release that the other nodes run" : `Covey ${release} or newer`}`
+        : `is at cluster version ${current}, but Covey ${build.release} supports only ${describeRange(supported)}: go back to the release that ran it, and run "covey upgrade finish" before you upgrade again`;
+    super("UnsupportedVersion", `${directory} ${problem}`);
   }
 }
 

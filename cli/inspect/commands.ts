@@ -4,6 +4,12 @@ import type { CommandContext } from "../command-context.js";
 import type * as handlers from "./handlers.js";
 import type { InspectOptions } from "./options.js";
 
+export function withOutputOption(command: Command): Command {
+  return command.addOption(
+    new Option("--output <format>", "how to print").choices(["table", "json"]).default("table"),
+  );
+}
+
 export function addInspectCommands(
   add: (usage: string, description: string, examples: readonly string[]) => Command,
   context: CommandContext,
@@ -12,9 +18,7 @@ export function addInspectCommands(
   const run = (work: (loaded: typeof handlers) => Promise<void>): Promise<void> =>
     report(import("./handlers.js").then(work));
   const command = (usage: string, description: string, examples: readonly string[]): Command =>
-    add(usage, description, examples).addOption(
-      new Option("--output <format>", "how to print").choices(["table", "json"]).default("table"),
-    );
+    withOutputOption(add(usage, description, examples));
 
   command("status", "show the members of the cluster, its partitions and the moves in progress", [
     "covey status",

@@ -1,6 +1,6 @@
 /** `covey doctor` checks the cluster, and can write a file for a bug report. */
 import { writeFile } from "node:fs/promises";
-import { VERSION } from "../../node/version.js";
+import { VERSION } from "../../core/version.js";
 import type { AdminClient } from "../admin/admin-client.js";
 import { CommandError, type CommandContext } from "../command-context.js";
 import { counted, escapeControls } from "../format.js";

@@ -1,6 +1,6 @@
 /** The checks of `covey doctor`. Where an alert in deploy/chart/monitoring checks the same, the limit is the same. */
 import type { RouteOutput } from "../../node/admin/api/routes.js";
-import { healthOf } from "../../node/admin/api/summary.js";
+import { healthOf, upgradeOf } from "../../node/admin/api/summary.js";
 import { counted, formatDuration, formatPercent } from "../format.js";
 import { backupTroubles, summarizeBackups, unprotectedTables, type BackupStatus } from "./backup-findings.js";
 import { problem, runbook, warning, type Trouble } from "./trouble.js";
@@ -20,7 +20,7 @@ export interface Finding extends Trouble {
 type Nodes = Pick<RouteOutput<"nodes">, "nodes" | "total">;
 type Topology = Pick<
   RouteOutput<"topology">,
-  "lostMajority" | "progress" | "partitions" | "warnings" | "replicationFactor"
+  "lostMajority" | "progress" | "partitions" | "warnings" | "replicationFactor" | "clusterVersion"
 >;
 type ClusterNode = Nodes["nodes"][number];
 type Reachable = ClusterNode & { readonly [Key in "details" | "load"]-?: NonNullable<ClusterNode[Key]> };
@@ -30,6 +30,7 @@ export function findingsOf(cluster: Nodes, topology: Topology, backups: BackupSt
   const up = cluster.nodes.filter((node): node is Reachable => node.reachable);
   const zones = new Set(cluster.nodes.map(({ zone }) => zone)).size;
   const isLocal = up.every(({ details }) => !details.security.isExposed);
+  const upgrade = upgradeOf(cluster, topology);
   const checks: [check: string, troubles: Trouble[], otherwise: string][] = [
     ["nodes", nodeTroubles(cluster, topology, up), healthOf(cluster, topology).sentence],
     [
@@ -44,7 +45,11 @@ export function findingsOf(cluster: Nodes, topology: Topology, backups: BackupSt
       `The fullest disk is ${formatPercent(Math.max(...up.map(diskShare)))} full.`,
     ],
     ["limits", limitTroubles(up), "Memory and the limit on open files are sufficient."],
-    ["versions", versionTroubles(up), `All reachable nodes run ${up[0]?.details.version}.`],
+    [
+      "versions",
+      upgrade.stage === "none" ? [] : [{ level: "warning", message: upgrade.sentence }],
+      upgrade.sentence,
+    ],
     [
       "zones",
       zoneTroubles(cluster.nodes, zones),
@@ -173,15 +178,6 @@ function limitTroubles(nodes: readonly Reachable[]): Trouble[] {
         ),
     ),
   ];
-}
-
-function versionTroubles(nodes: readonly Reachable[]): Trouble[] {
-  const versions = [...new Set(nodes.map(({ details }) => details.version))];
-  if (versions.length < 2) return [];
-  const groups = versions.map(
-    (one) => `${one} on ${namesOf(nodes.filter(({ details }) => details.version === one))}`,
-  );
-  return [warning(`The versions differ: ${groups.join("; ")}.`, "Finish the upgrade.")];
 }
 
 /** The topology's own warnings cover nodes in too few zones, but not those in a single one. */

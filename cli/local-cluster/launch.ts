@@ -4,7 +4,7 @@
  */
 import { variableOf } from "../../node/config/names.js";
 import { EXIT_CANNOT_START, EXIT_FORCED, EXIT_STOPPED } from "../../node/node-process.js";
-import { VERSION } from "../../node/version.js";
+import { VERSION } from "../../core/version.js";
 import type { NodeCommand } from "./child.js";
 import { claimDirectory, createBucketsFolder, sizeOfDirectory } from "./directory.js";
 import { requireFreePorts } from "./free-ports.js";

@@ -5,7 +5,7 @@
 import { z } from "zod";
 import { BALLOT_NONE, type Ballot } from "../../core/ballot.js";
 import { list, parseDocument, text } from "../../core/json-document.js";
-import { arnScopeSchema, memberSchema, nameSchema } from "../../ring/topology-codec.js";
+import { arnScopeSchema, clusterVersionSchema, memberSchema, nameSchema } from "../../ring/topology-codec.js";
 import { replicationFactorSchema } from "../../ring/replication-factor.js";
 import { TOPOLOGY_LIMITS } from "../../ring/topology.js";
 
@@ -27,6 +27,7 @@ const partitionCount = z
 const settings = z.object({
   clusterName: nameSchema,
   arnScope: arnScopeSchema.optional(),
+  clusterVersion: clusterVersionSchema.optional(),
   expect: z.int().min(1).max(TOPOLOGY_LIMITS.members),
   /** If absent, it follows from the number of nodes on all machines. */
   partitionCount: partitionCount.optional(),
@@ -36,6 +37,7 @@ const settings = z.object({
 const cluster = z.object({
   clusterId: nameSchema,
   arnScope: arnScopeSchema.optional(),
+  clusterVersion: clusterVersionSchema.optional(),
   members: list(memberSchema, 1, TOPOLOGY_LIMITS.members).refine(
     (members) => new Set(members.map(({ nodeId }) => nodeId)).size === members.length,
     "two members have the same node id",

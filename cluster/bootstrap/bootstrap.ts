@@ -363,6 +363,7 @@ export class Bootstrap {
       const proposed: TopologyInputs = {
         clusterId: newId(),
         arnScope: settings.arnScope,
+        clusterVersion: settings.clusterVersion,
         members: [...promised].sort((a, b) => (a.nodeId < b.nodeId ? -1 : 1)),
         partitionCount: settings.partitionCount ?? partitionsFor(round.cores),
         replicationFactor: settings.replicationFactor,
@@ -442,6 +443,7 @@ function acceptedProposalOf(names: readonly string[]): string {
 }
 
 function differenceOf(a: BootstrapSettings, b: BootstrapSettings): string | undefined {
+  if (a.clusterVersion !== b.clusterVersion) return "release of Covey";
   const fields = ["clusterName", "expect", "partitionCount", "replicationFactor"] as const;
   return (
     fields.find((field) => a[field] !== b[field]) ??

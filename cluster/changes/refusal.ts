@@ -24,6 +24,8 @@ export type RefusalCode =
   | "unreachableMember"
   /** The confirmation does not match the required text. */
   | "notConfirmed"
+  /** A node's build does not support the cluster version (S27). */
+  | "unsupportedVersion"
   | "limitReached";
 
 export interface Refused {

@@ -37,7 +37,13 @@ export type PlanChange =
   /** Clears all targets. Moves in progress are canceled, and completed moves are kept. */
   | { readonly kind: "cancelPlan" };
 
-export type TopologyChange = MembershipChange | PlanChange | PartitionChange | RecoveryChange;
+/** Raises the cluster version. Every member must have stored it as its minimum first (S29). */
+interface VersionChange {
+  readonly kind: "raiseVersion";
+  readonly version: number;
+}
+
+export type TopologyChange = MembershipChange | PlanChange | PartitionChange | RecoveryChange | VersionChange;
 
 export type ChangeOutcome = { readonly kind: "changed"; readonly topology: Topology } | Refused;
 
@@ -70,6 +76,9 @@ function transform(topology: Topology, change: TopologyChange): Topology | Refus
     case "recoverVoters":
     case "beginLineage":
       return changeByRecovery(topology, change);
+    case "raiseVersion":
+      if (change.version > topology.clusterVersion) return { ...topology, clusterVersion: change.version };
+      return refused("wrongState", `the cluster is already at version ${topology.clusterVersion}`);
     case "commitPlan":
       return commitPlan(topology, change.basedOn, change.targets);
     case "cancelPlan":

@@ -3,6 +3,7 @@
  * wait for an operator. The plan that gives the new node its partitions is committed in the same topology update.
  */
 import type { PartitionId, StoreId } from "../../core/ids.js";
+import { canRun, describeRange, type Build } from "../../core/version.js";
 import type { MembershipChange } from "../changes/membership-change.js";
 import { commitChangesOf, planMoves } from "../changes/move-plan.js";
 import { refused, type Refused } from "../changes/refusal.js";
@@ -70,6 +71,23 @@ export function admissionOf(
   if (policy.rebalance === "manual" && namesake === undefined) return [change];
   const plan = planMoves(topology, [change], bytesOf);
   return plan.kind === "plan" ? commitChangesOf(plan) : plan;
+}
+
+/**
+ * Refuses a build that cannot run in the cluster (S27). `minimum` is the version that this node has stored, which is ahead
+ * of the topology while an upgrade is being finished.
+ */
+export function unsupportedBuild(
+  { release, supported }: Build,
+  { clusterVersion }: Topology,
+  minimum: number,
+): Refused | undefined {
+  if (canRun(supported, { current: clusterVersion, minimum })) return undefined;
+  const needed = supported.max < minimum ? Math.max(minimum, clusterVersion) : clusterVersion;
+  return refused(
+    "unsupportedVersion",
+    `the cluster needs version ${needed}, but Covey ${release} supports only ${describeRange(supported)}: start the release that the members run`,
+  );
 }
 
 export function isMember(topology: Topology, nodeId: string, storeId: StoreId): boolean {

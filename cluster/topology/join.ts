@@ -4,6 +4,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import type { NodeId } from "../../core/ids.js";
+import type { Build } from "../../core/version.js";
 import type { Transport } from "../../replication/transport.js";
 import type { MemberDescription, Topology } from "../../ring/topology.js";
 import { isMember } from "./admission.js";
@@ -13,6 +14,7 @@ const ASK_MS = 1_000;
 
 export interface JoinOptions {
   readonly self: MemberDescription;
+  readonly build: Build;
   readonly clusterName: string;
   readonly clock: Clock;
   readonly transport: Transport;
@@ -25,6 +27,8 @@ export interface JoinOptions {
   readonly obstacle: () => string;
   /** Whether the topology could belong to this node's cluster, judging by its data directory. */
   readonly isOwn: (topology: Topology) => boolean;
+  /** Called when a member refuses this node for a new reason. The node keeps asking. */
+  readonly onRefused?: (reason: string) => void;
   /** Called once, with the first topology that includes this node. */
   readonly onJoined: (topology: Topology) => void;
 }
@@ -58,12 +62,15 @@ export class Join {
   receive(from: NodeId, bytes: Uint8Array): void {
     const message = decodeTopologyMessage(bytes);
     if (!this.#options.members().includes(from)) return;
-    if (message.kind === "joinRefused") this.#refusal = message.reason;
+    if (message.kind === "joinRefused" && message.reason !== this.#refusal) {
+      this.#refusal = message.reason;
+      this.#options.onRefused?.(message.reason);
+    }
     if (message.kind === "document") this.#onDocument(message.topology);
   }
 
   #ask(): void {
-    const { transport, clusterName, self, members, obstacle } = this.#options;
+    const { transport, clusterName, self, build, members, obstacle } = this.#options;
     const there = members();
     if (this.#joined || there.length === 0) return;
     const reason = obstacle();
@@ -71,7 +78,7 @@ export class Join {
       this.#refusal = reason;
       return;
     }
-    const bytes = encodeTopologyMessage({ kind: "join", clusterName, member: self });
+    const bytes = encodeTopologyMessage({ kind: "join", clusterName, member: self, ...build });
     transport.send(there[this.#asked++ % there.length]!, { kind: "control", topic: TOPOLOGY_TOPIC, bytes });
   }
 

@@ -52,6 +52,7 @@ export class TopologyAdmin {
       nodeId: self,
       clusterId: topology.clusterId,
       epoch: topology.epoch,
+      clusterVersion: topology.clusterVersion,
       replicationFactor: topology.replicationFactor,
       members: topology.members.map((member) => ({
         ...member,
@@ -137,6 +138,11 @@ export class TopologyAdmin {
       const isPlanned = partitions.some(({ target }) => target !== undefined);
       return isPlanned ? [{ kind: "cancelPlan" }, ...staying] : staying;
     });
+  }
+
+  /** Raises the cluster version, after which older builds cannot run (S29). Throws the same errors as `commit`. */
+  finishUpgrade(version: number): Promise<ChangeOutcome> {
+    return this.#driver.upgrade.finish(version);
   }
 
   /** Shows what a recovery without these nodes would do and might lose (R33), without changing anything. */

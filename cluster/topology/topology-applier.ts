@@ -10,10 +10,12 @@ import { configurationOf, systemConfigurationOf, type Configuration } from "../.
 import { memberOf, type Topology } from "../../ring/topology.js";
 import type { Store } from "../../storage/store.js";
 import { storeTopology } from "./topology-record.js";
+import type { NodeVersions } from "./upgrade.js";
 
 export interface TopologyApplierOptions {
   readonly self: NodeId;
   readonly store: Store;
+  readonly versions: Pick<NodeVersions, "recordVersion">;
   readonly replication: ReplicationDriver;
   /** The topology that replication was started with. */
   readonly topology: Topology;
@@ -74,8 +76,10 @@ export class TopologyApplier {
   async #applyOffered(): Promise<void> {
     const topology = this.#offered!;
     const before = this.#topology;
-    const { self, store, replication, onChange } = this.#options;
+    const { self, store, versions, replication, onChange } = this.#options;
     this.#offered = undefined;
+    if (topology.clusterVersion > before.clusterVersion)
+      await versions.recordVersion(topology.clusterVersion);
     await storeTopology(store, topology);
     if (memberOf(topology, self) !== undefined) await replication.reconfigure(configurationsOf(topology));
     this.#topology = topology;

@@ -14,9 +14,9 @@ import type { ReplicationDriver } from "../../replication/replication-driver.js"
 import type { SystemChange, SystemGroup } from "../../replication/system-group/system-group.js";
 import type { Transport } from "../../replication/transport.js";
 import { isQuorum, majorityOf } from "../../ring/configuration.js";
-import { memberOf, takesPart, type MemberDescription, type Topology } from "../../ring/topology.js";
+import { memberOf, takesPart, type Topology } from "../../ring/topology.js";
 import type { Store } from "../../storage/store.js";
-import { admissionOf, type JoinContext } from "./admission.js";
+import { admissionOf, unsupportedBuild, type JoinContext } from "./admission.js";
 import type { RunningAs } from "./member-updates.js";
 import { Moves } from "./moves.js";
 import { hasNewMoves, MoveProgress } from "./move-progress.js";
@@ -33,6 +33,7 @@ import { recordedTopology, TOPOLOGY_RECORD } from "./topology-record.js";
 import type { TopologyRequestContext } from "./topology-request.js";
 import { reportOf, type TopologyReport } from "./topology-report.js";
 import { TopologyWriter } from "./topology-writer.js";
+import { Upgrade, type NodeVersions } from "./upgrade.js";
 
 /** How often a report is built while partitions are moving. It is only sent if it has changed. */
 const REPORT_MS = 100;
@@ -51,6 +52,7 @@ export interface TopologyDriverOptions {
   readonly clock: Clock;
   readonly background: Pick<Background, "isYielding">;
   readonly store: Store;
+  readonly versions: NodeVersions;
   readonly transport: Transport;
   readonly replication: ReplicationDriver;
   readonly systemGroup: SystemGroup;
@@ -71,6 +73,7 @@ export interface TopologyDriverOptions {
 export class TopologyDriver {
   readonly writer: TopologyWriter;
   readonly moves: Moves;
+  readonly upgrade: Upgrade;
   readonly #options: TopologyDriverOptions;
   readonly #applier: TopologyApplier;
   #leftovers: readonly PartitionId[] = [];
@@ -109,6 +112,13 @@ export class TopologyDriver {
       systemGroup,
       known: () => this.#applier.topology,
       lineageChanges: options.lineageChanges ?? (() => []),
+    });
+    this.upgrade = new Upgrade({
+      ...options,
+      writer: this.writer,
+      topology: () => this.topology,
+      take: (topology) => this.take(topology),
+      send: (to, message) => this.#send(to, message),
     });
     this.moves = new Moves({
       ...options,
@@ -254,7 +264,7 @@ export class TopologyDriver {
   /** Handles a control message on `TOPOLOGY_TOPIC`. Throws FormatError if it is malformed. */
   receive(from: NodeId, bytes: Uint8Array): void {
     const message = decodeTopologyMessage(bytes);
-    if (message.kind === "join") return this.#admit(from, message.clusterName, message.member);
+    if (message.kind === "join") return this.#admit(from, message);
     if (memberOf(this.topology, from) !== undefined) return this.#handleMessage(from, message);
     // The sender is not a member, for example because it was removed and does not know yet. Reply with our topology,
     // and never accept a topology from it.
@@ -298,6 +308,9 @@ export class TopologyDriver {
       case "drop":
         void this.#drop(message.partitions);
         return;
+      case "askVersions":
+      case "versions":
+        return this.upgrade.receive(from, message);
       case "joinRefused":
         return;
     }
@@ -371,12 +384,18 @@ export class TopologyDriver {
     });
   }
 
-  #admit(from: NodeId, clusterName: string, member: MemberDescription): void {
+  #admit(from: NodeId, request: Extract<TopologyMessage, { kind: "join" }>): void {
+    const { clusterName, member } = request;
     const refuse = (reason: string): void => this.#send(from, { kind: "joinRefused", reason });
     if (clusterName !== this.#options.clusterName)
       return refuse(`the cluster has clusterName "${this.#options.clusterName}", not "${clusterName}"`);
     if (member.nodeId !== from) return refuse("a node can request admission only for itself");
-    const { fail, joining, runningAs, log, clock } = this.#options;
+    const { fail, joining, runningAs, versions, log, clock } = this.#options;
+    const unsupportedIn = (topology: Topology) =>
+      unsupportedBuild(request, topology, versions.version!.minimum);
+    // Check before the node is listed as a newcomer, which an operator could admit as a replacement.
+    const unsupported = unsupportedIn(this.topology);
+    if (unsupported !== undefined) return refuse(unsupported.reason);
     this.#newcomers.asked(member, clock.monotonicMs());
     const waiting = this.#awaitingAdmission;
     if (waiting.has(from) || waiting.size >= ADMISSIONS_MAX) return;
@@ -384,8 +403,9 @@ export class TopologyDriver {
     this.#admissions = this.#admissions
       .then(async () => {
         const bytesOf = await this.estimateSizes();
-        const outcome = await this.writer.change((topology) =>
-          admissionOf(topology, member, { ...joining, runningAs, bytesOf }),
+        const outcome = await this.writer.change(
+          (topology) =>
+            unsupportedIn(topology) ?? admissionOf(topology, member, { ...joining, runningAs, bytesOf }),
         );
         if (outcome.kind === "refused") return refuse(outcome.reason);
         this.#newcomers.admitted(member.nodeId);

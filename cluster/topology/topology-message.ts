@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { parseDocument, text } from "../../core/json-document.js";
 import {
+  clusterVersionSchema,
   epochSchema,
   memberSchema,
   nameSchema,
@@ -15,6 +16,11 @@ export const TOPOLOGY_TOPIC = "topology";
 const BYTES_MAX = 20 * 1024 * 1024;
 const REASON_MAX = 4_096;
 
+const build = {
+  release: nameSchema,
+  supported: z.object({ min: clusterVersionSchema, max: clusterVersionSchema }),
+};
+
 const messageSchema = z.discriminatedUnion("kind", [
   // Announces the sender's epoch. A receiver with an older epoch fetches the topology.
   z.object({ kind: z.literal("announce"), epoch: epochSchema }),
@@ -26,8 +32,16 @@ const messageSchema = z.discriminatedUnion("kind", [
   // Partitions whose data can be deleted, each with the epoch on which that decision was based.
   z.object({ kind: z.literal("drop"), partitions: stepsSchema }),
   // Sent by a node that has no cluster. The reply is either a topology that includes the node, or a refusal.
-  z.object({ kind: z.literal("join"), clusterName: nameSchema, member: memberSchema }),
+  z.object({ kind: z.literal("join"), clusterName: nameSchema, member: memberSchema, ...build }),
   z.object({ kind: z.literal("joinRefused"), reason: text(1, REASON_MAX) }),
+  // Asks for `versions`. With `minimum`, a receiver that supports that version first stores it (S29).
+  z.object({ kind: z.literal("askVersions"), minimum: clusterVersionSchema.optional() }),
+  z.object({
+    kind: z.literal("versions"),
+    ...build,
+    current: clusterVersionSchema,
+    minimum: clusterVersionSchema,
+  }),
 ]);
 
 export type TopologyMessage = z.infer<typeof messageSchema>;

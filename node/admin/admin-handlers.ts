@@ -122,6 +122,7 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     commit: async ({ planId, basedOn, ...change }) =>
       epochOf(await topology().commit(change, planId === undefined ? { basedOn: basedOn! } : { planId })),
     cancel: async () => epochOf(await topology().cancel()),
+    finishUpgrade: async ({ version }) => epochOf(await topology().finishUpgrade(version)),
     planRecovery: async ({ lost }) => {
       const plan = await topology().planRecovery(lost);
       if ("kind" in plan) throw conflict(plan);

@@ -427,6 +427,7 @@ export class ClusterServices {
       clock,
       background: this.background,
       store,
+      versions: directory,
       transport,
       replication: this.replication,
       systemGroup: this.#systemGroup,
@@ -440,6 +441,8 @@ export class ClusterServices {
         this.#options.gossip.members().find((one) => one.nodeId === nodeId && isLive(one)),
       onChange: (after, before) => {
         onTopology(after, before);
+        if (after.clusterVersion > before.clusterVersion)
+          logger.info({ clusterVersion: after.clusterVersion }, "cluster version raised");
         this.#logWarnings();
       },
       log: (what, message) => logger.info(what, message),

@@ -69,6 +69,7 @@ export class Membership {
       cores,
       settings: {
         clusterName,
+        clusterVersion: directory.build.supported.max,
         expect,
         partitionCount: explicit.partitions,
         replicationFactor,
@@ -92,9 +93,10 @@ export class Membership {
   }
 
   #startJoining(): void {
-    const { config, clock, transport, directory, members } = this.#options;
+    const { config, clock, transport, directory, members, logger } = this.#options;
     this.#joining = new Join({
       self: this.#description(),
+      build: directory.build,
       clusterName: config.clusterName,
       clock,
       transport,
@@ -109,6 +111,7 @@ export class Membership {
         if (cluster === undefined) return true;
         return cluster.clusterId === clusterId && cluster.partitionCount === partitionCount;
       },
+      onRefused: (reason) => logger.warn({ reason }, "the cluster does not admit this node"),
       onJoined: (topology) => {
         // Stop the bootstrap driver, because a node that has joined a cluster must not create another.
         const bootstrap = this.#bootstrap;

@@ -7,7 +7,7 @@ import { exposedHost } from "../config/exposure.js";
 import type { NodeConfig } from "../config/settings.js";
 import type { Metrics } from "../metrics/metrics.js";
 import { ClusterMonitor, STORE_CHECK_MS, type ClusterMonitorOptions } from "../monitor/cluster-monitor.js";
-import { VERSION } from "../version.js";
+import { VERSION } from "../../core/version.js";
 import type { ClusterServices } from "./cluster-services.js";
 import type { Drain } from "./drain.js";
 import { cpuUsage, diskUsage, replicasWithoutVote, type DiskUsage } from "./node-load.js";
@@ -83,6 +83,7 @@ class OwnReport implements Own {
       diskBytesUsed: this.#disk.diskBytesUsed,
       details: {
         version: VERSION,
+        clusterVersions: { ...directory.build.supported, required: directory.version!.minimum },
         uptimeMs,
         waitingFor: this.#options.waitingFor(),
         leaders: this.#led().length,

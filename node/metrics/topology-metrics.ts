@@ -16,6 +16,11 @@ export function registerTopologyMetrics(
   const gauge = metricsOf(registry, "gauge");
   gauge("covey_topology_epoch", "Epoch of this node's current topology.", () => driver.topology.epoch);
   gauge(
+    "covey_topology_cluster_version",
+    "The cluster version, which `covey upgrade finish` raises.",
+    () => driver.topology.clusterVersion,
+  );
+  gauge(
     "covey_topology_fenced_stores",
     "Stores that are permanently fenced.",
     () => driver.topology.fenced.length,

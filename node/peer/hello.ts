@@ -4,6 +4,7 @@
  */
 import { isKeyed, isProven, type NodeKey } from "../../core/node-key.js";
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
+import { describeRange, type VersionRange } from "../../core/version.js";
 import type { StoreStart } from "../../storage/directory/store-generation.js";
 import { PROTOCOL_VERSION } from "./peer-limits.js";
 
@@ -21,7 +22,9 @@ export interface Hello extends StoreStart {
   readonly targetNodeId: NodeId;
   /** The store id that the sender expects the receiver to have, or empty to accept any. */
   readonly targetStoreId: StoreId;
-  readonly capabilities: string[];
+  /** From the version that the sender's cluster is at, to the newest that its build supports (S27). */
+  readonly clusterVersionMin: number;
+  readonly clusterVersionMax: number;
   /** Proves the sender's node id (core/node-key.ts). Empty for a node without a key. */
   readonly proof: Uint8Array;
   /** The sender's newest TLS certificate, as DER (C5); empty without TLS. */
@@ -55,9 +58,18 @@ export interface Goodbye {
   readonly detail: string;
 }
 
+export interface LocalIdentity {
+  readonly nodeId: NodeId;
+  readonly storeId: StoreId;
+  /** Empty until the node belongs to a cluster. */
+  readonly clusterId: ClusterId;
+  /** See `Hello.clusterVersionMin`. */
+  readonly versions: VersionRange;
+}
+
 /** The local state that a hello is validated against. */
 export interface Expectation {
-  readonly self: { readonly nodeId: NodeId; readonly storeId: StoreId; readonly clusterId: ClusterId };
+  readonly self: LocalIdentity;
   /** The expected peer, or `undefined` if the sender is not a known peer. */
   readonly peer: { readonly nodeId: NodeId; readonly storeId: StoreId | undefined } | undefined;
   readonly isFenced: (storeId: StoreId) => boolean;
@@ -99,6 +111,15 @@ export function validateHello(
     return refusal(
       "foreignCluster",
       `the peer belongs to cluster ${hello.clusterId}, this node to ${self.clusterId}`,
+    );
+  }
+  // A node without a cluster is let through, so that the reply to its join request can tell it what is wrong.
+  const theirs = { min: hello.clusterVersionMin, max: hello.clusterVersionMax };
+  const isApart = theirs.max < self.versions.min || theirs.min > self.versions.max;
+  if (isApart && hello.clusterId !== "" && self.clusterId !== "") {
+    return refusal(
+      "protocolVersion",
+      `node ${hello.nodeId} needs ${describeRange(theirs)}, and node ${self.nodeId} ${describeRange(self.versions)}`,
     );
   }
   if (hello.targetNodeId !== self.nodeId) {

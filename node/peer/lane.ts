@@ -226,7 +226,7 @@ export class Lane implements StreamOwner {
   }
 
   #hello(attempt: number): Hello {
-    const { nodeId, storeId, clusterId } = this.#context.identity();
+    const { nodeId, storeId, clusterId, versions } = this.#context.identity();
     this.#announced = this.#context.certificates?.current;
     const hello = {
       protocolVersion: PROTOCOL_VERSION,
@@ -237,7 +237,8 @@ export class Lane implements StreamOwner {
       attempt,
       targetNodeId: this.#owner.peer.nodeId,
       targetStoreId: this.#owner.peer.storeId ?? "",
-      capabilities: [],
+      clusterVersionMin: versions.min,
+      clusterVersionMax: versions.max,
       certificate: this.#announced?.certificate.raw ?? new Uint8Array(0),
       startId: this.#context.self.startId,
       startGeneration: this.#context.self.startGeneration,

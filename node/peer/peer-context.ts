@@ -2,11 +2,12 @@
 import type { Logger } from "pino";
 import type { NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
-import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
+import type { NodeId, StoreId } from "../../core/ids.js";
 import type { NodeKey } from "../../core/node-key.js";
 import type { Random } from "../../core/random.js";
 import type { StoreStart } from "../../storage/directory/store-generation.js";
 import type { MemoryShare } from "../memory/memory-share.js";
+import type { LocalIdentity } from "./hello.js";
 import type { PeerLimits } from "./peer-limits.js";
 import type { StreamKind } from "./peer-service.js";
 import type { PeerStream } from "./peer-stream.js";
@@ -39,8 +40,7 @@ export interface PeerContext {
   readonly key: NodeKey | undefined;
   /** If undefined, links use plaintext. */
   readonly certificates: NodeCertificates | undefined;
-  /** Returns this node's ids. The cluster id is empty until the node belongs to a cluster. */
-  identity(): { readonly nodeId: NodeId; readonly storeId: StoreId; readonly clusterId: ClusterId };
+  identity(): LocalIdentity;
   isFenced(storeId: StoreId): boolean;
   /** Returns true if a peer started from an outdated copy of its store, according to this node's records. */
   isOutdated(start: StoreStart): boolean;

@@ -1,8 +1,8 @@
 /** Size limits and liveness timeouts for peer streams. */
 import { MESSAGE_BYTES_MAX } from "../../replication/message-limits.js";
 
-/** Version of the peer protocol. Nodes with different versions refuse to connect to each other. */
-export const PROTOCOL_VERSION = 8;
+/** Version of the handshake, which must be equal on both ends. Releases keep it, and differ in cluster versions instead (S27). */
+export const PROTOCOL_VERSION = 9;
 
 /** Maximum size of an id, topic or operation id (64 characters of up to 4 bytes each). */
 export const ID_BYTES_MAX = 256;

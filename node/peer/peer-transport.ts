@@ -13,6 +13,7 @@ import type { Clock } from "../../core/clock.js";
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
 import type { NodeKey } from "../../core/node-key.js";
 import type { Random } from "../../core/random.js";
+import { CLUSTER_VERSIONS, type VersionRange } from "../../core/version.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import type { Transport, TransportListener } from "../../replication/transport.js";
 import type { StoreStart } from "../../storage/directory/store-generation.js";
@@ -31,6 +32,8 @@ import { PeerStream, type StreamOwner } from "./peer-stream.js";
 export interface PeerTransportOptions {
   /** This node's identity. Changes to the object are announced in the next hello. */
   readonly self: PeerSelf;
+  /** Returns the cluster versions that this node can use. By default, all that this build supports. */
+  readonly versions?: () => VersionRange;
   /**
    * Returns true if a peer started from an outdated copy of its store, in which case it is refused. By default, no peer
    * is considered outdated.
@@ -78,7 +81,15 @@ export class PeerTransport implements Transport {
   readonly sent = { frames: 0, bytes: 0 };
 
   constructor(options: PeerTransportOptions) {
-    const { self, isOutdated = () => false, clock, random, logger, listener } = options;
+    const {
+      self,
+      versions = () => CLUSTER_VERSIONS,
+      isOutdated = () => false,
+      clock,
+      random,
+      logger,
+      listener,
+    } = options;
     const queueMemory = options.queueMemory ?? new MemoryShare("peer queues", Infinity);
     const limits = { ...DEFAULT_PEER_LIMITS, ...options.limits };
     this.#listener = listener;
@@ -92,7 +103,12 @@ export class PeerTransport implements Transport {
       queueMemory,
       key: options.key,
       certificates: options.certificates,
-      identity: () => ({ nodeId: self.nodeId, storeId: self.storeId, clusterId: this.#clusterId }),
+      identity: () => ({
+        nodeId: self.nodeId,
+        storeId: self.storeId,
+        clusterId: this.#clusterId,
+        versions: versions(),
+      }),
       isFenced: (storeId) => this.#fenced.has(storeId),
       isOutdated,
       sent: this.sent,

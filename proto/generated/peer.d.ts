@@ -373,7 +373,7 @@ export namespace covey {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** Currently 1. The stream is closed if the versions differ. */
+                /** The version of this handshake. It stays the same across releases. The stream is closed if the versions differ. */
                 protocolVersion: number;
 
                 /** Empty until the sender joins a cluster. Unless both ends name the same cluster, only Control messages are accepted. */
@@ -407,8 +407,14 @@ export namespace covey {
                  */
                 proof: Uint8Array;
 
-                /** Names of optional features. None are defined yet. */
-                capabilities: string[];
+                /**
+                 * The cluster versions that the sender can use: from the one that its cluster is at, to the newest that its build
+                 * supports. Two members close the stream if their ranges do not overlap (S27).
+                 */
+                clusterVersionMin: number;
+
+                /** Hello clusterVersionMax. */
+                clusterVersionMax: number;
 
                 /** See StoreState. The receiver closes the stream if it has seen a later generation from an earlier start. */
                 startId: string;
@@ -454,7 +460,7 @@ export namespace covey {
                 /** Properties of a Hello. */
                 interface $Properties {
 
-                    /** Currently 1. The stream is closed if the versions differ. */
+                    /** The version of this handshake. It stays the same across releases. The stream is closed if the versions differ. */
                     protocolVersion?: (number|null);
 
                     /** Empty until the sender joins a cluster. Unless both ends name the same cluster, only Control messages are accepted. */
@@ -488,8 +494,14 @@ export namespace covey {
                      */
                     proof?: (Uint8Array|null);
 
-                    /** Names of optional features. None are defined yet. */
-                    capabilities?: (string[]|null);
+                    /**
+                     * The cluster versions that the sender can use: from the one that its cluster is at, to the newest that its build
+                     * supports. Two members close the stream if their ranges do not overlap (S27).
+                     */
+                    clusterVersionMin?: (number|null);
+
+                    /** Hello clusterVersionMax */
+                    clusterVersionMax?: (number|null);
 
                     /** See StoreState. The receiver closes the stream if it has seen a later generation from an earlier start. */
                     startId?: (string|null);

@@ -492,7 +492,6 @@ export const covey = $root.covey = (() => {
             v1.Hello = (function() {
 
                 const Hello = function (properties) {
-                    this.capabilities = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -508,7 +507,8 @@ export const covey = $root.covey = (() => {
                 Hello.prototype.targetNodeId = "";
                 Hello.prototype.targetStoreId = "";
                 Hello.prototype.proof = $util.newBuffer([]);
-                Hello.prototype.capabilities = $util.emptyArray;
+                Hello.prototype.clusterVersionMin = 0;
+                Hello.prototype.clusterVersionMax = 0;
                 Hello.prototype.startId = "";
                 Hello.prototype.startGeneration = 0;
                 Hello.prototype.certificate = $util.newBuffer([]);
@@ -540,9 +540,8 @@ export const covey = $root.covey = (() => {
                         writer.uint32(58).string(message.targetNodeId);
                     if (message.targetStoreId != null && $Object.hasOwnProperty.call(message, "targetStoreId") && message.targetStoreId !== "")
                         writer.uint32(66).string(message.targetStoreId);
-                    if (message.capabilities != null && message.capabilities.length)
-                        for (let i = 0; i < message.capabilities.length; ++i)
-                            writer.uint32(74).string(message.capabilities[i]);
+                    if (message.clusterVersionMin != null && $Object.hasOwnProperty.call(message, "clusterVersionMin") && message.clusterVersionMin !== 0)
+                        writer.uint32(72).uint32(message.clusterVersionMin);
                     if (message.startId != null && $Object.hasOwnProperty.call(message, "startId") && message.startId !== "")
                         writer.uint32(82).string(message.startId);
                     if (message.startGeneration != null && $Object.hasOwnProperty.call(message, "startGeneration") && (typeof message.startGeneration === "object" ? message.startGeneration.low || message.startGeneration.high : message.startGeneration !== 0))
@@ -551,6 +550,8 @@ export const covey = $root.covey = (() => {
                         writer.uint32(98).bytes(message.proof);
                     if (message.certificate != null && $Object.hasOwnProperty.call(message, "certificate") && message.certificate.length)
                         writer.uint32(106).bytes(message.certificate);
+                    if (message.clusterVersionMax != null && $Object.hasOwnProperty.call(message, "clusterVersionMax") && message.clusterVersionMax !== 0)
+                        writer.uint32(112).uint32(message.clusterVersionMax);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -666,11 +667,21 @@ export const covey = $root.covey = (() => {
                                 continue;
                             }
                         case 9: {
-                                if (wireType !== 2)
+                                if (wireType !== 0)
                                     break;
-                                if (!(message.capabilities && message.capabilities.length))
-                                    message.capabilities = [];
-                                message.capabilities.push(reader.stringVerify());
+                                if (value = reader.uint32())
+                                    message.clusterVersionMin = value;
+                                else
+                                    delete message.clusterVersionMin;
+                                continue;
+                            }
+                        case 14: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.clusterVersionMax = value;
+                                else
+                                    delete message.clusterVersionMax;
                                 continue;
                             }
                         case 10: {

@@ -16,12 +16,14 @@ import { makeDirectories } from "./make-directories.js";
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
 import { FormatError, parseDocument } from "../../core/json-document.js";
 import { NodeKey } from "../../core/node-key.js";
+import { canRun, includes, THIS_BUILD, type Build, type StoredVersion } from "../../core/version.js";
 import { DirectoryLock, LOCK_NAME } from "./directory-lock.js";
 import {
   DirectoryNotWritableError,
   ForeignDirectoryError,
   StoreCorruptError,
   UnknownFormatError,
+  UnsupportedVersionError,
   WrongModeError,
 } from "../errors.js";
 import { replaceFile, syncDirectory, systemFileSync, type FileSync } from "./file-sync.js";
@@ -29,7 +31,8 @@ import { unlessMissing } from "./missing-file.js";
 import type { GenerationRecord } from "./store-admission.js";
 import type { Durability } from "../store.js";
 
-export const DATA_FORMAT = 10;
+/** Marks a directory of a released Covey. It stays the same: what the directory holds depends on the cluster version (S28). */
+export const DATA_FORMAT = 11;
 
 /** The operator-facing message for `hasDamagedTail`. */
 export const DAMAGED_TAIL = "the journal's last record is damaged";
@@ -48,8 +51,19 @@ const BYTES_MAX = 64 * 1024;
  */
 export const NOT_FOREIGN = new Set([LOCK_NAME, `${FILE_NAME}.new`, "lost+found", SECRET_FILE_NAME]);
 
-const identitySchema = z.object({
-  format: z.literal(DATA_FORMAT),
+/** The part of the identity that every release can read, so that it can refuse a directory with a clear message. */
+const versionSchema = z.object({
+  format: z.int(),
+  /** Absent until the node joins a cluster. */
+  version: z.object({ current: z.int().min(1), minimum: z.int().min(1), release: z.string() }).optional(),
+  /**
+   * The node has left its cluster permanently and all its data has moved elsewhere. The next open empties the
+   * directory.
+   */
+  retired: z.literal(true).optional(),
+});
+
+const identitySchema = versionSchema.extend({
   nodeId: z.string().min(1),
   /** The private key that the node id was derived from, if any. A copy of the directory has the same key. */
   key: z.string().optional(),
@@ -73,11 +87,6 @@ const identitySchema = z.object({
    * The journal's last record was damaged, and some replicas have not yet compared their logs with their peers (R39).
    */
   damagedTail: z.literal(true).optional(),
-  /**
-   * The node has left its cluster permanently and all its data has moved elsewhere. The next open empties the
-   * directory.
-   */
-  retired: z.literal(true).optional(),
   /** An operator has accepted the store's data loss, so the next open uses the store as is. */
   lossAccepted: z.literal(true).optional(),
   /** How the latest run was started, and whether it shut down cleanly. */
@@ -109,6 +118,8 @@ export interface DataDirectoryOptions {
    * key.
    */
   readonly newKey?: () => NodeKey;
+  /** Defaults to this build. */
+  readonly build?: Build;
   readonly fileSync?: FileSync;
   /** Returns an id for the machine's current boot, or `undefined` if it is unknown. Defaults to Linux's `boot_id`. */
   readonly machineBoot?: () => Promise<string | undefined>;
@@ -119,6 +130,7 @@ export class DataDirectory implements GenerationRecord {
   /** Unique to this start of the node. */
   readonly startId: string;
   readonly isLossAccepted: boolean;
+  readonly build: Build;
   readonly #sync: FileSync;
   readonly #lock: DirectoryLock;
   #identity: Identity;
@@ -131,12 +143,13 @@ export class DataDirectory implements GenerationRecord {
   #work: Promise<void> = Promise.resolve();
 
   private constructor(
-    { path, newId }: DataDirectoryOptions,
+    { path, newId, build = THIS_BUILD }: DataDirectoryOptions,
     identity: Identity,
     lock: DirectoryLock,
     sync: FileSync,
   ) {
     this.path = path;
+    this.build = build;
     this.startId = newId();
     this.isLossAccepted = identity.lossAccepted === true;
     this.#identity = identity;
@@ -149,14 +162,16 @@ export class DataDirectory implements GenerationRecord {
    * Opens the directory, formatting it if it is empty, and durably increments the boot count.
    *
    * Throws `DirectoryInUseError`, `DirectoryNotWritableError`, `ForeignDirectoryError`, `UnknownFormatError`,
-   * `WrongModeError`, or `StoreCorruptError` if the identity file is invalid.
+   * `UnsupportedVersionError`, `WrongModeError`, or `StoreCorruptError` if the identity file is invalid.
    */
   static async open(options: DataDirectoryOptions): Promise<DataDirectory> {
-    const { path, durability, isDev, fileSync = systemFileSync, machineBoot = linuxBoot } = options;
+    const { path, durability, isDev, build, fileSync = systemFileSync, machineBoot = linuxBoot } = options;
     await prepare(path, fileSync);
+    // Refuse an unsupported directory before writing anything, even the lock.
+    await readIdentity(path, build);
     const lock = await DirectoryLock.acquire(path);
     try {
-      const found = await readIdentity(path);
+      const found = await readIdentity(path, build);
       if (found?.retired === true) await empty(path);
       const before = found?.retired === true ? undefined : found;
       if (before !== undefined && isDev !== undefined && isDev !== (before.dev === true))
@@ -210,6 +225,11 @@ export class DataDirectory implements GenerationRecord {
     return this.#identity.cluster;
   }
 
+  /** Undefined until the node belongs to a cluster. */
+  get version(): StoredVersion | undefined {
+    return this.#identity.version;
+  }
+
   /** The reason that the store may have lost acknowledged writes. Undefined if the store is trusted. */
   get distrusted(): string | undefined {
     return this.#identity.distrusted;
@@ -240,19 +260,47 @@ export class DataDirectory implements GenerationRecord {
 
   /**
    * Permanently records the cluster that this directory belongs to. Idempotent for the same cluster, and throws for a
-   * different one.
+   * different one. Throws `UnsupportedVersionError` if this build cannot run in the cluster.
    */
   async joinCluster(cluster: {
     readonly clusterId: ClusterId;
     readonly partitionCount: number;
+    readonly clusterVersion: number;
   }): Promise<void> {
+    const { clusterId, partitionCount, clusterVersion } = cluster;
     const known = this.#identity.cluster;
-    if (known === undefined) return this.#change({ cluster });
-    if (known.clusterId !== cluster.clusterId || known.partitionCount !== cluster.partitionCount) {
+    if (known !== undefined && (known.clusterId !== clusterId || known.partitionCount !== partitionCount)) {
       throw new Error(
         `${this.path} belongs to cluster ${known.clusterId} with ${known.partitionCount} partitions`,
       );
     }
+    // The version comes first, so that a directory with a cluster always has one.
+    await this.recordVersion(clusterVersion);
+    if (known === undefined) await this.#change({ cluster: { clusterId, partitionCount } });
+  }
+
+  /** Durably records the cluster's version, unless a newer one is recorded. Throws `UnsupportedVersionError`. */
+  async recordVersion(version: number): Promise<void> {
+    if (version > (this.version?.current ?? 0)) await this.#raiseVersion(version, version);
+  }
+
+  /** Durably records that only builds that support `version` may open the directory (S29). Throws `UnsupportedVersionError`. */
+  async raiseMinimum(version: number): Promise<void> {
+    await this.#raiseVersion(this.version!.current, version);
+  }
+
+  #raiseVersion(current: number, minimum: number): Promise<void> {
+    const { path, build } = this;
+    if (!includes(build.supported, minimum))
+      throw new UnsupportedVersionError(path, build, { current, minimum });
+    // Compare with the identity at the time of the write, because another change may be queued before this one.
+    return this.#change(({ version: before }) => ({
+      version: {
+        current: Math.max(current, before?.current ?? 0),
+        minimum: Math.max(minimum, before?.minimum ?? 0),
+        release: before !== undefined && before.minimum >= minimum ? before.release : build.release,
+      },
+    }));
   }
 
   /** Durably records that the store may have lost writes. If it is already distrusted, the first reason is kept. */
@@ -330,8 +378,10 @@ export class DataDirectory implements GenerationRecord {
     await this.#lock.release();
   }
 
-  #change(change: Partial<Identity>): Promise<void> {
-    const changed = this.#work.then(() => this.#replace(change));
+  #change(change: Partial<Identity> | ((identity: Identity) => Partial<Identity>)): Promise<void> {
+    const changed = this.#work.then(() =>
+      this.#replace(typeof change === "function" ? change(this.#identity) : change),
+    );
     this.#work = changed.catch(() => undefined); // the caller handles the rejection
     return changed;
   }
@@ -378,16 +428,21 @@ export async function empty(path: string): Promise<void> {
   await Promise.all(entries.map((entry) => rm(join(path, entry), { recursive: true, force: true })));
 }
 
-export async function readIdentity(path: string): Promise<Identity | undefined> {
+export async function readIdentity(path: string, build = THIS_BUILD): Promise<Identity | undefined> {
   const file = join(path, FILE_NAME);
   const bytes = await unlessMissing(readFile(file)).catch((cause: unknown) => {
     throw new DirectoryNotWritableError(path, cause);
   });
   if (bytes === undefined) return undefined;
   try {
-    const { format } = parseDocument(z.object({ format: z.int() }), bytes, BYTES_MAX);
+    const { format, version, retired } = parseDocument(versionSchema, bytes, BYTES_MAX);
     if (format !== DATA_FORMAT) throw new UnknownFormatError(path, format);
+    // Any release may empty a retired directory.
+    if (version !== undefined && retired !== true && !canRun(build.supported, version))
+      throw new UnsupportedVersionError(path, build, version);
     const identity = parseDocument(identitySchema, bytes, BYTES_MAX);
+    if (identity.cluster !== undefined && version === undefined)
+      throw new FormatError("version", "is missing");
     if (identity.key !== undefined && !isKeyOf(identity.nodeId, identity.key))
       throw new FormatError("key", "does not match the node id");
     return identity;

@@ -85,6 +85,7 @@ export class AdminStandIn {
       nodeId: name,
       clusterId: "c",
       epoch,
+      clusterVersion: 1,
       onDuty: name,
       leftovers: [],
       replicationFactor: 3,

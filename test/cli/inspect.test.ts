@@ -15,6 +15,7 @@ const LOAD = {
   ...{ cpu: 0.1, memoryBytes: 10, diskBytesUsed: 10 },
 };
 const TOPOLOGY = {
+  clusterVersion: 1,
   replicationFactor: 3,
   warnings: [],
   partitions: Array(8).fill({}),
@@ -85,6 +86,10 @@ describe("the doctor", () => {
     [
       cluster({ details: nodeDetails({ version: "2.0.0" }) }),
       /^warning versions .*1.0.0 on a, b; 2.0.0 on c/,
+    ],
+    [
+      cluster({ details: nodeDetails({ clusterVersions: { min: 1, max: 2, required: 2 } }) }),
+      /^warning versions .*c can no longer go back/,
     ],
     [cluster({ zone: "a" }, { zone: "a" }), /^warning zones/],
     [cluster(security({ verifiesSignatures: false })), /^problem security Anyone who reaches c/],

@@ -5,6 +5,8 @@ function linesOf(more: Partial<Overview>): string[] {
   const overview: Overview = {
     clusterId: "c",
     epoch: 1,
+    clusterVersion: 1,
+    upgrade: { stage: "none", nextVersion: undefined, sentence: "" },
     replicationFactor: 3,
     partitions: 128,
     replicas: { min: 3, max: 3 },

@@ -6,10 +6,40 @@ const CONFIGURATION = "ring/configuration.ts";
 const READINESS = "cluster/bootstrap/readiness.ts";
 const NODE = "replication/replication-driver.ts";
 const SCHEDULE = "cluster/changes/move-schedule.ts";
+const UPGRADE = "cluster/topology/upgrade.ts";
 const APPLIER = "cluster/topology/topology-applier.ts";
 const TOPOLOGY = "cluster/topology/topology-driver.ts";
 
 export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
+  {
+    name: "a node joins although its build lacks the cluster version",
+    rule: "S27",
+    foundBy: "upgrade",
+    patches: [
+      {
+        file: "cluster/topology/admission.ts",
+        from: "if (canRun(supported, { current: clusterVersion, minimum })) return undefined;",
+        to: "if (clusterVersion > 0) return undefined;",
+      },
+    ],
+  },
+  {
+    name: "the cluster version is raised before the members have stored it",
+    rule: "S29",
+    foundBy: "upgrade",
+    patches: [
+      { file: UPGRADE, from: '{ kind: "askVersions", minimum: version },', to: '{ kind: "askVersions" },' },
+      { file: UPGRADE, from: "=> minimum >= version;", to: "=> minimum > 0;" },
+    ],
+  },
+  {
+    name: "the cluster version is raised without the members that do not reply",
+    rule: "S29",
+    foundBy: "upgrade",
+    patches: [
+      { file: UPGRADE, from: "if (silent.length === 0) return", to: "if (silent.length >= 0) return" },
+    ],
+  },
   {
     name: "fencing by the epoch of the whole document only",
     rule: "R31",

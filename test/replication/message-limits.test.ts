@@ -200,6 +200,7 @@ test("the largest topology fits in the messages about it, and so does a digest o
     clusterId: name,
     arnScope: { region: "x".repeat(32), accountId: "0".repeat(12) },
     epoch: big,
+    clusterVersion: big,
     partitionCount: partitions,
     replicationFactor,
     members: nodes.map((id) => ({

@@ -64,7 +64,7 @@ describe("an encoded topology", () => {
       }
       return "decoded";
     };
-    expect(edit((document) => (document["version"] = 2))).toBe("version");
+    expect(edit((document) => (document["clusterVersion"] = 0))).toBe("clusterVersion");
     expect(edit((document) => (document["epoch"] = 0))).toBe("epoch");
     expect(edit((document) => (document["voters"] = [0, 0]))).toBe("voters");
     expect(edit((document) => (document["voters"] = [9]))).toBe("voters");

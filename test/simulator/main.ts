@@ -33,6 +33,7 @@ const SIMULATIONS: Record<Simulation, { readonly summary: string; readonly fault
   topology: { summary: "membership changes under crashes and network faults" },
   move: { summary: "every fault at every step of a move; its seeds number these cases" },
   bootstrap: { summary: "bootstrap with nodes that are late, cut off or wiped" },
+  upgrade: { summary: "an upgrade is finished while nodes crash, go back to the old build and join" },
   cache: { summary: "the row cache under overlapping reads and writes" },
 };
 const NAMES = Object.keys(SIMULATIONS) as Simulation[];

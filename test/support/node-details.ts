@@ -4,6 +4,7 @@ import type { Reading } from "../../node/monitor/questions.js";
 export function nodeDetails(changes: Partial<Reading["details"]> = {}): Reading["details"] {
   return {
     version: "1.0.0",
+    clusterVersions: { min: 1, max: 1, required: 1 },
     uptimeMs: 1,
     waitingFor: "",
     leaders: 1,

@@ -48,7 +48,7 @@ export function NodeTable({ cluster: { nodes } }: { readonly cluster: Cluster })
                 </Table.Th>
               ))}
               <Table.Th pl="md">CPU</Table.Th>
-              {["Disk", "Version", "Uptime"].map((title) => (
+              {["Disk", "Release", "Uptime"].map((title) => (
                 <Table.Th key={title}>{title}</Table.Th>
               ))}
               <Table.Th w={1}>

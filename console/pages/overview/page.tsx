@@ -1,8 +1,8 @@
 /** The cluster at a glance: health, load, nodes, tables and events. */
 import { Alert, Box, Card, Grid, Group, Text, ThemeIcon } from "@mantine/core";
-import { AlertIcon, CheckIcon, XIcon } from "@primer/octicons-react";
+import { AlertIcon, CheckIcon, VersionsIcon, XIcon } from "@primer/octicons-react";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
-import { healthOf } from "../../../node/admin/api/summary.js";
+import { healthOf, upgradeOf } from "../../../node/admin/api/summary.js";
 import { useAdmin } from "../../api/clients.js";
 import { SLOW, useCluster, type Cluster } from "../../api/cluster.js";
 import { counted, formatBytes, formatCompact } from "../../components/format.js";
@@ -46,6 +46,7 @@ export default function OverviewPage() {
                 {warning}
               </Alert>
             ))}
+            <Upgrade cluster={cluster} />
             <Moves topology={cluster.topology} />
             {isEmpty && <NoTables />}
             <LoadCharts cluster={cluster} />
@@ -64,6 +65,16 @@ export default function OverviewPage() {
         )}
       </Loaded>
     </Page>
+  );
+}
+
+function Upgrade({ cluster }: { readonly cluster: Cluster }) {
+  const { stage, sentence } = upgradeOf(cluster, cluster.topology);
+  if (stage === "none") return null;
+  return (
+    <Alert color={stage === "interrupted" ? "yellow" : "blue"} icon={<VersionsIcon />} py="xs">
+      {sentence}
+    </Alert>
   );
 }
 
@@ -99,7 +110,8 @@ function Health({
             </Text>
             <Text c="dimmed">
               {counted(topology.partitions.length, "partition")} with {counted(replicas, "replica")}
-              {machines < nodes.length && ` on ${counted(machines, "machine")}`} in {counted(zones, "zone")}
+              {machines < nodes.length && ` on ${counted(machines, "machine")}`} in {counted(zones, "zone")},
+              at cluster version {topology.clusterVersion}
             </Text>
           </Box>
         </Group>

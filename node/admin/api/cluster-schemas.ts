@@ -25,7 +25,12 @@ export const load = z.object({
 });
 
 export const nodeDetails = z.object({
-  version: z.string(),
+  version: z.string().describe("The release of Covey that it runs."),
+  clusterVersions: z.object({
+    min: count.describe("The oldest cluster version that this release supports."),
+    max: count.describe("The newest one."),
+    required: count.describe("The node refuses to start with a release that lacks this cluster version."),
+  }),
   uptimeMs: count,
   waitingFor: z.string().describe("Why the node is not ready; empty if it is."),
   leaders: count.describe("Partitions that it leads."),

@@ -207,6 +207,17 @@ export const ADMIN_ROUTES = {
     audit: "body",
     timeoutMs: COMMIT_TIMEOUT_MS,
   },
+  finishUpgrade: {
+    method: "POST",
+    path: "/upgrade/finish",
+    permission: "covey:ChangeTopology",
+    description:
+      "Raises the cluster version, after which older releases cannot run. Every member must be up.",
+    input: z.strictObject({ version: z.int().min(1).describe("The new cluster version.") }),
+    output: topology.committed,
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
   planRecovery: {
     method: "POST",
     path: "/topology/recovery/plan",

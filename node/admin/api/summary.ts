@@ -47,16 +47,59 @@ export function healthOf({ nodes }: Pick<RouteOutput<"nodes">, "nodes">, topolog
   return { level: "healthy", sentence: `${up} and all data is available${moves}.` };
 }
 
+export interface UpgradeState {
+  /**
+   * `none`: no upgrade is under way. `mixed`: the nodes run different releases. `unfinished`: they run the same one, which
+   * supports a newer cluster version. `interrupted`: some nodes cannot go back, but the version has not been raised.
+   */
+  readonly stage: "none" | "mixed" | "unfinished" | "interrupted";
+  /** The newest cluster version that all reachable nodes support, if it is newer than the cluster's. */
+  readonly nextVersion: number | undefined;
+  readonly sentence: string;
+}
+
+/** Sums up the releases of the reachable nodes, and says what to do next (docs/upgrades.md). */
+export function upgradeOf(
+  { nodes }: Pick<RouteOutput<"nodes">, "nodes">,
+  { clusterVersion }: Pick<RouteOutput<"topology">, "clusterVersion">,
+): UpgradeState {
+  const up = nodes.flatMap(({ name, details }) => (details ? { name, ...details } : []));
+  const shared = Math.min(...up.map(({ clusterVersions }) => clusterVersions.max));
+  const nextVersion = up.length > 0 && shared > clusterVersion ? shared : undefined;
+  const state = (stage: UpgradeState["stage"], sentence: string) => ({ stage, nextVersion, sentence });
+  const releases = [...new Set(up.map(({ version }) => version))];
+  const groups = releases.map((one) => `${one} on ${subjectOf(up.filter(({ version }) => version === one))}`);
+  const committed = up.filter(({ clusterVersions }) => clusterVersions.required > clusterVersion);
+  if (committed.length > 0)
+    return state(
+      "interrupted",
+      `The cluster is still at version ${clusterVersion}, but ${subjectOf(committed)} can no longer go back. Start all nodes with the new release, and run "covey upgrade finish" again.`,
+    );
+  if (releases.length > 1)
+    return state(
+      "mixed",
+      `The nodes run different releases at cluster version ${clusterVersion}: ${groups.join("; ")}. Upgrade the remaining nodes, or roll the others back.`,
+    );
+  const running = `All ${up.length < nodes.length ? "reachable " : ""}nodes run Covey ${releases.join()}`;
+  if (nextVersion === undefined) return state("none", `${running}, at cluster version ${clusterVersion}.`);
+  return state(
+    "unfinished",
+    `${running}, but the cluster is still at version ${clusterVersion}, so you can roll back. Run "covey upgrade finish" to raise it to ${nextVersion}.`,
+  );
+}
+
+function subjectOf(nodes: readonly { readonly name: string }[]): string {
+  return nodes.length > NAMED_MAX ? `${nodes.length} nodes` : nodes.map(({ name }) => name).join(", ");
+}
+
 /** Returns, for example, ["n1, n2 are draining"], or nothing if no node matches. */
 function clause(
   nodes: readonly ClusterNode[],
   matches: (node: ClusterNode) => boolean,
   what: string,
 ): string[] {
-  const names = nodes.filter(matches).map(({ name }) => name);
-  if (names.length === 0) return [];
-  const subject = names.length > NAMED_MAX ? `${names.length} nodes` : names.join(", ");
-  return [`${subject} ${names.length === 1 ? "is" : "are"} ${what}`];
+  const found = nodes.filter(matches);
+  return found.length === 0 ? [] : [`${subjectOf(found)} ${found.length === 1 ? "is" : "are"} ${what}`];
 }
 
 /** Appends the points of a response to those of earlier responses, and drops those older than an hour. */

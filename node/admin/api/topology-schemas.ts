@@ -46,6 +46,7 @@ export const view = z.object({
   nodeId: z.string().describe("The node that responded."),
   clusterId: z.string(),
   epoch: count.describe("Version of the topology."),
+  clusterVersion: count.describe("The version of everything that the nodes store and send."),
   replicationFactor: count,
   members: z.array(member),
   fenced: z.array(z.string()).describe("Stores that may never rejoin."),

@@ -48,6 +48,7 @@ const EXPECTED: Record<RouteName, Expected> = {
   plan: { action: "ChangeTopology", input: { change: "rebalance" } },
   commit: { action: "ChangeTopology", input: { change: "rebalance", planId: "1" }, audit: "body" },
   cancel: { action: "ChangeTopology", input: {}, audit: "body" },
+  finishUpgrade: { action: "ChangeTopology", input: { version: 1 }, audit: "body" },
   planRecovery: { action: "RecoverUnsafely", input: { lost: ["a"] } },
   commitRecovery: {
     action: "RecoverUnsafely",

@@ -34,7 +34,8 @@ const HELLO: Hello = {
   targetStoreId: "",
   proof: Buffer.of(1, 2, 3),
   certificate: Buffer.of(4, 5),
-  capabilities: ["first", "second"],
+  clusterVersionMin: 2,
+  clusterVersionMax: 3,
   startId: "s",
   startGeneration: 7,
 };

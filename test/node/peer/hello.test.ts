@@ -19,14 +19,15 @@ const HELLO: Hello = {
   targetNodeId: "b",
   targetStoreId: "store-b",
   proof: new Uint8Array(0),
-  capabilities: [],
+  clusterVersionMin: 2,
+  clusterVersionMax: 3,
   certificate: new Uint8Array(0),
   startId: "s",
   startGeneration: 5,
 };
 
 const EXPECTATION: Expectation = {
-  self: { nodeId: "b", storeId: "store-b", clusterId: "c1" },
+  self: { nodeId: "b", storeId: "store-b", clusterId: "c1", versions: { min: 2, max: 3 } },
   peer: { nodeId: "a", storeId: "store-a" },
   isFenced: (storeId) => storeId === "fenced",
   isOutdated: ({ startGeneration }) => startGeneration < 5,
@@ -39,6 +40,26 @@ describe("a hello", () => {
     ["meant for any store", { targetStoreId: "" }, undefined],
     ["of an earlier version", { protocolVersion: PROTOCOL_VERSION - 1 }, "protocolVersion"],
     ["of a later version", { protocolVersion: PROTOCOL_VERSION + 1 }, "protocolVersion"],
+    [
+      "of a release that shares one cluster version",
+      { clusterVersionMin: 1, clusterVersionMax: 2 },
+      undefined,
+    ],
+    [
+      "of a release that is too old for the cluster",
+      { clusterVersionMin: 1, clusterVersionMax: 1 },
+      "protocolVersion",
+    ],
+    [
+      "of a member whose cluster version is too new",
+      { clusterVersionMin: 4, clusterVersionMax: 4 },
+      "protocolVersion",
+    ],
+    [
+      "of an old release that wants to join",
+      { clusterId: "", clusterVersionMin: 1, clusterVersionMax: 1 },
+      undefined,
+    ],
     ["of another cluster", { clusterId: "c2" }, "foreignCluster"],
     ["meant for another node", { targetNodeId: "c" }, "wrongNode"],
     ["meant for another store", { targetStoreId: "other" }, "wrongStore"],

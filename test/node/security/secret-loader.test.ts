@@ -36,7 +36,8 @@ function open(config: Partial<SecretLoaderOptions["config"]> = {}): Promise<Secr
   return SecretLoader.open({ config: { ...alone, ...config }, directory, clock: new SystemClock(), logger });
 }
 
-const joinCluster = () => directory.joinCluster({ clusterId: "cluster", partitionCount: 1 });
+const joinCluster = () =>
+  directory.joinCluster({ clusterId: "cluster", partitionCount: 1, clusterVersion: 1 });
 
 describe("a node's secrets", () => {
   it("are created for a new cluster of one, and found again (K4)", async () => {

@@ -10,6 +10,7 @@ import { runSynchronousChaos } from "../synchronous-indexes/synchronous-chaos.js
 import { runBootstrapChaos } from "../topology/bootstrap-chaos.js";
 import { runMoveFault } from "../topology/move-faults.js";
 import { runTopologyChaos } from "../topology/topology-chaos.js";
+import { runUpgradeChaos } from "../topology/upgrade-chaos.js";
 import { runTransactionsChaos } from "../transactions/transactions-chaos.js";
 import { runTransfersChaos } from "../transfers/transfers-chaos.js";
 import type { SeedReport } from "./tally.js";
@@ -24,6 +25,7 @@ export type Simulation =
   | "topology"
   | "move"
   | "bootstrap"
+  | "upgrade"
   | "cache"
   | "catalog"
   | "capacity"
@@ -91,6 +93,8 @@ function reportOf({ simulation, seed, without }: SeedTask, log?: Log): Promise<S
       return runMoveFault(seed, log);
     case "cache":
       return runCacheChaos(seed);
+    case "upgrade":
+      return runUpgradeChaos(seed, log);
     case "bootstrap":
       return runBootstrapChaos(seed, log);
   }

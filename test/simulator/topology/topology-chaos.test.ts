@@ -21,6 +21,13 @@ test.each(SEEDS)("%s: %s, in %d seeds", async (simulation, _, seeds) => {
   expect(tally.faults("left behind")).toBeGreaterThan(seeds / 4);
 });
 
+test("no node runs a build that lacks the cluster's version, in 30 seeds", async () => {
+  const tally = await runTestSeeds("upgrade", 30);
+  expect(tally.sum("finished amid faults")).toBeGreaterThan(10);
+  expect(tally.sum("rollbacks")).toBeGreaterThan(10);
+  expect(tally.sum("refused starts")).toBeGreaterThan(10);
+});
+
 test("a move goes on whoever of its nodes dies at whichever step", async () => {
   for (const [number, fault] of MOVE_FAULTS.entries()) {
     const { failure } = await runSeed({ simulation: "move", seed: number, without: [] });

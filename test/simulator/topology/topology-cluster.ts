@@ -3,7 +3,10 @@
  * wiped nodes join over the network, like real ones.
  */
 import type { NodeId } from "../../../core/ids.js";
+import { pause } from "../../../core/pause.js";
 import { nextBetween, nextInteger, SeededRandom, type Random } from "../../../core/random.js";
+import { canRun, THIS_BUILD, type Build, type StoredVersion } from "../../../core/version.js";
+import type { NodeVersions } from "../../../cluster/topology/upgrade.js";
 import type { RunningAs } from "../../../cluster/topology/member-updates.js";
 import { Join } from "../../../cluster/topology/join.js";
 import { TopologyDriver } from "../../../cluster/topology/topology-driver.js";
@@ -60,6 +63,10 @@ export class TopologyNode {
   readonly disk: SimulatedDisk;
   /** The node's configured zone, which peers can see while it is running. */
   zone: string;
+  /** The build that the node runs from its next start on. */
+  build: Build = THIS_BUILD;
+  /** What the data directory's identity file says. It survives crashes. */
+  version: StoredVersion | undefined;
   readonly #cluster: TopologyCluster;
   readonly #skew: Skew;
   readonly #random: Random;
@@ -106,8 +113,13 @@ export class TopologyNode {
     return this.#parts;
   }
 
+  /** Whether the node's build may open its data directory (S27). */
+  get canStart(): boolean {
+    return this.version === undefined || canRun(this.build.supported, this.version);
+  }
+
   start(): void {
-    if (this.#clock !== undefined) return;
+    if (this.#clock !== undefined || !this.canStart) return;
     const { world, network } = this.#cluster;
     const clock = new SimulatedClock(world, this.#skew);
     this.#clock = clock;
@@ -157,6 +169,7 @@ export class TopologyNode {
       return this.#serve(clock, transport, store, bootstrapped);
     const join = new Join({
       self: { ...this.member, zone: this.zone },
+      build: this.build,
       clusterName: CLUSTER_NAME,
       clock,
       transport,
@@ -185,6 +198,10 @@ export class TopologyNode {
     const fail = (error: unknown): void => {
       if (!clock.stopped) world.fail(error);
     };
+    const { clusterVersion } = topology;
+    this.version ??= { current: clusterVersion, minimum: clusterVersion, release: this.build.release };
+    // The cluster moved on between this node's admission and its first start.
+    if (!this.canStart) return this.crash({ powerCut: false });
     await storeTopology(store, topology);
     const background = backgroundOf(clock, options.backgroundPercent);
     const replication: ReplicationDriver = new ReplicationDriver({
@@ -215,6 +232,7 @@ export class TopologyNode {
       clock,
       background,
       store,
+      versions: this.#versionsOn(clock),
       transport,
       replication,
       systemGroup,
@@ -237,6 +255,28 @@ export class TopologyNode {
     this.#parts = { clock, replication, systemGroup, topology: driver };
     options.onTopology?.(this, topology);
     await driver.start();
+  }
+
+  #versionsOn(clock: SimulatedClock): NodeVersions {
+    const { build } = this;
+    const stored = (): StoredVersion => this.version!;
+    const write = async (current: number, minimum: number): Promise<void> => {
+      // A crash during this time loses the write.
+      await pause(clock, nextBetween(this.#random, 1, 20) * this.disk.slowness);
+      this.version = {
+        current: Math.max(current, stored().current),
+        minimum: Math.max(minimum, stored().minimum),
+        release: build.release,
+      };
+    };
+    return {
+      build,
+      get version() {
+        return stored();
+      },
+      recordVersion: (version) => write(version, version),
+      raiseMinimum: (version) => write(0, version),
+    };
   }
 }
 

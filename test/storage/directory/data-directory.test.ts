@@ -63,7 +63,7 @@ describe("a data directory", () => {
 
   it("is another node's, and empty, after it was retired, also when the first start after that was cut short", async () => {
     const first = await open();
-    await first.joinCluster({ clusterId: "c", partitionCount: 8 });
+    await first.joinCluster({ clusterId: "c", partitionCount: 8, clusterVersion: 1 });
     await mkdir(first.storePath);
     await writeFile(join(first.storePath, "rows"), "old");
     await first.retire();
@@ -105,13 +105,73 @@ describe("a data directory", () => {
     await directory.close();
   });
 
+  describe("with cluster versions", () => {
+    const build = (release: string, min: number, max: number) => ({
+      build: { release, supported: { min, max } },
+    });
+    const [OLD, NEW, LATER] = [build("1.0.0", 1, 1), build("2.0.0", 1, 2), build("3.0.0", 2, 3)];
+    const CLUSTER = { clusterId: "c", partitionCount: 1, clusterVersion: 1 };
+
+    async function run(options: typeof OLD, work?: (directory: DataDirectory) => Promise<unknown>) {
+      const directory = await open(options);
+      await work?.(directory);
+      await directory.close();
+      return directory.version;
+    }
+
+    it("can go back until its minimum is raised, and then names the release that it needs", async () => {
+      await run(NEW, (directory) => directory.joinCluster(CLUSTER));
+      await run(OLD);
+      await run(NEW, (directory) => directory.raiseMinimum(2));
+      const before = await readFile(join(path, "covey.json"), "utf8");
+      await expect(open(OLD)).rejects.toThrow(
+        /Covey 1.0.0 supports only cluster version 1: start Covey 2.0.0 or newer/,
+      );
+      expect(await readFile(join(path, "covey.json"), "utf8")).toBe(before);
+    });
+
+    it("refuses a release that has dropped its version until the upgrade is finished", async () => {
+      await run(NEW, (directory) => directory.joinCluster(CLUSTER));
+      await run(NEW, (directory) => directory.raiseMinimum(2));
+      await expect(open(LATER)).rejects.toThrow("covey upgrade finish");
+      await run(NEW, (directory) => directory.recordVersion(2));
+      expect(await run(LATER)).toEqual({ current: 2, minimum: 2, release: "2.0.0" });
+    });
+
+    it("never lowers a version, even when two changes overlap", async () => {
+      await run(NEW, (directory) => directory.joinCluster(CLUSTER));
+      await run(NEW, (directory) => Promise.all([directory.recordVersion(2), directory.raiseMinimum(2)]));
+      expect(await run(NEW, (directory) => directory.joinCluster(CLUSTER))).toMatchObject({
+        current: 2,
+        minimum: 2,
+      });
+    });
+
+    it("does not join a cluster that is too new", async () => {
+      const tryToJoin = (directory: DataDirectory) =>
+        expect(directory.joinCluster({ ...CLUSTER, clusterVersion: 2 })).rejects.toMatchObject({
+          code: "UnsupportedVersion",
+        });
+      expect(await run(OLD, tryToJoin)).toBeUndefined();
+    });
+
+    it("lets any release empty it once it is retired", async () => {
+      await run(OLD, (directory) => Promise.all([directory.joinCluster(CLUSTER), directory.retire()]));
+      expect(await run(LATER)).toBeUndefined();
+    });
+  });
+
   it("remembers its cluster, and refuses another one", async () => {
     const cluster = { clusterId: "c1", partitionCount: 128 };
     const directory = await open();
-    await directory.joinCluster(cluster);
-    await directory.joinCluster(cluster);
-    await expect(directory.joinCluster({ clusterId: "c2", partitionCount: 128 })).rejects.toThrow("c1");
-    await expect(directory.joinCluster({ clusterId: "c1", partitionCount: 64 })).rejects.toThrow("128");
+    await directory.joinCluster({ ...cluster, clusterVersion: 1 });
+    await directory.joinCluster({ ...cluster, clusterVersion: 1 });
+    await expect(
+      directory.joinCluster({ clusterId: "c2", partitionCount: 128, clusterVersion: 1 }),
+    ).rejects.toThrow("c1");
+    await expect(
+      directory.joinCluster({ clusterId: "c1", partitionCount: 64, clusterVersion: 1 }),
+    ).rejects.toThrow("128");
     await directory.close();
     const again = await open();
     expect(again.cluster).toEqual(cluster);

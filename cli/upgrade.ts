@@ -1,0 +1,49 @@
+/** `covey upgrade status` shows how far an upgrade is, and `covey upgrade finish` makes it permanent (docs/upgrades.md). */
+import { describeRange } from "../core/version.js";
+import { upgradeOf } from "../node/admin/api/summary.js";
+import type { FailoverClient } from "./admin/failover-client.js";
+import { CommandError, type CommandContext } from "./command-context.js";
+import { escapeControls, table } from "./format.js";
+import { clientOf, jsonOf, type InspectOptions } from "./inspect/options.js";
+
+export async function showUpgrade(options: InspectOptions, { print }: CommandContext): Promise<void> {
+  const { nodes, clusterVersion, upgrade } = await versionsOf(clientOf(options));
+  if (options.output === "json") {
+    const releases = nodes.map(({ name, details }) => ({
+      name,
+      release: details?.version,
+      clusterVersions: details?.clusterVersions,
+    }));
+    return print(jsonOf({ clusterVersion, ...upgrade, nodes: releases }));
+  }
+  const rows = nodes.map(({ name, details }) =>
+    details ? [name, details.version, describeRange(details.clusterVersions)] : [name, "unreachable", ""],
+  );
+  print(`${table([["NODE", "RELEASE", "SUPPORTS"], ...rows])}\n${escapeControls(upgrade.sentence)}\n`);
+}
+
+export async function finishUpgrade(
+  options: InspectOptions & { readonly yes?: true },
+  { confirm, print }: CommandContext,
+): Promise<void> {
+  const cluster = clientOf(options);
+  const { nodes, clusterVersion, upgrade } = await versionsOf(cluster);
+  const version = Math.max(clusterVersion, ...nodes.map(({ details }) => details?.clusterVersions.max ?? 0));
+  if (version === clusterVersion) return print(`There is nothing to finish. ${upgrade.sentence}\n`);
+  // If the nodes support different versions, offer the newest that they share. The cluster checks this again.
+  const target = upgrade.nextVersion ?? version;
+  print(
+    `This raises the cluster version from ${clusterVersion} to ${target}. After that, there is no way back to an older release.\n`,
+  );
+  if (options.yes !== true && !(await confirm("Finish the upgrade?"))) throw new CommandError("not finished");
+  await cluster.ask((node) => node.call("finishUpgrade", { version: target }));
+  print(`The cluster is at version ${target}.\n`);
+}
+
+async function versionsOf(cluster: FailoverClient) {
+  const [{ nodes }, { clusterVersion }] = await Promise.all([
+    cluster.ask((node) => node.call("nodes")),
+    cluster.ask((node) => node.call("topology")),
+  ]);
+  return { nodes, clusterVersion, upgrade: upgradeOf({ nodes }, { clusterVersion }) };
+}
