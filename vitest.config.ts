@@ -33,6 +33,7 @@ const LONG_ONLY = [
   "test/end-to-end/operations/{terraform,package}.test.ts",
   "test/end-to-end/machines/**",
   "test/end-to-end/docs/**",
+  "test/end-to-end/upgrade/rolling-upgrade.test.ts",
   "test/end-to-end/faults/import-export.test.ts",
   "test/end-to-end/api/{many-tables,synchronous-indexes}.test.ts",
   "test/end-to-end/console/{cluster,data-pages,items,tables}.test.ts",

@@ -33,6 +33,7 @@ jobs:
             handoff,
             growth,
             cores,
+            upgrade,
             disks,
             package,
             machines,

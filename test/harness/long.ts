@@ -78,6 +78,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "adds, removes and replaces nodes, also under full load",
     command: endToEnd("topology/bootstrap.test.ts", "topology/growth.test.ts", "topology/changes.test.ts"),
   },
+  upgrade: {
+    summary: "upgrades to a build with new formats under load, rolls back, upgrades again and finishes",
+    command: endToEnd("upgrade"),
+  },
   cores: {
     summary:
       "runs several nodes on each of three machines, kills one machine under load, and changes --cores",

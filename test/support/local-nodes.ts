@@ -43,6 +43,8 @@ export interface LocalNodesOptions {
   readonly security?: "none" | "full";
   /** `COVEY_*` settings for every node. */
   readonly environment?: Readonly<Record<string, string>>;
+  /** Returns the path of the program that node `i` runs at its next start. Defaults to `MAIN`. */
+  readonly program?: (i: number) => string;
   /** Returns a command prefix that spawns or execs node `i`. */
   readonly wrapper?: (i: number, directory: string) => readonly string[];
   /**
@@ -298,7 +300,7 @@ export class LocalNodes {
   }
 
   #command(i: number): NodeCommand {
-    const { environment = {}, wrapper } = this.#options;
+    const { environment = {}, program, wrapper } = this.#options;
     const settings = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
     // Unset NODE_EXTRA_CA_CERTS, or Node.js would parse those certificates on every start.
     return [
@@ -308,7 +310,7 @@ export class LocalNodes {
       ...settings,
       ...(wrapper?.(i, this.directory) ?? []),
       process.execPath,
-      MAIN,
+      program?.(i) ?? MAIN,
     ];
   }
 
