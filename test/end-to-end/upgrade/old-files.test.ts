@@ -1,0 +1,97 @@
+/** This build starts on the data directory of every release, and restores its backup (test/releases). */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { DynamoDB } from "@aws-sdk/client-dynamodb";
+import { DynamoDBStreams } from "@aws-sdk/client-dynamodb-streams";
+import { IAM } from "@aws-sdk/client-iam";
+import { describe, expect, it, onTestFinished } from "vitest";
+import {
+  plain,
+  readRecording,
+  recordedReleases,
+  TABLE,
+  unpackFiles,
+  USER,
+} from "../../releases/recording.js";
+import { TemporaryDirectory } from "../../support/guard.js";
+import { LocalNodes } from "../../support/local-nodes.js";
+
+describe.each(recordedReleases())("the files of %s", (release) => {
+  const files = readRecording(release, "files");
+
+  /** Starts a node with the recorded secret and object store, a minute after the recording, so that nothing has expired. */
+  async function startNode(dataDirectory: typeof files.dataDirectory): Promise<LocalNodes> {
+    const scratch = new TemporaryDirectory("covey-release-");
+    const [store, clock] = [join(scratch.path, "store"), join(scratch.path, "clock.cjs")];
+    unpackFiles(files.objectStore, store);
+    writeFileSync(
+      clock,
+      `const { now } = Date; Date.now = () => now() - ${Date.now() - files.killedAtMs - 60_000};`,
+    );
+    const environment = {
+      COVEY_PARTITIONS: "4",
+      COVEY_OBJECT_STORE: store,
+      NODE_OPTIONS: `--require=${clock}`,
+    };
+    const nodes = await LocalNodes.prepare({ count: 1, environment });
+    onTestFinished(async ({ task }) => {
+      if (task.result?.state === "fail") console.error(nodes.logTails());
+      await nodes.remove();
+      await scratch.remove();
+    });
+    writeFileSync(nodes.secretFile, files.secret);
+    unpackFiles(dataDirectory, nodes.dataDirectory(0));
+    await nodes.restart(0);
+    return nodes;
+  }
+
+  it("include a data directory with items, indexes, a stream, settings and a user", async () => {
+    const config = (await startNode(files.dataDirectory)).sdkConfig(0);
+    const [dynamo, streams, iam] = [new DynamoDB(config), new DynamoDBStreams(config), new IAM(config)];
+    onTestFinished(() => [dynamo, streams, iam].forEach((client) => client.destroy()));
+    const table = { TableName: TABLE };
+
+    expect(plain((await dynamo.scan({ ...table, ConsistentRead: true })).Items!)).toEqual(files.items);
+    for (const IndexName of ["local", "global"])
+      await expect
+        .poll(async () => (await dynamo.scan({ ...table, IndexName })).Count)
+        .toBe(files.items.length);
+    const { TableArn, LatestStreamArn: StreamArn } = (await dynamo.describeTable(table)).Table!;
+    expect((await dynamo.listTagsOfResource({ ResourceArn: TableArn })).Tags).toEqual([
+      { Key: "team", Value: "chat" },
+    ]);
+    expect((await dynamo.describeTimeToLive(table)).TimeToLiveDescription?.AttributeName).toBe("expires");
+    expect((await iam.listAccessKeys({ UserName: USER })).AccessKeyMetadata).toHaveLength(1);
+    expect((await iam.getUserPolicy({ UserName: USER, PolicyName: "read" })).PolicyDocument).toContain(
+      "Query",
+    );
+    let records = 0;
+    for (const { ShardId } of (await streams.describeStream({ StreamArn })).StreamDescription!.Shards!) {
+      const { ShardIterator } = await streams.getShardIterator({
+        StreamArn,
+        ShardId,
+        ShardIteratorType: "TRIM_HORIZON",
+      });
+      records += (await streams.getRecords({ ShardIterator })).Records!.length;
+    }
+    expect(records).toBe(files.streamRecords);
+
+    const { Attributes } = await dynamo.deleteItem({
+      ...table,
+      Key: { chat: { S: "garden" }, id: { N: "1" } },
+      ReturnValues: "ALL_OLD",
+    });
+    expect(plain(Attributes!)).toEqual(files.items[0]);
+  });
+
+  it("include a backup that a new cluster can restore", async () => {
+    const dynamo = new DynamoDB((await startNode({})).sdkConfig(0));
+    onTestFinished(() => dynamo.destroy());
+    const TableName = "restored";
+    await dynamo.restoreTableFromBackup({ BackupArn: files.backupArn, TargetTableName: TableName });
+    await expect
+      .poll(async () => (await dynamo.describeTable({ TableName })).Table!.TableStatus)
+      .toBe("ACTIVE");
+    expect(plain((await dynamo.scan({ TableName, ConsistentRead: true })).Items!)).toEqual(files.backedUp);
+  });
+});

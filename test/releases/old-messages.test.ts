@@ -1,0 +1,67 @@
+/** This build understands the messages of every release as that release did (S28). */
+import { describe, expect, it } from "vitest";
+import { decodeBootstrapMessage } from "../../cluster/bootstrap/bootstrap-codec.js";
+import { BOOTSTRAP_TOPIC } from "../../cluster/bootstrap/bootstrap-driver.js";
+import { decodeTopologyMessage, TOPOLOGY_TOPIC } from "../../cluster/topology/topology-message.js";
+import { VERSION } from "../../core/version.js";
+import { decodeReadRequest } from "../../database/commands/read-request.js";
+import { decodeCommand } from "../../database/commands/write-command.js";
+import { decodePacket } from "../../gossip/wire/packet.js";
+import { MONITOR_TOPIC } from "../../node/monitor/peer-poll.js";
+import { ANSWERS } from "../../node/monitor/questions.js";
+import { readFrame, type Frame } from "../../node/peer/frame-reader.js";
+import { PROTOCOL_VERSION } from "../../node/peer/peer-limits.js";
+import { StringCache } from "../../node/peer/string-cache.js";
+import { plain, readRecording, recordedReleases } from "./recording.js";
+
+/** The recorded cluster had four partitions. The system group comes after them. */
+const SYSTEM_PARTITION = 4;
+
+const frameOf = (bytes: string) => readFrame(Buffer.from(bytes, "base64"), new StringCache()) as Frame;
+
+it("this release has been recorded", () => {
+  expect(recordedReleases()).toContain(VERSION);
+});
+
+describe.each(recordedReleases())("the messages of %s", (release) => {
+  const { frames, generatedFrames, packets } = readRecording(release, "messages");
+  const messages = () => frames.flatMap(({ bytes }) => frameOf(bytes).messages);
+  const payloadsOf = (topic: string) =>
+    messages().flatMap((message) =>
+      message.kind === "control" && message.topic === topic ? message.bytes : [],
+    );
+
+  it("decode to the same values", () => {
+    for (const { bytes, decoded } of [...frames, ...generatedFrames])
+      expect(plain(frameOf(bytes))).toMatchObject(decoded);
+    for (const { bytes, decoded } of packets)
+      expect(plain(decodePacket(Buffer.from(bytes, "base64")))).toMatchObject(decoded);
+  });
+
+  it("begin with a hello that this build accepts", () => {
+    const versions = frames.flatMap(({ bytes }) => frameOf(bytes).hello?.protocolVersion ?? []);
+    expect(new Set(versions)).toEqual(new Set([PROTOCOL_VERSION]));
+  });
+
+  it("hold commands and reads that this build can run", () => {
+    const kinds = messages().flatMap((message) => {
+      if (message.kind !== "forward" || message.partition === SYSTEM_PARTITION) return [];
+      return (message.operation === "write" ? decodeCommand : decodeReadRequest)(message.command).kind;
+    });
+    expect(kinds).toEqual(expect.arrayContaining(["transaction", "feed"]));
+  });
+
+  it("hold control messages that this build can read", () => {
+    expect(payloadsOf(BOOTSTRAP_TOPIC).map((bytes) => decodeBootstrapMessage(bytes).kind)).toContain(
+      "accept",
+    );
+    expect(payloadsOf(TOPOLOGY_TOPIC).map((bytes) => decodeTopologyMessage(bytes).kind)).toEqual(
+      expect.arrayContaining(["join", "document", "report", "askVersions", "versions"]),
+    );
+    const answers = payloadsOf(MONITOR_TOPIC).map(
+      (bytes) => (JSON.parse(Buffer.from(bytes).toString()) as { answer?: object }).answer,
+    );
+    const readings = answers.filter((answer) => answer !== undefined && "details" in answer);
+    expect(readings.map((answer) => ANSWERS.reading.parse(answer).details.version)).toContain(release);
+  });
+});
