@@ -6,6 +6,9 @@ import type { Account } from "./account.js";
 import type { Entity } from "./entity.js";
 import { wrapKey, type Identities } from "./identities.js";
 
+/** Users with this IAM path work for one cluster, as its controller does. Another cluster has its own, so they are not restored. */
+export const CLUSTER_USER_PATH = "/this-cluster/";
+
 export interface SavedIdentities {
   /** Each comes after those that it refers to. */
   readonly identities: readonly Entity[];
@@ -25,6 +28,7 @@ export function planIdentities(saved: SavedIdentities, account: Account): Identi
   const problems: string[] = [];
   for (const entity of saved.identities) {
     if (account.byId(entity.kind, entity.id) !== undefined) continue;
+    if (entity.kind === "User" && entity.path === CLUSTER_USER_PATH) continue;
     const label = `the ${entity.kind.toLowerCase()} "${entity.name}"`;
     const obstacle = obstacleTo(entity, account, missing);
     if (obstacle !== undefined) {

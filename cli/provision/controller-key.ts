@@ -4,6 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { rename, writeFile } from "node:fs/promises";
+import { CLUSTER_USER_PATH } from "../../access/identities/restore-identities.js";
 import { textOf } from "../../client/dynamodb/iam.js";
 import { readKeyFile } from "../connection.js";
 import type { IamClient } from "../identities/iam-client.js";
@@ -15,7 +16,7 @@ const POLICY = {
 };
 
 /**
- * Makes sure that `file` holds a key of the controller's user, which a restore or a new cluster may have lost. Resolves
+ * Makes sure that `file` holds a key of the controller's user, also after the cluster was created anew. Resolves
  * to the line to print. Rejects with CommandError, and is safe to retry.
  */
 export async function provisionControllerKey(
@@ -23,7 +24,8 @@ export async function provisionControllerKey(
   file: string,
 ): Promise<string> {
   const users = await iam.list("ListUsers");
-  if (!users.some((xml) => textOf(xml, "UserName") === USER.UserName)) await iam.call("CreateUser", USER);
+  if (!users.some((xml) => textOf(xml, "UserName") === USER.UserName))
+    await iam.call("CreateUser", { ...USER, Path: CLUSTER_USER_PATH });
   const keys = (await iam.list("ListAccessKeys", USER))
     .map((xml) => ({ id: textOf(xml, "AccessKeyId"), created: textOf(xml, "CreateDate") }))
     .sort((a, b) => a.created.localeCompare(b.created));

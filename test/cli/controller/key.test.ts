@@ -1,0 +1,52 @@
+/** Goal: the controller always gets a key that works, and that allows nothing else. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { planIdentities } from "../../../access/identities/restore-identities.js";
+import { Connection } from "../../../cli/connection.js";
+import { provisionControllerKey } from "../../../cli/provision/controller-key.js";
+import { IamApi } from "../../../client/dynamodb/iam.js";
+import { IamNode, type Key } from "../../access/iam/iam-node.js";
+
+let node: IamNode;
+let directory: string;
+
+beforeEach(() => {
+  node = new IamNode();
+  directory = mkdtempSync(join(tmpdir(), "covey-key-"));
+});
+afterEach(() => rmSync(directory, { recursive: true }));
+
+/** Provisions the key of this pod, and returns it as the controller reads it. */
+async function keyOf(pod: string): Promise<Key> {
+  const keyFile = join(directory, pod);
+  const iam = new IamApi(({ body }) => node.handle(body).then(({ status, xml }) => ({ status, text: xml })));
+  await provisionControllerKey(iam, keyFile);
+  node.clock.advance(1_000);
+  const { credentials } = await Connection.of({ keyFile }, {}).settings();
+  return { AccessKeyId: credentials!.accessKeyId, SecretAccessKey: credentials!.secretAccessKey };
+}
+
+it("keeps a key while it works, and makes another for a new cluster", async () => {
+  const key = await keyOf("a");
+  expect(node.find(key)!.secretAccessKey).toBe(key.SecretAccessKey);
+  expect(node.permissions(key)).toEqual([]);
+  expect(await keyOf("a")).toEqual(key);
+  node = new IamNode();
+  expect(node.find(await keyOf("a"))).toBeDefined();
+});
+
+it("leaves the previous pod its key, and revokes older ones", async () => {
+  const keys = [await keyOf("a"), await keyOf("b"), await keyOf("c")];
+  expect(keys.map((key) => node.find(key) !== undefined)).toEqual([false, true, true]);
+});
+
+it("is not in the way of a restore from another cluster, which had the same user", async () => {
+  await keyOf("a");
+  const lost = await node.identities.catalog.read();
+  node = new IamNode();
+  await keyOf("b");
+  const saved = { identities: [lost.byName("User", "covey-controller")!], secretAccessKeys: {} };
+  expect(planIdentities(saved, await node.identities.catalog.read())).toEqual({ missing: [], problems: [] });
+});
