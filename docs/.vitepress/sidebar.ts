@@ -36,7 +36,7 @@ export function sections(): Section[] {
     section("Run a cluster", [
       ["docs/machines.md", "Plain machines"],
       ["docs/kubernetes.md", "Kubernetes"],
-      ["docs/autoscaling.md", "Scaling on Kubernetes"],
+      ["docs/autoscaling.md", "The controller and autoscaling"],
       ["docs/backup.md", "Backup and restore"],
       "docs/backup-store.md",
       ["docs/upgrades.md", "Upgrades"],

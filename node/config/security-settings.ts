@@ -25,7 +25,7 @@ export const securitySettings = {
   administrator: toggle(true, {
     summary:
       "Whether this node accepts the built-in administrator, whose access key is derived from the cluster secret",
-    cost: "Before you disable it on all nodes, create a user who may manage identities, and give commands, autoscaler and sinks their own access keys.",
+    cost: "Before you disable it on all nodes, create a user who may manage identities, and give commands, the controller and sinks their own access keys.",
   }),
 
   tls: setting(z.boolean().optional(), {

@@ -16,7 +16,7 @@ const ON_DEMAND_MAXIMUM = "MaxOnDemandThroughputExceeded";
 
 /**
  * Returns the code under which an error is counted. A table's on-demand maximum is a ThrottlingException too, but must
- * not look like an overloaded node to alerts and the autoscaler.
+ * not look like an overloaded node to alerts and the controller.
  */
 export function countedCodeOf({ code, details }: CoveyError): string {
   return details?.["throttlingReasons"] === undefined ? code : ON_DEMAND_MAXIMUM;

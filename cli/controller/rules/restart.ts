@@ -17,19 +17,23 @@ import {
 } from "./state.js";
 
 /**
- * Replaces an outdated pod that serves nobody, without waiting for the others. This is what makes a rollback work. A pod
- * whose template works elsewhere is left alone while the new template is untested: it may be about to recover.
+ * Replaces an outdated pod that serves nobody, without waiting for the others. This is what makes a rollback work. But a
+ * pod whose template works elsewhere may be about to recover, so it is left alone while another pod tries the new one.
  */
 export function repairBroken({ set, cluster }: Situation<Cluster | NoCluster>): Decision | undefined {
   if (set.revision === undefined) return undefined;
   const isNodeDown = (ordinal: number): boolean =>
     "why" in cluster || cluster.members.every((member) => member.ordinal !== ordinal || member.isDead);
+  const isTried = set.pods.some(
+    ({ revision, phase }) => revision === set.revision || phase === "terminating",
+  );
+  const isOnTrial = isTried && !isProven(set, set.revision);
   const pod = set.pods.find(({ revision, phase, ordinal }) => {
     if (revision === set.revision) return false;
     // A node that is not ready may still be needed for a majority.
     if (phase === "running") return isNodeDown(ordinal) && !isProven(set, revision);
     const isBroken = phase === "stopped" || phase === "unschedulable";
-    return isBroken && (isProven(set, set.revision) || !isProven(set, revision));
+    return isBroken && !(isOnTrial && isProven(set, revision));
   });
   return pod && { kind: "deletePod", pod, reason: "it does not work, and its template has changed" };
 }

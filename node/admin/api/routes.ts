@@ -73,7 +73,7 @@ export const ADMIN_ROUTES = {
     method: "GET",
     path: "/load",
     permission: "covey:Read",
-    description: "Returns this node's CPU, disk and request totals, for the autoscaler.",
+    description: "Returns this node's CPU, disk and request totals, for the controller.",
     output: node.load,
   },
   nodes: {

@@ -99,7 +99,7 @@ it("gives up a pod that has not joined when a rolling restart would wait for it"
   const cluster = await autoscaled(3);
   cluster.work = 2;
   await cluster.runUntil(() => cluster.pods.size === 4);
-  cluster.crash(3, 100 * HOUR_MS);
+  cluster.killMachine(3);
   cluster.revision = "2";
   await cluster.runUntil(() => cluster.steps.length === 3);
   expect(cluster.steps).toEqual(["scale to 4", "scale to 3", "restart covey-2"]);

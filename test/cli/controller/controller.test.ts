@@ -103,6 +103,14 @@ describe("a rolling restart", () => {
     expect(cluster.steps).toEqual(["restart covey-2", "restart covey-2"]);
   });
 
+  it("repairs several pods that keep crashing, although their template works for another", async () => {
+    const cluster = await ModelCluster.of(3);
+    for (const ordinal of [0, 1]) cluster.crash(ordinal, 100 * HOUR_MS);
+    cluster.revision = "more memory";
+    await cluster.settle();
+    expect(cluster.steps).toEqual(["restart covey-0", "restart covey-1", "restart covey-2"]);
+  });
+
   it.each(BAD_REVISIONS)("repairs a first installation with a %s", async (revision) => {
     const cluster = new ModelCluster({ "covey/pods": "3" });
     cluster.revision = revision;

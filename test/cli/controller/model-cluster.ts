@@ -97,7 +97,8 @@ export class ModelCluster {
   /** The node's process ends, and its container is started again. */
   crash(ordinal: number, forMs = this.#delayMs()): void {
     const pod = this.pods.get(ordinal);
-    if (pod !== undefined) Object.assign(pod, { untilMs: this.nowMs + forMs, hasLeft: false });
+    if (pod !== undefined && pod.untilMs < Infinity)
+      Object.assign(pod, { untilMs: this.nowMs + forMs, hasLeft: false });
   }
 
   decommission(ordinal: number): void {
