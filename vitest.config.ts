@@ -1,7 +1,9 @@
 import { defineConfig } from "vitest/config";
+import { builtModules } from "./test/harness/built-modules.js";
 import { IS_LONG } from "./test/harness/mode.js";
 import { SummaryReporter } from "./test/harness/summary-reporter.js";
 import { HEAP_FLAGS } from "./test/simulator/seeds/heap-flags.js";
+import { RELEASE } from "./test/support/release.js";
 
 /** CPU-bound tests without real timers or sockets, which can safely run at low priority (test/harness/run.ts). */
 const SIMULATIONS = [
@@ -25,12 +27,20 @@ const INTEGRATION = [
 
 const END_TO_END = ["test/{end-to-end,clients}/**/*.test.ts"];
 
+/** End-to-end tests that mostly wait for the nodes' timeouts. `npm test` runs them beside the unit and integration tests. */
+const WAITING = [
+  "test/end-to-end/api/expiry.test.ts",
+  "test/end-to-end/faults/{late-attempt,lost-store}.test.ts",
+  "test/end-to-end/operations/{cluster-commands,start}.test.ts",
+  "test/end-to-end/topology/unsafe-recovery.test.ts",
+];
+
 /** The slowest end-to-end tests. CI's 20 minutes have no room for them, so only `npm run test:long` runs them. */
 const LONG_ONLY = [
   "test/end-to-end/{kubernetes,backup}/**",
   "test/end-to-end/topology/{bootstrap,changes,cores,growth,kills}.test.ts",
   "test/end-to-end/faults/{chaos,handoff,restart-all}.test.ts",
-  "test/end-to-end/operations/{terraform,package}.test.ts",
+  "test/end-to-end/operations/{terraform,package,release,compose}.test.ts",
   "test/end-to-end/machines/**",
   "test/end-to-end/docs/**",
   "test/end-to-end/upgrade/rolling-upgrade.test.ts",
@@ -39,6 +49,15 @@ const LONG_ONLY = [
   "test/end-to-end/console/{cluster,data-pages,items,tables}.test.ts",
   "test/end-to-end/transactions/bank.test.ts",
 ];
+
+/** These test artifacts that only `npm run release` builds. */
+const RELEASE_ONLY = ["test/end-to-end/operations/{chart-package,image}.test.ts"];
+
+const WITH_REAL_NODES = {
+  globalSetup: ["test/end-to-end/build.ts"],
+  // Skip the ballast file, or every new node would write and sync 128 MiB.
+  env: { COVEY_BALLAST_SIZE: "0" },
+};
 
 export default defineConfig({
   test: {
@@ -72,6 +91,7 @@ export default defineConfig({
       { extends: true, test: { name: "integration", include: INTEGRATION, maxWorkers: 2 } },
       {
         extends: true,
+        plugins: process.env["TEST_BUILT"] === "1" ? [builtModules(import.meta.dirname)] : [],
         test: {
           name: "simulations",
           execArgv: HEAP_FLAGS,
@@ -86,12 +106,20 @@ export default defineConfig({
           // Clusters of real processes are mostly idle, so two of them fit on two cores.
           name: "end-to-end",
           include: END_TO_END,
-          exclude: IS_LONG ? [] : LONG_ONLY,
-          globalSetup: ["test/end-to-end/build.ts"],
-          // Skip the ballast file, or every new node would write and sync 128 MiB.
-          env: { COVEY_BALLAST_SIZE: "0" },
+          exclude: [...WAITING, ...(RELEASE ? [] : RELEASE_ONLY), ...(RELEASE || IS_LONG ? [] : LONG_ONLY)],
+          ...WITH_REAL_NODES,
           maxWorkers: 2,
           sequence: { groupOrder: 1 },
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: "waiting",
+          include: WAITING,
+          ...WITH_REAL_NODES,
+          maxWorkers: 1,
+          sequence: { groupOrder: 2 },
         },
       },
     ],

@@ -4,17 +4,26 @@
 # Both images must be of the same Debian release, because rocksdb-native and Node.js link its C++ library.
 ARG BUILD_IMAGE=node:24-bookworm-slim
 ARG BASE_IMAGE=debian:bookworm-slim
+# The stage that provides the npm package: `source` builds it, and `prebuilt` takes it from the build context.
+ARG PACKAGE=source
 
-FROM ${BUILD_IMAGE} AS build
+FROM ${BUILD_IMAGE} AS source
 WORKDIR /covey
 COPY package.json package-lock.json .npmrc ./
 RUN npm ci --ignore-scripts --no-update-notifier
 COPY . .
-# The image holds the same package that `npm pack` gives to everyone else.
-RUN npm pack --silent \
-  && npm install --global --prefix /opt/covey --no-update-notifier ./covey-*.tgz \
+RUN npm pack --silent
+
+# `npm run release` uses this stage, so that the image holds the very package that is published.
+FROM ${BUILD_IMAGE} AS prebuilt
+WORKDIR /covey
+COPY covey-*.tgz ./
+
+FROM ${PACKAGE} AS build
+RUN npm install --global --prefix /opt/covey --no-update-notifier ./covey-*.tgz \
   # The package has binaries for six platforms.
-  && find /opt/covey/lib/node_modules/covey/dist/covey/addons -type f ! -path "*/linux-$(node -p process.arch)/*" -delete
+  && find /opt/covey/lib/node_modules/covey/dist/covey/addons -type f ! -path "*/linux-$(node -p process.arch)/*" -delete \
+  && find /usr/local -maxdepth 1 -name LICENSE -exec cp {} /opt/covey/NODE-LICENSE \;
 
 FROM ${BASE_IMAGE}
 # rocksdb-native links libatomic, which Debian's slim image lacks.
@@ -28,6 +37,7 @@ RUN ln -s /opt/covey/bin/covey /usr/local/bin/covey \
   && sleep 5 | covey dev --memory --port 0 --stop-with-parent \
   # New Docker volumes take their owner from these directories. The image itself holds no secret.
   && install -d -o 10001 -g 10001 /data /buckets /etc/covey/secret /etc/covey/ca
+LABEL org.opencontainers.image.title=Covey org.opencontainers.image.licenses=Apache-2.0
 USER 10001:10001
 # Nobody can reach a container's loopback address. On 0.0.0.0, `start` requires a cluster secret, and `dev` warns.
 ENV NODE_ENV=production COVEY_DATA=/data COVEY_HOST=0.0.0.0

@@ -5,7 +5,7 @@ import { build, type BuildOptions, type OutputOptions, type Plugin } from "rolld
 import { isolatedDeclarationSync } from "rolldown/experimental";
 import { addons } from "./addons.js";
 import { buildConsole } from "./console.js";
-import { thirdPartyNotices } from "./notices.js";
+import { thirdParties } from "./notices.js";
 
 export interface BundleOptions {
   /** The root of the repository. */
@@ -56,7 +56,9 @@ export async function bundle({ root, directory, plugins = [] }: BundleOptions): 
     ...output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : [])),
     ...consoleModules,
   ];
-  await writeFile(join(directory, "THIRD-PARTY-NOTICES.txt"), await thirdPartyNotices(root, modules));
+  const { notices, dependencies } = await thirdParties(root, modules);
+  await writeFile(join(directory, "THIRD-PARTY-NOTICES.txt"), notices);
+  await writeFile(join(directory, "dependencies.json"), JSON.stringify(dependencies, undefined, 2));
   // Both `import` and Jest's `require` can load a CommonJS file.
   await build({ ...common, input: TESTING, output: { ...OUTPUT, dir: join(directory, "testing") } });
   await writeFile(join(directory, "testing", "index.d.cts"), await typesOf(join(root, TESTING)));

@@ -101,9 +101,13 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     summary: "follows the guide for plain machines, then restarts, cuts off and stops its nodes (root)",
     command: endToEnd("machines"),
   },
-  image: {
-    summary: "builds the container image and runs it (root, Debian)",
-    command: endToEnd("operations/image.test.ts"),
+  compose: {
+    summary: "starts deploy/compose.yaml of the last commit, and kills and replaces its containers (Docker)",
+    command: endToEnd("operations/compose.test.ts"),
+  },
+  release: {
+    summary: "runs npm run release in a fresh clone, without Docker or an image registry (root, Debian)",
+    command: endToEnd("operations/release.test.ts"),
   },
   terraform: {
     summary: "creates, updates and destroys examples/terraform with OpenTofu (conda-forge)",

@@ -35,7 +35,11 @@ const root: Check = () => linux() ?? (process.getuid?.() === 0 ? undefined : "ro
 const CHECKS = {
   linux,
   root,
+  actionlint: () => programs("actionlint", "shellcheck"),
   chromium: () => programs("chromium"),
+  "docker compose": () =>
+    programs("aws", "docker") ??
+    (spawnSync("docker", ["compose", "ls"]).status === 0 ? undefined : "Docker Compose and a running engine"),
   fish: () => programs("fish"),
   haproxy: () => (existsSync(HAPROXY_PACKAGE) ? undefined : "Debian's haproxy package"),
   helm: () => (programs("helm") === undefined ? undefined : "helm (kubernetes-helm from conda-forge)"),

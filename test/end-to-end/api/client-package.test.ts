@@ -5,8 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { artifactsOf } from "../../../deploy/release/release.js";
 import { blocksOf } from "../../support/code-blocks.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
+import { RELEASE } from "../../support/release.js";
 import { useNodes } from "../support/use-nodes.js";
 
 const MODULES = join(REPOSITORY, "node_modules");
@@ -23,14 +25,19 @@ describe("the package covey-client, installed in an empty folder", () => {
   const run = async (program: string, ...args: string[]): Promise<string> =>
     (await promisify(execFile)(program, args, { cwd: folder })).stdout;
 
+  async function pack(): Promise<string> {
+    // `npm run client:pack` would first rebuild files that other tests are running from.
+    const script = `cd "${REPOSITORY}" && node dist/client/package/pack.js`;
+    const name = await run("npm", "exec", "--prefix", REPOSITORY, "--call", script);
+    return join(REPOSITORY, "dist", name.trim());
+  }
+
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), "covey-client-"));
-    // `npm run client:pack` would first rebuild files that other tests are running from.
-    const pack = `cd "${REPOSITORY}" && node dist/client/package/pack.js`;
-    const tarball = await run("npm", "exec", "--prefix", REPOSITORY, "--call", pack);
+    const tarball = RELEASE ? artifactsOf(RELEASE).client : await pack();
     await writeFile(join(folder, "package.json"), '{ "type": "module" }');
     const options = ["--prefer-offline", "--no-audit", "--no-fund"];
-    await run("npm", "install", ...options, join(REPOSITORY, "dist", tarball.trim()));
+    await run("npm", "install", ...options, tarball);
   });
   afterAll(() => rm(folder, { recursive: true, force: true }));
 

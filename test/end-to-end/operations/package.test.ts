@@ -1,19 +1,22 @@
 /**
  * Goal: the tarball of `npm pack` works in an empty folder, with the examples of docs/testing.md.
- * Method: `npm test` installs it offline, and links this repository's Vitest and AWS SDK beside it. `npm run test:long
- * package` downloads Vitest, Jest and each supported version of Node.js instead.
+ * Method: `npm run release` installs its own tarball offline, and links this repository's Vitest and AWS SDK beside it.
+ * `npm run test:long package` also downloads Vitest, Jest and each supported version of Node.js.
  */
 import { execFile } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import type { Dependency } from "../../../deploy/package/notices.js";
+import { artifactsOf } from "../../../deploy/release/release.js";
 import manifest from "../../../package.json" with { type: "json" };
 import { IS_LONG } from "../../harness/mode.js";
 import { needs } from "../../harness/requirements.js";
 import { blocksOf } from "../../support/code-blocks.js";
 import { TemporaryDirectory } from "../../support/guard.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
+import { RELEASE } from "../../support/release.js";
 
 const MODULES = join(REPOSITORY, "node_modules");
 const SDK = "@aws-sdk/client-dynamodb";
@@ -72,12 +75,16 @@ class Project {
 
 beforeAll(async () => {
   scratch = new TemporaryDirectory("covey-package-");
+  tarball = RELEASE ? artifactsOf(RELEASE).server : await pack();
+});
+afterAll(() => scratch.remove());
+
+async function pack(): Promise<string> {
   const packer = new Project("packed");
   // Skip the build, which would replace files that other tests are running from.
   await packer.run("npm", "pack", "--ignore-scripts", REPOSITORY);
-  tarball = join(packer.folder, `covey-${manifest.version}.tgz`);
-});
-afterAll(() => scratch.remove());
+  return join(packer.folder, `covey-${manifest.version}.tgz`);
+}
 
 describe("the tarball, installed in an empty folder", () => {
   let project: Project;
@@ -99,6 +106,19 @@ describe("the tarball, installed in an empty folder", () => {
     const notices = readFileSync(join(installed, "covey/dist/covey/THIRD-PARTY-NOTICES.txt"), "utf8");
     for (const name of ["@grpc/grpc-js", "zod", "rocksdb-native", "LevelDB", "libsodium"])
       expect(notices).toContain(`\n${name} `);
+  });
+
+  it("contains only software under permissive licenses", () => {
+    const list = readFileSync(join(installed, "covey/dist/covey/dependencies.json"), "utf8");
+    const licenses = new Set((JSON.parse(list) as Dependency[]).map(({ license }) => license));
+    expect([...licenses].sort().join(" ")).toBe("0BSD Apache-2.0 BSD-2-Clause BSD-3-Clause ISC MIT OFL-1.1");
+  });
+
+  it.runIf(RELEASE)("can be published", () => {
+    const published = JSON.parse(readFileSync(join(installed, "covey/package.json"), "utf8"));
+    for (const key of ["private", "scripts"]) expect(published).not.toHaveProperty(key);
+    const { repository } = RELEASE!;
+    expect(published.repository?.url).toBe(repository && `git+https://github.com/${repository}.git`);
   });
 
   it("has the files for plain machines", () => {
