@@ -1,10 +1,11 @@
 /**
  * Implements `npm test`, after the build. Real-time tests mostly wait but are sensitive to CPU contention, so the
- * CPU-bound checks run alongside them at low priority. The checks' output is printed last.
+ * CPU-bound checks run alongside them at low priority. The tests that wait most have a process of their own, so that they
+ * keep no worker from the others. The output of these two is printed last.
  */
-import { spawn } from "node:child_process";
+import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { Guard, TemporaryDirectory } from "../support/guard.js";
@@ -24,7 +25,7 @@ exec 2>&1
 if [ -w /proc/self/autogroup ]; then echo ${NICENESS} > /proc/self/autogroup; fi
 npm run --silent check
 checked=$?
-vitest run --project simulations && exit $checked`;
+TEST_BUILT=1 vitest run --project simulations && exit $checked`;
 
 const background = spawn("nice", ["-n", `${NICENESS}`, "sh", "-c", BACKGROUND], {
   detached: true,
@@ -33,21 +34,28 @@ const background = spawn("nice", ["-n", `${NICENESS}`, "sh", "-c", BACKGROUND], 
 // Kill the background session on exit, because Ctrl-C does not reach other sessions.
 const guard = new Guard('kill -TERM "-$1" 2> /dev/null', `${background.pid}`);
 const directory = new TemporaryDirectory("covey-test-");
-const summaryFile = join(directory.path, "summary");
-const foreground = spawn("vitest", ["run", "--project", "!simulations"], {
-  stdio: "inherit",
-  env: { ...process.env, TEST_SUMMARY_FILE: summaryFile },
-});
+const foreground = startVitest(["unit", "integration", "end-to-end"], "inherit");
+const waiting = startVitest(["waiting"], "pipe");
 
-const [[foregroundCode], [backgroundCode], output] = await Promise.all([
+const [[foregroundCode], [waitingCode], [backgroundCode], ...outputs] = await Promise.all([
   once(foreground, "exit"),
+  once(waiting, "exit"),
   once(background, "exit").finally(() => guard.run()),
+  text(waiting.stdout!),
   text(background.stdout),
 ]);
-console.log(output);
-// The file is missing if vitest crashed.
-if (existsSync(summaryFile)) console.log(readFileSync(summaryFile, "utf8"));
+for (const output of outputs) console.log(output);
+// A summary is missing if its vitest crashed.
+for (const name of readdirSync(directory.path)) console.log(readFileSync(join(directory.path, name), "utf8"));
 await directory.remove();
-console.log(`unit, integration and end-to-end: ${foregroundCode === 0 ? "passed" : "FAILED"}`);
+const passed = foregroundCode === 0 && waitingCode === 0;
+console.log(`unit, integration and end-to-end: ${passed ? "passed" : "FAILED"}`);
 console.log(`types, lint and simulations: ${backgroundCode === 0 ? "passed" : "FAILED"}`);
-if (foregroundCode !== 0 || backgroundCode !== 0) process.exitCode = 1;
+if (!passed || backgroundCode !== 0) process.exitCode = 1;
+
+function startVitest(projects: readonly string[], stdout: "inherit" | "pipe"): ChildProcess {
+  return spawn("vitest", ["run", ...projects.flatMap((name) => ["--project", name])], {
+    stdio: ["inherit", stdout, "inherit"],
+    env: { ...process.env, TEST_SUMMARY_FILE: join(directory.path, projects.join("-")) },
+  });
+}
