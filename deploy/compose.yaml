@@ -1,4 +1,4 @@
-# Three containers of two nodes each, with Prometheus and Grafana: docker compose -f deploy/compose.yaml up --build
+# Three containers of two nodes each, with Prometheus and Grafana: docker compose -f deploy/compose.yaml up --build --wait
 #
 # DynamoDB: https://localhost:8000, 8001 and 8002 · Grafana: http://localhost:3000 · Prometheus: http://localhost:9090
 # docs/operations.md says how clients get the certificate and credentials.
@@ -17,6 +17,10 @@ x-node: &node
   restart: unless-stopped
   # The node finishes its clients' requests before it exits.
   stop_grace_period: 1m
+  healthcheck:
+    test: [CMD, covey, admin, /readyz]
+    interval: 10s
+    start_period: 2m
   depends_on: &provisioned
     provision: { condition: service_completed_successfully }
 
