@@ -11,10 +11,11 @@ permissions:
 jobs:
   long:
     runs-on: ubuntu-latest
+    timeout-minutes: 300
     strategy:
       fail-fast: false
       matrix:
-        # The names in test/harness/long.ts, except `image`, which needs a Debian host.
+        # The names in test/harness/long.ts, except those that have their own job below.
         name:
           [
             sim,
@@ -39,20 +40,54 @@ jobs:
             machines,
             terraform,
             docs,
+            compose,
             soak,
           ]
+    env:
+      NAME: ${{ matrix.name }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with: { node-version: 22, cache: npm }
-      - uses: mamba-org/setup-micromamba@v2
-        with: { init-shell: none }
+      - uses: actions/checkout@v6
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/setup
       - run: sudo env "PATH=$PATH" .ci/install
-      - if: ${{ matrix.name == 'terraform' }}
+      - if: matrix.name == 'terraform'
         run: |
           micromamba create -y -p "$RUNNER_TEMP/tofu" -c conda-forge opentofu terraform-provider-aws
           echo "$RUNNER_TEMP/tofu/bin" >> "$GITHUB_PATH"
-      - run: sudo env "PATH=$PATH" TEST_SKIPS=fail npm run test:long ${{ matrix.name }}
+      - if: matrix.name == 'docs'
+        run: sudo env "PATH=$PATH" .ci/install jq lsof python3-boto3 python3-pytest
+      - run: sudo env "PATH=$PATH" TEST_SKIPS=fail npm run test:long "$NAME"
       - if: ${{ !cancelled() && matrix.name == 'chaos' }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with: { name: chaos-report, path: chaos.html }
+
+  kubernetes:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    env:
+      TEST_IMAGE: covey:test
+      TEST_KILL_MACHINE: docker kill
+      TEST_START_MACHINE: docker start
+      TEST_SKIPS: fail
+    steps:
+      - uses: actions/checkout@v6
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/setup
+      - run: sudo env "PATH=$PATH" .ci/install
+      - run: |
+          export KUBECONFIG=$RUNNER_TEMP/kubeconfig
+          kind create cluster --config test/end-to-end/kubernetes/kind.yaml
+          docker build -f deploy/Dockerfile -t "$TEST_IMAGE" .
+          kind load docker-image "$TEST_IMAGE"
+          npm run test:long kubernetes
+
+  # The long test `release` is for machines without Docker. This one has it, and so runs the command itself.
+  release:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/setup
+      - run: sudo env "PATH=$PATH" .ci/install
+      - run: npm run release -- --repository "$GITHUB_REPOSITORY"

@@ -4,21 +4,31 @@ on:
   push:
     branches: [main]
   pull_request:
+  # release.yml runs these jobs before it publishes.
+  workflow_call:
 
 permissions:
   contents: read
 
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
 jobs:
   all:
-    name: all tests, as root
+    name: all tests, as root, on Node.js ${{ matrix.node }}
     runs-on: ubuntu-latest
     timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 22, 24]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with: { node-version: 22, cache: npm }
-      - uses: mamba-org/setup-micromamba@v2
-        with: { init-shell: none }
+      - uses: actions/checkout@v6
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/setup
+        with:
+          node: ${{ matrix.node }}
       - run: sudo env "PATH=$PATH" .ci/run
 
   # Catches a test that needs root or a system program and does not say so.
@@ -30,7 +40,8 @@ jobs:
       image: node:20.19-bookworm-slim
       options: --init
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
+        with: { persist-credentials: false }
       # The storage engine links this library, which the slim image lacks.
       - run: apt-get update && apt-get install -y --no-install-recommends libatomic1
       - run: chown -R node . && runuser -u node -- env HOME=/home/node npm test
