@@ -1,4 +1,9 @@
-/** The client library's public API. */
+/**
+ * Everything that the package `covey-client` exports. Start with {@link CoveyClient}. {@link Table} adds your own types to
+ * one table, and {@link StreamConsumer} reads its changes.
+ *
+ * @module
+ */
 export { CoveyError, type ErrorCode, type Outcome } from "../core/errors.js";
 export type { Credentials } from "../core/signature.js";
 export type * from "./backups/backup-requests.js";

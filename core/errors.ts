@@ -60,6 +60,7 @@ export type ErrorCode = (typeof ERROR_CODES)[number];
  */
 export type Outcome = "none" | "unknown";
 
+/** An error with a stable `code`. Its `outcome` says whether the request may have taken effect. */
 export class CoveyError extends Error {
   readonly code: ErrorCode;
   readonly outcome: Outcome;

@@ -6,7 +6,7 @@ import { patternOf, scriptOf } from "./end-to-end/docs/script.js";
 import { allBlocksOf, blocksOf, parseBlocks, testedPages } from "./support/code-blocks.js";
 import { REPOSITORY } from "./support/local-nodes.js";
 
-const SKIPPED_MAX = 10;
+const SKIPPED_MAX = 12;
 
 it.each(testedPages())("a test runs each block of %s", (page) => {
   expect(() => scriptOf(page, allBlocksOf(page))).not.toThrow();

@@ -16,5 +16,6 @@ it("the site includes the files that its pages link to", () => {
   expect(files.get("terraform.md")).toContain("](./repository/examples/terraform/main.tf.md)");
   expect(files.get("repository/examples/terraform/main.tf.md")).toContain('resource "aws_dynamodb_table"');
   expect(files.get("repository/SECURITY.md")).toContain("](./../security/tls.md");
+  expect(files.get("backup.md")).toContain("[The object store](./backup-store.md)");
   expect(files.get("backup.md")).not.toContain("<!--");
 });

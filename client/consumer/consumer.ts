@@ -70,6 +70,7 @@ interface HeldShard {
   isReleasing: boolean;
 }
 
+/** Delivers each change of a stream at least once. Consumers with the same lease table share the work. */
 export class StreamConsumer {
   readonly #options: ConsumerOptions;
   readonly #clock: Clock;

@@ -86,11 +86,16 @@ export default defineConfig({
       options: {
         detailedView: true,
         miniSearch: {
+          options: {
+            // Terms match as prefixes, so a query's "a" would match half of all words.
+            processTerm: (term) =>
+              /^(an?|the|to|of|in|on|is|do|how|i|my)$/i.test(term) ? null : term.toLowerCase(),
+          },
           searchOptions: {
             combineWith: "AND",
             // Guides come before the pages for contributors and the client's many types.
             boostDocument: (id: string) =>
-              /\/(adr|client|repository\/[a-z]+)\/|\/protocol/.test(id) ? 0.3 : 1,
+              /\/(adr|client|repository\/[a-z]+)\/|\/(protocol|admin-api)/.test(id) ? 0.3 : 1,
           },
         },
       },

@@ -1,4 +1,5 @@
 /** Documents link to each other as files of the repository, which works on GitHub. This maps those paths to the site's. */
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 export const REPOSITORY = join(import.meta.dirname, "../..");
@@ -17,4 +18,9 @@ export function anchorOf(heading: string): string {
     .toLowerCase()
     .replace(/[^\p{L}\p{N} _-]/gu, "")
     .replaceAll(" ", "-");
+}
+
+/** Returns the first heading of a document. */
+export function titleOf(path: string): string {
+  return /^# (.+)/m.exec(readFileSync(join(REPOSITORY, path), "utf8"))![1]!.replaceAll("`", "");
 }

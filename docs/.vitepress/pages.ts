@@ -4,12 +4,14 @@
  */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
-import { REPOSITORY, sitePathOf } from "./links.js";
+import { REPOSITORY, sitePathOf, titleOf } from "./links.js";
 
 const PICTURE = /\.(png|svg|jpg|gif|webp)$/;
 /** Matches code, which stays as it is, a comment, or the target of a link or picture. */
 const PART =
   /^ *(`{3,}).*\n[^]*?^ *\1$|`[^`\n]*`|(^ *<!--[^]*?-->\n?)|(\]\(|\b(?:src|srcset)=")([^)"#\s]+)/gm;
+/** A link whose text is a file name, which means nothing on the site. */
+const NAMED_BY_FILE = /\[[\w./-]+\.md\](?=\(([\w./-]+\.md)[#)])/g;
 const LANGUAGES: Readonly<Record<string, string>> = { tf: "hcl", service: "ini", cfg: "text", txt: "text" };
 
 /** Returns the contents of the site's files by their paths. Throws if a link leads to no file. */
@@ -33,10 +35,12 @@ export function collectPages(roots: readonly string[]): Map<string, string | Buf
   }
 
   function forSite(path: string, markdown: string): string {
-    return markdown.replace(PART, (part, _fence, comment?: string, opening?: string, target?: string) => {
+    const resolve = (target: string): string => posix.join(posix.dirname(path), target);
+    const titled = markdown.replace(NAMED_BY_FILE, (_, target: string) => `[${titleOf(resolve(target))}]`);
+    return titled.replace(PART, (part, _fence, comment?: string, opening?: string, target?: string) => {
       if (comment !== undefined) return "";
       if (target === undefined || /^\w+:/.test(target)) return part;
-      const linked = add(posix.join(posix.dirname(path), target));
+      const linked = add(resolve(target));
       return `${opening!}./${posix.relative(posix.dirname(sitePathOf(path)), linked)}`;
     });
   }

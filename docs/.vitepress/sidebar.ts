@@ -1,7 +1,7 @@
 /** The order of the site's pages. test/docs-site.test.ts fails for a page of docs/ that is not listed here. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { REPOSITORY } from "./links.js";
+import { REPOSITORY, titleOf } from "./links.js";
 
 /** A path in the repository, with a title if the page's own is too long or does not fit the sidebar. */
 type Entry = string | readonly [path: string, title: string];
@@ -65,6 +65,7 @@ export function sections(): Section[] {
     section("Reference", [
       "docs/commands.md",
       ["docs/configuration.md", "Settings"],
+      ["docs/helm-values.md", "Helm values"],
       "docs/metrics.md",
       "docs/admin-api.md",
       ["docs/compatibility.md", "DynamoDB compatibility"],
@@ -90,20 +91,13 @@ export function sections(): Section[] {
 /** A page that is listed twice keeps its first place. */
 function section(title: string, entries: readonly Entry[], isCollapsed = false): Section {
   const pages = entries
-    .filter((entry) => typeof entry !== "string" || existsSync(join(REPOSITORY, entry))) // UNTIL-LANDED
     .map((entry) => (typeof entry === "string" ? ([entry, titleOf(entry)] as const) : entry))
     .filter(([path], i, all) => all.findIndex(([other]) => other === path) === i)
-    .filter(([path]) => path === CLIENT_REFERENCE || existsSync(join(REPOSITORY, path))) // UNTIL-LANDED
     .map(([path, title]) => ({ path, title }));
   return { title, isCollapsed, pages };
 }
 
 function folder(path: string): string[] {
-  if (!existsSync(join(REPOSITORY, path))) return []; // UNTIL-LANDED
   const names = readdirSync(join(REPOSITORY, path)).filter((name) => name.endsWith(".md"));
   return names.sort().map((name) => `${path}/${name}`);
-}
-
-function titleOf(path: string): string {
-  return /^# (.+)/m.exec(readFileSync(join(REPOSITORY, path), "utf8"))![1]!.replaceAll("`", "");
 }

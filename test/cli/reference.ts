@@ -38,7 +38,9 @@ function describe(command: Command, common: ReadonlySet<string>): string[] {
   const options = optionsOf(command);
   const shared = options.filter((option) => common.has(optionRow(option)));
   const rows = [
-    ...help.visibleArguments(command).map((one) => row(one.name(), help.argumentDescription(one))),
+    ...command.registeredArguments
+      .filter(({ description }) => description !== "")
+      .map((one) => row(one.name(), help.argumentDescription(one))),
     ...options.filter((option) => !shared.includes(option)).map(optionRow),
   ];
   return [

@@ -1,3 +1,3 @@
-import "./theme.css";
-
 export { default } from "vitepress/theme";
+// This must come last, to override the default theme.
+import "./theme.css";

@@ -99,15 +99,17 @@ _serve() {
   (trap - EXIT; eval "$1") >> "$_log" 2>&1 &
   set +m
   _servers+=($!)
+  local _deadline=$((SECONDS + PATIENCE_SECONDS))
   until [ -z "$2" ] || grep -qF -- "$2" "$_log"; do
     kill -0 "${_servers[-1]}" || grep -qF -- "$2" "$_log"
+    [ "$SECONDS" -lt "$_deadline" ]
     sleep 0.1
   done
 }
 
 # What hidden commands can use.
 
-start() { _serve "${*@Q}" "covey ready"; }
+start() { _serve "${*@Q}" $'covey ready\n"msg":"ready"'; }
 
 stop() {
   kill -INT -- "-${_servers[-1]}"

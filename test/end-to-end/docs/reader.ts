@@ -31,7 +31,8 @@ export async function follow(script: string): Promise<void> {
     NO_COLOR: "1",
     npm_config_update_notifier: "false",
   };
-  const shell = ["timeout", "--kill-after=5", String(PAGE_SECONDS_MAX), "bash", join(STATE, "page.sh")];
+  // The first process must stay a shell, which reaps the orphans that `stop` waits for.
+  const shell = ["bash", "-c", `timeout --kill-after=5 ${PAGE_SECONDS_MAX} bash "$STATE/page.sh"; exit`];
   try {
     await promisify(execFile)("unshare", [...UNSHARE, ...shell], { cwd: HOME, env });
   } finally {
