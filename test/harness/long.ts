@@ -90,8 +90,8 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
   disks: { summary: "repeats power cuts and other disk faults (root)", command: endToEnd("disks") },
   kubernetes: {
     summary: "installs, scales, upgrades, repairs and restores Covey in the cluster that KUBECONFIG names",
-    // One file kills a machine, which the other must not notice.
-    command: (seed) => [...endToEnd("kubernetes")(seed), "--no-file-parallelism"],
+    // One file kills a machine, which the others must not notice. A failed step leaves the cluster in an unknown state.
+    command: (seed) => [...endToEnd("kubernetes")(seed), "--no-file-parallelism", "--bail=1"],
   },
   package: {
     summary: "installs the package with Vitest and Jest, on Node.js 20, 22 and 24 (micromamba)",

@@ -1,0 +1,75 @@
+/** One installation of Covey, as an operator sees it through helm and kubectl. */
+import { expect } from "vitest";
+import { isAtRest, type TopologyView } from "../support/topology-admin.js";
+import { isReady, PATIENCE_S, run, setting, type Namespace, type Pod } from "./cluster.js";
+
+/** Returns the parts of TEST_IMAGE. */
+export function image(): { repository: string; tag: string } {
+  const [, repository, tag] = /^(.+):([^:/]+)$/.exec(setting("TEST_IMAGE")) ?? [];
+  if (repository === undefined || tag === undefined)
+    throw new Error("TEST_IMAGE must have the form name:tag");
+  return { repository, tag };
+}
+
+export class Release {
+  readonly namespace: Namespace;
+  /** The name of the release, which its objects share because it contains "covey". */
+  readonly name: string;
+  /** The name by which pods in any namespace reach the service for clients. */
+  readonly host: string;
+
+  constructor(namespace: Namespace, name: string) {
+    this.namespace = namespace;
+    this.name = name;
+    this.host = `${name}-client.${namespace.name}`;
+  }
+
+  /** Installs the release, or changes these of its values. Resolves when helm has seen it ready. */
+  async helm(command: "install" | "upgrade", values: object): Promise<void> {
+    const args = [command, this.name, "deploy/chart", "--namespace", this.namespace.name, "--values", "-"];
+    const reuse = command === "upgrade" ? ["--reset-then-reuse-values"] : [];
+    await run("helm", [...args, ...reuse, "--wait", `--timeout=${PATIENCE_S}s`], JSON.stringify(values));
+  }
+
+  /** Runs a `covey` command in the first pod. */
+  covey(...args: string[]): Promise<string> {
+    return this.namespace.kubectl("exec", `${this.name}-0`, "-c", "covey", "--", "covey", ...args);
+  }
+
+  pods(component: "node" | "controller" = "node"): Promise<Pod[]> {
+    return this.namespace.pods(
+      `app.kubernetes.io/instance=${this.name},app.kubernetes.io/component=${component}`,
+    );
+  }
+
+  /** Returns the ids of the nodes' pods, which change when a pod is restarted. */
+  async uids(): Promise<string[]> {
+    return (await this.pods()).map(({ metadata }) => metadata.uid);
+  }
+
+  /** Returns what the controller says that it is doing. */
+  status(): Promise<string> {
+    const field = "jsonpath={.metadata.annotations.covey/status}";
+    return this.namespace.kubectl("get", "lease", `${this.name}-controller`, "-o", field);
+  }
+
+  async topology(): Promise<TopologyView> {
+    return JSON.parse(await this.covey("admin", "/topology")) as TopologyView;
+  }
+
+  /** Checks that exactly this many pods are ready and own the data, and that no container has crashed. */
+  async expectPods(count: number, nodesPerPod = 1): Promise<void> {
+    const names = Array.from({ length: count }, (_, ordinal) => `${this.name}-${ordinal}`);
+    const pods = await this.pods();
+    expect(pods.filter(isReady).map(({ metadata }) => metadata.name)).toEqual(names);
+    const containers = [...pods, ...(await this.pods("controller"))].flatMap(
+      ({ status }) => status.containerStatuses ?? [],
+    );
+    expect(containers.filter(({ restartCount }) => restartCount > 0)).toEqual([]);
+    const nodes = names.flatMap((pod) =>
+      Array.from({ length: nodesPerPod }, (_, core) => (core === 0 ? pod : `${pod}-core${core + 1}`)),
+    );
+    const topology = await this.topology();
+    expect(isAtRest(topology, nodes), JSON.stringify(topology.members)).toBe(true);
+  }
+}
