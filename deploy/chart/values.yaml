@@ -107,7 +107,8 @@ autoscaling:
   # Add a pod when CPU use is above this percentage.
   # @schema { minimum: 1, maximum: 100 }
   targetCpu: 60
-  # Add a pod when a disk is fuller than this percentage. Use 100 where volumes share a disk, as in kind.
+  # Add a pod when a disk is fuller than this percentage. Use 100 where volumes share a disk, as in kind: the controller
+  # then ignores disks, also when you lower `pods`.
   # @schema { minimum: 1, maximum: 100 }
   targetDisk: 70
   # How long load must be high before a pod is added.

@@ -9,7 +9,7 @@ import { CHART } from "../support/kubernetes/kubectl.js";
 
 /** The settings that the chart sets itself, and those that would break its probes or the controller. */
 const RESERVED =
-  /Host$|Port$|^(tls|objectStore|clusterSecret)|^(dataDirectory|name|clusterName|machine|zone|seeds|expect|host|allowedHosts|whenRemoved|insecure|backupBucket)$/;
+  /Host$|Port$|^(tls|objectStore|clusterSecret)|^(dataDirectory|name|clusterName|machine|zone|seeds|expect|host|allowedHosts|whenRemoved|insecure|administrator|backupBucket)$/;
 
 /** The settings that `settings` in the values may hold. */
 export const CHART_SETTINGS = settingNames.filter((name) => !RESERVED.test(publicNameOf(name)));
@@ -37,7 +37,8 @@ const DEFINITIONS = {
     Object.fromEntries(
       CHART_SETTINGS.map((name) => {
         const schema = z.toJSONSchema(settings.shape[name], { io: "input", target: "draft-7" });
-        const { $schema: _dialect, default: _default, ...rules } = schema;
+        // A default here would be the node's, which the chart may override.
+        const rules = { ...schema, $schema: undefined, default: undefined };
         return [publicNameOf(name), { description: descriptionOf(name).summary, ...rules }];
       }),
     ),

@@ -7,6 +7,7 @@ import { parse } from "yaml";
 import { publicNameOf, variableOf } from "../../node/config/names.js";
 import { resolveConfig } from "../../node/config/resolve.js";
 import { needs } from "../harness/requirements.js";
+import { blocksOf } from "../support/code-blocks.js";
 import {
   CHART,
   DEPLOY,
@@ -52,7 +53,7 @@ function matches(selector: Labels, labels: Labels = {}): boolean {
 function configOf(objects: Objects, namespace = "covey") {
   const set = statefulSetOf(objects);
   const pod = { name: `${set.metadata!.name}-999`, namespace, ip: "10.0.0.1" };
-  const environment = { COVEY_DATA: "/data", ...environmentOf(set, objects, pod) };
+  const environment = { COVEY_DATA: "/data", ...environmentOf(set, pod) };
   const { config, warnings } = resolveConfig({ flags: {}, environment });
   expect(warnings).toEqual([]);
   return config;
@@ -140,7 +141,10 @@ describe("the chart", needs("helm"), () => {
 
   it("leaves the number of pods to the controller, and changes it without restarting a node", () => {
     const more = render({ values: { pods: 5 } });
-    expect(statefulSetOf(more).metadata!.annotations).toEqual({ "covey/pods": "5", "covey/expect": "3" });
+    expect(statefulSetOf(more).metadata!.annotations).toMatchObject({
+      "covey/pods": "5",
+      "covey/expect": "3",
+    });
     expect(statefulSetOf(more).spec).toEqual(statefulSetOf(standard).spec);
     expect(statefulSetOf(more).spec.replicas).toBeUndefined();
     // `helm --wait` waits for the controller's new pod.
@@ -247,6 +251,18 @@ describe("the chart", needs("helm"), () => {
       "expr",
     );
     expect(expressions.map(withoutJob)).toEqual(source.map(withoutJob));
+  });
+
+  it("takes the values in the guide", () => {
+    const blocks = blocksOf("docs/kubernetes.md").filter(({ language }) => language === "yaml");
+    const objects = render({ values: parse(blocks.map(({ text }) => text).join("\n")) as object });
+    expect(configOf(objects)).toMatchObject({
+      backupBucket: "my-covey-backups",
+      backupIntervalMs: 86_400_000,
+    });
+    expect(everywhere(objects, "args")).toContainEqual(
+      expect.arrayContaining(["webhook", "--name=sink-audit", "50"]),
+    );
   });
 
   const sink = { kind: "files", target: "/tmp/orders", table: "orders", existingSecret: "key" };

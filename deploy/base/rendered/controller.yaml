@@ -71,7 +71,7 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: controller
         # Every change of the StatefulSet starts a new pod, so `helm --wait` waits until the change is done.
-        checksum/stateful-set: "e3859e25e4b2c4c99fff5777664750decda112c26948fee7a7378a38759d4aa4"
+        checksum/stateful-set: "7582fd4266d05513e80a8bc08f7190acca7ca31d1ca92cf2daee192f3a64d092"
     spec:
       # Otherwise a Service called covey-http would set COVEY_HTTP_PORT.
       enableServiceLinks: false

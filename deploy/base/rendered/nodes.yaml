@@ -31,20 +31,6 @@ metadata:
     app.kubernetes.io/component: node
 automountServiceAccountToken: false
 ---
-# The number of pods that form a new cluster; the others join it. It is not in the pod template, where a change would
-# restart the pods.
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: covey-bootstrap
-  namespace: "covey"
-  labels:
-    app.kubernetes.io/name: covey
-    app.kubernetes.io/instance: "covey"
-    app.kubernetes.io/component: node
-data:
-  expect: "3"
----
 # Gives each pod a name. Nodes find each other by these names before they are ready.
 apiVersion: v1
 kind: Service

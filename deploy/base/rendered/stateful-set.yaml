@@ -12,6 +12,7 @@ metadata:
   annotations:
     covey/pods: "3"
     covey/expect: "3"
+    covey/target-disk: "70"
 spec:
   # There is no `replicas`, and Kubernetes restarts no pod by itself: the controller does both when it is safe.
   updateStrategy: { type: OnDelete }
@@ -77,8 +78,9 @@ spec:
             # A node joins only a cluster of this name, even if another one has the same secret and gets in touch with it.
             - name: COVEY_CLUSTER_NAME
               value: covey.$(POD_NAMESPACE)
+            # This many pods form a new cluster, and the others join it. So scaling from three pods upwards restarts none.
             - name: COVEY_EXPECT
-              valueFrom: { configMapKeyRef: { name: covey-bootstrap, key: expect } }
+              value: "3"
             - name: COVEY_SEEDS
               value: covey-0.covey:7946,covey-1.covey:7946,covey-2.covey:7946
             - name: COVEY_HOST

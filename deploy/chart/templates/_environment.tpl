@@ -16,8 +16,9 @@ it is replaced. $(POD_NAMESPACE) lets kustomize move the rendered objects to ano
   {{- else }}
   value: {{ $name }}.{{ sha256sum .Release.Namespace | trunc 8 }}
   {{- end }}
+# This many pods form a new cluster, and the others join it. So scaling from three pods upwards restarts none.
 - name: COVEY_EXPECT
-  valueFrom: { configMapKeyRef: { name: {{ $name }}-bootstrap, key: expect } }
+  value: "{{ min .Values.pods 3 }}"
 - name: COVEY_SEEDS
   value: {{ $name }}-0.{{ $name }}:7946,{{ $name }}-1.{{ $name }}:7946,{{ $name }}-2.{{ $name }}:7946
 - name: COVEY_HOST

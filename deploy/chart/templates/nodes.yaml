@@ -10,15 +10,6 @@ metadata:
   {{- end }}
 automountServiceAccountToken: false
 ---
-# The number of pods that form a new cluster; the others join it. It is not in the pod template, where a change would
-# restart the pods.
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  {{- include "covey.metadata" (list . "node" "-bootstrap") | nindent 2 }}
-data:
-  expect: "{{ min .Values.pods 3 }}"
----
 # A partition survives the loss of one of its three replicas. A node counts as available again once it has caught up.
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -12,13 +12,13 @@ metadata:
     covey/replace-after: {{ quote . }}
     {{- end }}
     {{- with .Values.autoscaling }}
+    covey/target-disk: "{{ .targetDisk }}"
     {{- if .enabled }}
     {{- if lt (int .maxPods) (int $.Values.pods) }}
     {{- fail (printf "autoscaling.maxPods (%v) must be at least pods (%v)." .maxPods $.Values.pods) }}
     {{- end }}
     covey/max-pods: "{{ .maxPods }}"
     covey/target-cpu: "{{ .targetCpu }}"
-    covey/target-disk: "{{ .targetDisk }}"
     covey/up-after: {{ quote .upAfter }}
     covey/down-after: {{ quote .downAfter }}
     {{- end }}

@@ -1,5 +1,4 @@
 /** Computes a container's environment variables the way the kubelet does. */
-import type { KubernetesObject } from "./kubectl.js";
 import { containerOf, type StatefulSet } from "./stateful-set.js";
 
 export interface Pod {
@@ -9,30 +8,14 @@ export interface Pod {
 }
 
 /** Returns a pod's environment. Throws if the manifests refer to something that they do not define. */
-export function environmentOf(
-  set: StatefulSet,
-  objects: readonly KubernetesObject[],
-  pod: Pod,
-): Record<string, string> {
+export function environmentOf(set: StatefulSet, pod: Pod): Record<string, string> {
   const labels = set.spec.template.metadata?.labels ?? {};
   const environment: Record<string, string> = {};
-  for (const { name, value = "", valueFrom: { fieldRef, configMapKeyRef } = {} } of containerOf(set).env ??
-    []) {
-    if (fieldRef) environment[name] = fieldOf(fieldRef.fieldPath, pod, labels);
-    else if (configMapKeyRef) environment[name] = entryOf(objects, configMapKeyRef);
-    else environment[name] = expanded(value, environment);
+  for (const { name, value, valueFrom } of containerOf(set).env ?? []) {
+    const path = valueFrom?.fieldRef?.fieldPath;
+    environment[name] = path === undefined ? expanded(value ?? "", environment) : fieldOf(path, pod, labels);
   }
   return environment;
-}
-
-function entryOf(
-  objects: readonly KubernetesObject[],
-  { name, key }: { name?: string; key: string },
-): string {
-  const map = objects.find(({ kind, metadata }) => kind === "ConfigMap" && metadata.name === name);
-  const value = (map as { data?: Record<string, string> } | undefined)?.data?.[key];
-  if (value === undefined) throw new Error(`there is no ConfigMap ${name} with the key ${key}`);
-  return value;
 }
 
 /** Expands `$(NAME)` references to previously defined variables. */

@@ -30,7 +30,7 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: controller
         # Every change of the StatefulSet starts a new pod, so `helm --wait` waits until the change is done.
-        checksum/stateful-set: "1ad89f93532c44d4965eee3658812a566dbc4f87ba8a28886a483be18cb1cb0b"
+        checksum/stateful-set: "1aec7277b458267a9b8bf0fa8405dfeeae3a6b45d6fb7d3d50aae882c07e3421"
     spec:
       # Otherwise a Service called covey-http would set COVEY_HTTP_PORT.
       enableServiceLinks: false
