@@ -1,6 +1,7 @@
 /**
  * Checks the JSON types of a request, using DynamoDB's SerializationException messages. Null members are treated as
- * absent and set to undefined, so later code does not need to handle null.
+ * absent and set to undefined, so later code does not need to handle null. Unknown members are deleted: DynamoDB ignores
+ * them, and code that operations share would otherwise use or store them without validation or authorization.
  */
 import { serializationError } from "../../core/errors.js";
 import {
@@ -17,13 +18,6 @@ const INTEGER_MAX: Readonly<Record<IntegerShape["javaType"], number>> = {
   Integer: 2 ** 31 - 1,
   Long: Number.MAX_SAFE_INTEGER,
 };
-
-/**
- * Matches the members that are read by code shared between operations. If an operation's shape does not list one of
- * them, it is cleared, because DynamoDB ignores unknown members.
- */
-const SHARED_MEMBER =
-  /Expression|Filter$|^(Expected|ConditionalOperator|AttributeUpdates|AttributesToGet|KeyConditions)$/;
 
 /**
  * Where a value appears. DynamoDB words type errors differently for structure members than for list or map elements.
@@ -104,9 +98,8 @@ function checkStructure(shape: StructureShape, value: unknown, place: Place, dee
   }
   const names = Object.keys(members);
   if (names.length === checked) return;
-  for (const name of names)
-    if (!shape.members.some(([known]) => known === name) && SHARED_MEMBER.test(name))
-      members[name] = undefined;
+  const known = new Set(shape.members.map(([name]) => name));
+  for (const name of names) if (!known.has(name)) Reflect.deleteProperty(members, name);
 }
 
 function checkList(shape: ListShape, value: unknown, deep: boolean): void {

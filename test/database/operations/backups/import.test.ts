@@ -291,7 +291,9 @@ describe("the job", () => {
   });
 
   it("fails if a line takes too long to decode", async () => {
-    const within = () => {
+    let lines = 0;
+    const within = <T>(_limitMs: number, work: () => T): T => {
+      if (++lines === 1) return work();
       throw new SlowInput("too slow");
     };
     const node = new LoadingNode({ backup: { formats: { ...LAZY_FORMATS, within } } });
@@ -342,6 +344,23 @@ describe("the requests", () => {
       await expect(attempt(...statements)).rejects.toThrow("s3:GetObject");
     await expect(attempt(s3("Allow", "in/?"), s3("Allow", "in/"))).rejects.toThrow(/data\/in\/$/);
     await attempt(s3("Allow", "in/*"));
+  });
+
+  it("ignore and do not store the members that only CreateTable validates and authorizes", async () => {
+    const node = nodeWith({});
+    const everyone = { Effect: "Allow", Principal: "*", Action: "dynamodb:*", Resource: "*" };
+    const TableCreationParameters = {
+      ...tableRequest("New", "p:S"),
+      ResourcePolicy: JSON.stringify({ Version: "2012-10-17", Statement: [everyone] }),
+      Tags: [{ Key: "owner", Value: "stray" }],
+    };
+    const { TableArn: ResourceArn } = await ended(
+      node,
+      await start(node, { TableCreationParameters, More: "stray" }),
+    );
+    expect((await node.error("GetResourcePolicy", { ResourceArn })).code).toBe("PolicyNotFoundException");
+    expect((await node.run("ListTagsOfResource", { ResourceArn })).Tags).toEqual([]);
+    expect(Buffer.from(node.group.list("bulk-job/import/")[0]!.value).toString()).not.toContain("stray");
   });
 
   it("are forgotten sooner if they are large, because every node keeps them in memory", async () => {
