@@ -15,14 +15,15 @@ const SET_TYPES: ReadonlyMap<string, "S" | "N" | "B"> = new Map([
   ["$dynamodb_BS", "B"],
 ]);
 
-/** The library takes many seconds for some long lines, but a fraction of this for the largest valid item. */
+/**
+ * The library takes many seconds for some long lines, and never returns for some short ones. The largest valid item
+ * takes a fraction of this.
+ */
 const LINE_MS_MAX = 1_000;
-/** A time limit costs more than parsing a short line. */
-const SHORT_LENGTH = 16 * 1024;
 
 /** Throws InvalidInput, or the error of `within`. */
 export function parseIonLine(text: string, within: Within): unknown {
-  return text.length <= SHORT_LENGTH ? parse(text) : within(LINE_MS_MAX, () => parse(text));
+  return within(LINE_MS_MAX, () => parse(text));
 }
 
 function parse(text: string): unknown {

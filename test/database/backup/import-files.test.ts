@@ -1,3 +1,4 @@
+import { runInNewContext } from "node:vm";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { ObjectStoreError } from "../../../core/object-store.js";
@@ -85,4 +86,12 @@ it("interrupts input that would keep the event loop busy for minutes", async () 
   const ion = await newLineParser({ name: "ION", delimiter: "", header: undefined, keys: [] }, LAZY_FORMATS);
   const symbols = '$ion_symbol_table::{imports:$ion_symbol_table,symbols:["a"]} '.repeat(60_000);
   expect(() => ion.parse(symbols)).toThrow(interrupted);
+});
+
+it("interrupts a short line of Ion for which the library never returns", async () => {
+  const hasty: LazyFormats = { ...LAZY_FORMATS, within: (_limitMs, work) => LAZY_FORMATS.within(50, work) };
+  const ion = await newLineParser({ name: "ION", delimiter: "", header: undefined, keys: [] }, hasty);
+  // The outer limit makes this test fail instead of hang.
+  const parse = () => ion.parse("{Item:{id:'''a''' /*x*/ ''' /*b'''}}");
+  expect(() => runInNewContext("parse()", { parse }, { timeout: 20_000 })).toThrow(/took too long|too busy/);
 });
