@@ -1,6 +1,7 @@
 import { CoveyError, validationError, type ErrorCode } from "../../../core/errors.js";
 import { encodeItem } from "../../../core/items/item-codec.js";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { isRetriedWrite } from "../../capacity/capacity.js";
 import {
   mergeCapacities,
   type ConsumedCapacity,
@@ -14,7 +15,12 @@ import { keyNames } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
-import { isUnprocessed, batchPartId, PARTITION_CONCURRENCY } from "../items/batch-members.js";
+import {
+  isUnprocessed,
+  batchPartId,
+  PARTITION_CONCURRENCY,
+  refuseIfStopped,
+} from "../items/batch-members.js";
 import { statementPermissions } from "./statement-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { mayDependOnCatalog, wasCatalogStale } from "../stale-catalog.js";
@@ -60,7 +66,7 @@ interface Outcome {
   readonly error?: CoveyError;
 }
 
-/** Maps error codes to per-statement error codes. Any code not listed is reported as InternalServerError. */
+/** Maps error codes to per-statement error codes. Any other error counts as throttling if it certainly had no effect. */
 const CODES: Readonly<Partial<Record<ErrorCode, string>>> = {
   ValidationException: "ValidationError",
   ResourceNotFoundException: "ResourceNotFound",
@@ -203,6 +209,7 @@ async function run(
   if (planned.kind === "failed") return { error: planned.error };
   const { table } = planned;
   const done = await outcomeOf(async (): Promise<Outcome> => {
+    refuseIfStopped({ shouldStop: context.shouldStop, retry: isRetriedWrite(planned.kind, context) });
     if (planned.kind === "read") return await selectItem(planned.read, context, services);
     const { item, capacity: consumed } = await runWriteStatement(planned.write, capacity, context, services);
     return { json: item && (await services.slice.run(() => encodeItem(item))), capacity: consumed };
@@ -233,10 +240,11 @@ function responseOf({ table, json, error }: Outcome): Uint8Array {
   ]);
 }
 
-function errorOf({ code, message, details }: CoveyError): object {
+function errorOf(error: CoveyError): object {
+  const { code, message, details } = error;
   const item = details?.["Item"];
   return {
-    Code: CODES[code] ?? "InternalServerError",
+    Code: CODES[code] ?? (isUnprocessed(error) ? "ThrottlingError" : "InternalServerError"),
     Message: message,
     ...(item !== undefined && { Item: item }),
   };

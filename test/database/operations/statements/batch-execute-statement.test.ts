@@ -185,6 +185,21 @@ describe("BatchExecuteStatement", () => {
     );
   });
 
+  it("starts no more statements once it should stop, and reports a retried write as uncertain", async () => {
+    const node = new SingleNode();
+    await createTable(node, TableName, "pk:N");
+    const Statements = [1, 2, 3].map((pk) => ({ Statement: `INSERT INTO Things VALUE {'pk': ${pk}}` }));
+    let asked = 0;
+    const shouldStop = () => ++asked > 1;
+    const codes = async (context: object) =>
+      (await node.run("BatchExecuteStatement", { Statements }, { shouldStop, ...context })).Responses.map(
+        (one: { Error?: { Code: string } }) => one.Error?.Code,
+      );
+    expect(await codes({})).toEqual([undefined, "ThrottlingError", "ThrottlingError"]);
+    expect(await codes({ retry: true, operationId: "a" })).toEqual(Array(3).fill("InternalServerError"));
+    expect((await node.run("Scan", { TableName })).Count).toBe(1);
+  });
+
   it("counts requests for the tables that its statements name", async () => {
     const counted: string[] = [];
     const meter = {
