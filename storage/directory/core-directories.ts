@@ -79,6 +79,9 @@ export async function removeIfRetired(path: string): Promise<boolean> {
   } finally {
     await lock.release();
   }
-  await rm(path, { recursive: true });
+  await rm(path, { recursive: true }).catch((cause: NodeJS.ErrnoException) => {
+    // A mount point cannot be deleted. It stays behind without the data.
+    if (cause.code !== "EBUSY") throw new DirectoryNotWritableError(path, cause);
+  });
   return true;
 }

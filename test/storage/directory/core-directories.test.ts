@@ -1,10 +1,13 @@
 import { cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { newId } from "../../../core/system.js";
 import { findCoreDirectories, removeIfRetired } from "../../../storage/directory/core-directories.js";
 import { DataDirectory } from "../../../storage/directory/data-directory.js";
+
+vi.mock("node:fs/promises", { spy: true });
 
 let root: string;
 
@@ -53,4 +56,16 @@ it("deletes a directory only if its node has handed over all its data", async ()
   const paths = [await runNodeIn("core-2"), await runNodeIn("core-3", { retires: true })];
   expect(await Promise.all(paths.map(removeIfRetired))).toEqual([false, true]);
   expect(paths.map(existsSync)).toEqual([true, false]);
+});
+
+it("only empties a directory that is a mount point", async () => {
+  const path = await runNodeIn("core-2", { retires: true });
+  writeFileSync(join(path, "data"), "");
+  vi.mocked(rm).mockImplementation(async (target, options) => {
+    if (target === path) throw Object.assign(new Error("resource busy"), { code: "EBUSY" });
+    rmSync(target, options);
+  });
+  onTestFinished(() => void vi.mocked(rm).mockReset());
+  expect(await removeIfRetired(path)).toBe(true);
+  expect(existsSync(join(path, "data"))).toBe(false);
 });
