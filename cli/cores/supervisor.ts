@@ -1,6 +1,7 @@
 /**
  * Runs several nodes on one machine, and restarts those that exit (S16). If a node cannot continue without an operator,
- * all of them stop, and the supervisor exits as that node alone would have.
+ * all of them stop, and the supervisor exits as that node alone would have. The exception is a node that the cluster has
+ * removed: the others may be leaving too, and must be able to finish.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +16,7 @@ import { removeIfRetired, type CoreDirectory } from "../../storage/directory/cor
 import { prepare } from "../../storage/directory/data-directory.js";
 import { systemFileSync } from "../../storage/directory/file-sync.js";
 import { StoreFailedError } from "../../storage/errors.js";
-import type { DrainState, Probe } from "./calls.js";
+import type { DrainState, NodeState, Probe } from "./calls.js";
 import { Child, type Exit } from "./child.js";
 import { Dispatcher } from "./dispatcher.js";
 import { mergeMetrics } from "./merge-metrics.js";
@@ -26,6 +27,7 @@ const POLL_MS = 250;
 const RESTART_MS = { min: 250, max: 10_000, resetAfter: 60_000 };
 /** Stands in for the metrics of a node that has none, so that the alert for nodes that are not ready fires. */
 const NOT_READY_METRICS = "# TYPE covey_ready gauge\ncovey_ready 0\n";
+const UNUSED = "node is no longer a member, and its directory is unused";
 
 /** A node that has not left the cluster. */
 interface Slot {
@@ -66,6 +68,10 @@ class Supervisor implements Running {
   readonly #runs = new Set<Promise<Exit>>();
   #stopPolling = (): void => undefined;
   #isStopping = false;
+  /** Why a node was refused by its cluster. It stops the others as soon as one of them turns out to be staying. */
+  #fenced: StartError | undefined;
+  /** Whether the supervisor would be restarted after an exit, so that stopping could only hurt the healthy nodes. */
+  #isAlwaysRestarted = false;
 
   constructor(clock: Clock, logger: Logger) {
     this.refused = new Promise((resolve) => (this.#refuse = resolve));
@@ -76,6 +82,7 @@ class Supervisor implements Running {
   async start(config: NodeConfig, found: readonly CoreDirectory[]): Promise<void> {
     // Check the settings before anything is written.
     planCores(config, found);
+    this.#isAlwaysRestarted = config.whenRemoved === "wait";
     const httpPort = await this.#dispatcher.listen(config.httpHost, config.httpPort);
     const kept: CoreDirectory[] = [];
     // A supervisor that was killed may not have deleted the directory of a node that had left.
@@ -128,11 +135,13 @@ class Supervisor implements Running {
       void slot.child?.refresh();
       slot.hasEntered ||= (slot.child?.state.membership ?? "none") !== "none";
       // A machine that is leaving, or that the cluster refuses, must not bring in new nodes.
-      if (slot.isWaiting && (first === "joining" || first === "active")) this.#launch(slot);
+      if (slot.isWaiting && isStaying(first)) this.#launch(slot);
       if (slot.plan.core > 1 && slot.child?.state.membership === "left" && !slot.hasLeft) {
         slot.hasLeft = true;
         slot.child.stop();
       }
+      if (this.#fenced && !slot.plan.isSurplus && isStaying(slot.child?.state.membership))
+        this.#refuse(this.#fenced);
     }
   }
 
@@ -164,17 +173,21 @@ class Supervisor implements Running {
     const { core, path, isSurplus, config } = slot.plan;
     const child = config.name;
     if (core > 1 && (await removeIfRetired(path))) {
-      this.#logger.info({ child, path }, "node has left, and its directory is deleted");
+      this.#logger.info({ child, path }, "node has left, and its data is deleted");
       return this.#dismiss(slot);
     }
     if (farewell?.problem === "removed" || (isSurplus && farewell?.problem === "store-fenced")) {
-      this.#logger.warn({ child, path }, "node is no longer a member, and its directory is unused");
+      this.#logger.warn({ child, path }, UNUSED);
       return this.#dismiss(slot);
     }
     if (this.#isStopping) return;
     if (code === EXIT_CANNOT_START) {
       const { problem = "node-ended", message = how } = farewell ?? {};
-      return this.#refuse(new StartError(problem, `all nodes stop because of ${child}: ${message}`));
+      const why = new StartError(problem, `all nodes stop because of ${child}: ${message}`);
+      if (problem !== "store-fenced") return this.#refuse(why);
+      this.#logger.warn({ child, path }, UNUSED);
+      if (!this.#isAlwaysRestarted) this.#fenced = why;
+      return this.#dismiss(slot, why);
     }
     // It may have ended because its directory is gone. It must then not form a second cluster behind the shared port.
     if (slot.hasEntered) slot.plan = { ...slot.plan, config: { ...config, expect: 0 } };
@@ -184,10 +197,13 @@ class Supervisor implements Running {
     this.#clock.after(slot.restartMs, () => this.#launch(slot));
   }
 
-  #dismiss(slot: Slot): void {
+  /** Forgets a node. If it was the last one, the supervisor exits because of `why`. */
+  #dismiss(
+    slot: Slot,
+    why = new StartError("removed", "all nodes of this machine have left the cluster"),
+  ): void {
     this.#slots = this.#slots.filter((other) => other !== slot);
-    if (this.#slots.every(({ isWaiting }) => isWaiting))
-      this.#refuse(new StartError("removed", "all nodes of this machine have left the cluster"));
+    if (this.#slots.every(({ isWaiting }) => isWaiting)) this.#refuse(why);
   }
 
   /** Returns why a probe fails on any node. The first node's own reasons are as it would give them alone. */
@@ -217,6 +233,10 @@ class Supervisor implements Running {
       leading: states.reduce((sum, state) => sum + (state?.leading ?? 0), 0),
     };
   }
+}
+
+function isStaying(membership: NodeState["membership"] | undefined): boolean {
+  return membership === "joining" || membership === "active";
 }
 
 /** Creates the data directory. If no secret is configured, all nodes use the one that a single node would keep there (K4). */

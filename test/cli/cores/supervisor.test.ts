@@ -1,0 +1,102 @@
+/** What the supervisor does when the cluster has removed one of its nodes. The nodes' processes are fakes. */
+import { setImmediate } from "node:timers/promises";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { closedState, type NodeState } from "../../../cli/cores/calls.js";
+import type { Exit } from "../../../cli/cores/child.js";
+import { machineConfig } from "../../../cli/cores/plan.js";
+import { startSupervisor } from "../../../cli/cores/supervisor.js";
+import type { StartProblem } from "../../../core/start-error.js";
+import { createLogger } from "../../../node/logging.js";
+import { newCoreDirectory } from "../../../storage/directory/core-directories.js";
+import { TemporaryDirectory } from "../../support/guard.js";
+import { ManualClock } from "../../support/single-node.js";
+
+const { children, removeIfRetired } = vi.hoisted(() => ({
+  children: [] as { state: NodeState; end(exit: Exit): void }[],
+  removeIfRetired: async () => false,
+}));
+
+vi.mock("../../../storage/directory/core-directories.js", async (original) => ({
+  ...(await original()),
+  removeIfRetired,
+}));
+vi.mock("../../../cli/cores/child.js", () => ({
+  Child: class {
+    state = closedState("starting");
+    end: (exit: Exit) => void = () => undefined;
+    readonly ended = new Promise<Exit>((resolve) => (this.end = resolve));
+    constructor() {
+      children.push(this);
+    }
+    refresh(): void {}
+    finishRequests(): void {}
+    stop(): void {
+      this.end({ code: 0, how: "exit code 0", farewell: undefined });
+    }
+  },
+}));
+
+/** Starts two nodes. Each step resolves to the problem for which the supervisor exits, if it does. */
+async function startMachine(whenRemoved: "exit" | "wait") {
+  children.length = 0;
+  const directory = new TemporaryDirectory("covey-supervisor-");
+  const flags = { dataDirectory: directory.path, name: "db", httpPort: "0", whenRemoved };
+  const found = [1, 2].map((core) => ({ ...newCoreDirectory(directory.path, core), hasCluster: true }));
+  const clock = new ManualClock();
+  const logger = createLogger({ level: "silent", node: "db" });
+  const supervisor = await startSupervisor(machineConfig({ flags, environment: {} }, 2), found, {
+    clock,
+    logger,
+  });
+  onTestFinished(async () => {
+    await supervisor.stop();
+    await directory.remove();
+  });
+  let refusal: StartProblem | undefined;
+  void supervisor.refused.then(({ problem }) => (refusal = problem));
+  const settled = async () => {
+    await setImmediate();
+    clock.advance(1_000);
+    await setImmediate();
+    return refusal;
+  };
+  return {
+    ends(core: number, problem: StartProblem) {
+      const code = problem === "removed" ? 0 : 1;
+      children[core - 1]!.end({ code, how: `exit code ${code}`, farewell: { problem, message: problem } });
+      return settled();
+    },
+    becomes(core: number, membership: NodeState["membership"]) {
+      children[core - 1]!.state = { ...closedState(""), membership };
+      return settled();
+    },
+  };
+}
+
+it.each([
+  [1, 2],
+  [2, 1],
+])("lets a machine finish leaving although node %i has already been removed", async (gone, other) => {
+  const machine = await startMachine("exit");
+  expect(await machine.ends(gone, "store-fenced")).toBeUndefined();
+  expect(await machine.becomes(other, "leaving")).toBeUndefined();
+  expect(await machine.ends(other, "removed")).toBe("removed");
+});
+
+it.each([
+  ["exit", "store-fenced"],
+  ["wait", undefined],
+] as const)(
+  "stops a node that is staying only if that can alert an operator: %s",
+  async (whenRemoved, expected) => {
+    const machine = await startMachine(whenRemoved);
+    await machine.ends(2, "store-fenced");
+    expect(await machine.becomes(1, "active")).toBe(expected);
+  },
+);
+
+it("fails if the cluster refuses all its nodes", async () => {
+  const machine = await startMachine("wait");
+  await machine.ends(1, "store-fenced");
+  expect(await machine.ends(2, "store-fenced")).toBe("store-fenced");
+});
