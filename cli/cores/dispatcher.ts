@@ -6,8 +6,11 @@ import { createServer, type Socket } from "node:net";
 import { listen } from "../../node/listener.js";
 import { Fitness } from "./calls.js";
 
-/** Limit on connections that no node has taken yet. Further ones are closed immediately. */
-const WAITING_MAX = 1_024;
+/**
+ * Limits on connections that no node has taken yet. Further ones are closed immediately. Beyond `shared`, only addresses
+ * that have `few` can add any, so that a flood from one address does not shut out the others (W5).
+ */
+const WAITING_MAX = { all: 2_048, shared: 1_024, few: 32 };
 
 export interface Receiver {
   readonly fitness: number;
@@ -20,12 +23,16 @@ export interface Receiver {
 export class Dispatcher {
   readonly #server = createServer({ pauseOnConnect: true, noDelay: true });
   readonly #receivers: () => readonly Receiver[];
+  readonly #limits: typeof WAITING_MAX;
+  readonly #waitingByAddress = new Map<string, number>();
+  #waiting = 0;
   #turn = 0;
 
-  constructor(receivers: () => readonly Receiver[]) {
+  constructor(receivers: () => readonly Receiver[], limits = WAITING_MAX) {
     this.#receivers = receivers;
-    this.#server.maxConnections = WAITING_MAX;
-    this.#server.on("connection", (socket) => void this.#dispatch(socket));
+    this.#limits = limits;
+    this.#server.maxConnections = limits.all;
+    this.#server.on("connection", (socket) => void this.#accept(socket));
   }
 
   /** Resolves to the bound port. Rejects with StartError. */
@@ -38,14 +45,35 @@ export class Dispatcher {
     if (this.#server.listening) this.#server.close();
   }
 
+  async #accept(socket: Socket): Promise<void> {
+    const { shared, few } = this.#limits;
+    // There is no address if the client has already reset the connection.
+    const address = socket.remoteAddress;
+    if (
+      address !== undefined &&
+      (this.#waiting < shared || (this.#waitingByAddress.get(address) ?? 0) < few)
+    ) {
+      this.#count(address, 1);
+      await this.#dispatch(socket);
+      this.#count(address, -1);
+    }
+    // This closes only our copy. The connection stays open in the node that took it.
+    socket.destroy();
+  }
+
+  #count(address: string, change: 1 | -1): void {
+    this.#waiting += change;
+    const count = (this.#waitingByAddress.get(address) ?? 0) + change;
+    if (count === 0) this.#waitingByAddress.delete(address);
+    else this.#waitingByAddress.set(address, count);
+  }
+
   async #dispatch(socket: Socket): Promise<void> {
     // Each node can decline twice: because it has become less fit, and because it has closed.
     for (let attempts = 2 * this.#receivers().length; attempts > 0; attempts--) {
       const receiver = this.#next();
       if (receiver === undefined || (await receiver.offer(socket))) break;
     }
-    // This closes only our copy. The connection stays open in the node that took it.
-    socket.destroy();
   }
 
   /** Takes turns among the fittest nodes, but skips those that are slower to reply than others. */

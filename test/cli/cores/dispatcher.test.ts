@@ -1,4 +1,4 @@
-import { once } from "node:events";
+import { EventEmitter, once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect, it, onTestFinished } from "vitest";
@@ -47,3 +47,33 @@ it("takes turns among the nodes that are ready, and uses the others only if none
   a.actual = b.actual = Fitness.closed;
   expect(await nextFour()).toBe("");
 });
+
+// Only Linux has a second loopback address by default.
+it.runIf(process.platform === "linux")(
+  "keeps room for other addresses while one floods a busy node",
+  async () => {
+    const node = new FakeNode("a");
+    const events = new EventEmitter();
+    const free = once(events, "free");
+    const busy: Receiver = {
+      fitness: Fitness.ready,
+      offers: 0,
+      async offer(socket) {
+        events.emit("offer");
+        await free;
+        return await node.offer(socket);
+      },
+    };
+    const dispatcher = new Dispatcher(() => [busy], { all: 3, shared: 2, few: 1 });
+    const port = await dispatcher.listen("127.0.0.1", 0);
+    onTestFinished(() => dispatcher.close());
+    const responses: Promise<string>[] = [];
+    for (const host of [1, 1, 1, 1, 2]) {
+      const response = text(connect({ port, host: "127.0.0.1", localAddress: `127.0.0.${host}` }));
+      responses.push(response);
+      await Promise.race([response, once(events, "offer")]);
+    }
+    events.emit("free");
+    expect(await Promise.all(responses)).toEqual(["a", "a", "", "", "a"]);
+  },
+);
