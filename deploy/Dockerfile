@@ -39,6 +39,8 @@ RUN ln -s /opt/covey/bin/covey /usr/local/bin/covey \
   && install -d -o 10001 -g 10001 /data /buckets /etc/covey/secret /etc/covey/ca
 LABEL org.opencontainers.image.title=Covey org.opencontainers.image.licenses=Apache-2.0
 USER 10001:10001
+# This user has no entry in /etc/passwd, and the AWS SDK fails without a home folder. Most runtimes set this themselves.
+ENV HOME=/
 # Nobody can reach a container's loopback address. On 0.0.0.0, `start` requires a cluster secret, and `dev` warns.
 ENV NODE_ENV=production COVEY_DATA=/data COVEY_HOST=0.0.0.0
 # See node/malloc-environment.ts.
