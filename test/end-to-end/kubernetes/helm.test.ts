@@ -156,11 +156,8 @@ step("makes a backup, and restores it into a second release", async () => {
   // This also needs the application's restored access key.
   expect(await application.missing(copy.host, written)).toEqual([]);
   report.push(`  the second release has all ${written.length} writes from before the backup`);
-  // The controller must still be let in, although the restore has brought the users of the first release.
-  await copy.helm("upgrade", {
-    podAnnotations: {},
-    autoscaling: { maxPods: 4, enabled: true, targetCpu: 100 },
-  });
+  // Any upgrade waits for a new controller, which must be let in beside the restored users.
+  await copy.helm("upgrade", { controller: { replaceAfter: "1h" } });
   await copy.expectPods(3);
   await run("helm", ["uninstall", copy.name, "--namespace", database.name, "--wait"]);
 });
