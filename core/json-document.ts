@@ -5,6 +5,8 @@
  */
 import { z } from "zod";
 
+const ROW_ADDITIONS_MAX = 32;
+
 /** Thrown when a document does not match its schema, which means that no version of this code wrote it. */
 export class FormatError extends Error {
   /** Location of the problem, such as `partitions.17.replicas`. Empty if it concerns the whole document. */
@@ -63,14 +65,15 @@ export function list<T>(entry: z.ZodType<T>, lengthMin: number, lengthMax: numbe
 
 /**
  * A schema for an object that is stored as an array of its values, in the order of `shape`. Trailing optional values
- * may be omitted.
+ * may be omitted or null. Further values are ignored like an object's unknown fields, because a later release may add them.
  */
 export function row<Shape extends z.ZodRawShape>(shape: Shape) {
   const names = Object.keys(shape);
-  return anyList(0, names.length)
+  return anyList(0, names.length + ROW_ADDITIONS_MAX)
     .transform((values) => {
       const fields: Record<string, unknown> = {};
-      for (let i = 0; i < values.length; i++) fields[names[i]!] = values[i];
+      for (let i = 0; i < Math.min(values.length, names.length); i++)
+        fields[names[i]!] = values[i] ?? undefined;
       return fields;
     })
     .pipe(z.object(shape));

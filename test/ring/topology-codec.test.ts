@@ -27,6 +27,21 @@ describe("an encoded topology", () => {
     }
   });
 
+  test("may have fields and columns of a later release", () => {
+    const document = JSON.parse(new TextDecoder().decode(encodeTopology(base))) as Record<
+      string,
+      unknown[][]
+    >;
+    const later = {
+      ...document,
+      later: true,
+      // A column can only follow the optional ones, which are null if they have no value.
+      members: document["members"]!.map((row) => [...row, null, "later"]),
+      partitions: document["partitions"]!.map((row) => [...row, [], [], null, "later"]),
+    };
+    expect(decodeTopology(new TextEncoder().encode(JSON.stringify(later)))).toEqual(base);
+  });
+
   test("is about 4 KB for 128 partitions on 5 nodes", () => {
     const bytes = encodeTopology(topologyOf(["a", "b", "c", "d", "e"], { partitionCount: 128 }));
     expect(bytes.length).toBeLessThan(4_096);
