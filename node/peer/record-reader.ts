@@ -72,10 +72,9 @@ export class RecordReader implements FieldIo {
     return choice;
   }
 
-  word<T extends string>(field: number, words: readonly T[]): T {
+  word<T extends string>(field: number, words: readonly T[], otherwise: T): T {
     const word = this.id(field) as T;
-    if (!words.includes(word)) throw new WireError(`unknown word "${word}"`);
-    return word;
+    return words.includes(word) ? word : otherwise;
   }
 
   id(field: number): string {

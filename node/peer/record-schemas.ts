@@ -35,8 +35,8 @@ export interface FieldIo {
   boolean(field: number, value: boolean): boolean;
   /** One of `choices`, encoded as its 1-based index. */
   choice<T extends string>(field: number, choices: readonly T[], value: T): T;
-  /** One of `words`, encoded as a string. */
-  word<T extends string>(field: number, words: readonly T[], value: T): T;
+  /** One of `words`, encoded as a string. A word of a later release is read as `otherwise`. */
+  word<T extends string>(field: number, words: readonly T[], otherwise: T, value: T): T;
   /** An id or another short name. */
   id(field: number, value: string): string;
   /** Human-readable text, truncated to a maximum length. */
@@ -95,7 +95,7 @@ const position: Schema<Digest["partitions"][number]> = (io, position) => ({
 });
 
 const failure: Schema<Failure> = (io, failure) => ({
-  code: io.word(1, ERROR_CODES, failure.code),
+  code: io.word(1, ERROR_CODES, "InternalServerError", failure.code),
   message: io.text(2, failure.message),
   outcome: io.choice(3, OUTCOMES, failure.outcome),
   retryable: io.boolean(4, failure.retryable),

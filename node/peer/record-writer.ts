@@ -75,7 +75,7 @@ export class RecordWriter implements FieldIo {
     return value;
   }
 
-  word<T extends string>(field: number, _words: readonly T[], value: T): T {
+  word<T extends string>(field: number, _words: readonly T[], _otherwise: T, value: T): T {
     this.id(field, value);
     return value;
   }

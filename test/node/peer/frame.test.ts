@@ -188,6 +188,14 @@ describe("frames", () => {
     expect(frame.messages).toEqual([{ kind: "digest", wallMs: 0, partitions: [] }]);
   });
 
+  it("keep the outcome of an error whose code is from a newer version", () => {
+    const error = { code: "NewException", message: "new", outcome: "none", retryable: false };
+    const reply = { kind: "forwardReply", requestId: 1, partition: 2, error, leader: "", index: 0 };
+    expect(read(write([reply as PeerMessage])).messages).toEqual([
+      { ...reply, error: { ...error, code: "InternalServerError" } },
+    ]);
+  });
+
   it("with a field out of order are refused: its value would be missed", () => {
     // A Digest whose position has the epoch field before the partition field.
     const bytes = Buffer.from([(6 << 3) | 2, 8, (8 << 3) | 2, 6, (1 << 3) | 2, 4, 2 << 3, 1, 1 << 3, 1]);
