@@ -256,6 +256,20 @@ describe("the backups of another cluster", () => {
     expect(folder()).toEqual(before);
   });
 
+  it("do not hide a cluster's own when a newer release wrote them", async () => {
+    const { old, lose } = twoClusters();
+    await old.create("orders", { pitr: false });
+    await old.backUp("orders", "older");
+    const { signal } = new AbortController();
+    const store = await runThrough(old.node.clock, old.node.database.backup.stores.own(signal));
+    const manifest = Buffer.from('{"summary":{"origin":"newer"}}');
+    await runThrough(old.node.clock, store.put("backups/newer", manifest, signal));
+    const fresh = await lose();
+    await fresh.create("mine", { pitr: false });
+    await fresh.backUp("mine", "own");
+    expect(await fresh.backupNames()).toEqual(["older", "own"]);
+  });
+
   it("do not hide a cluster's own when they cannot be read", async () => {
     const { old, lose, objects, stored } = twoClusters();
     await old.create("orders");

@@ -12,12 +12,11 @@ import { identitiesVersion } from "../../../access/identities/identity-catalog.j
 import type { SavedIdentities } from "../../../access/identities/restore-identities.js";
 import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import type { ArnScope } from "../../../core/ids.js";
-import { parseDocument } from "../../../core/json-document.js";
 import type { SystemGroup } from "../../../replication/system-group/system-group.js";
 import type { TableCatalog } from "../../tables/table-catalog.js";
 import { tableSchema, type StoredTable } from "../../tables/table-record.js";
 import { STORE_RECORD_KEY } from "../store/backup-stores.js";
-import { CATALOG_PREFIX, type BackupStore } from "../store/backup-store.js";
+import { CATALOG_PREFIX, readDocument, type BackupStore } from "../store/backup-store.js";
 
 export interface Catalog extends SavedIdentities {
   /** The region and account that the ARNs in its policies refer to. */
@@ -96,7 +95,7 @@ export class CatalogWriter {
   }
 }
 
-/** Rejects with the store's errors, or with FormatError. */
+/** Rejects with the store's errors. */
 export async function readCatalog(store: BackupStore, name: string, signal: AbortSignal): Promise<Catalog> {
-  return parseDocument(catalogSchema, await store.get(name, signal), Infinity);
+  return await readDocument(store, name, catalogSchema, signal);
 }

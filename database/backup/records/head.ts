@@ -3,8 +3,7 @@
  * restore tables from the store alone (B7). Heads are never changed, and the one with the highest version counts.
  */
 import { z } from "zod";
-import { parseDocument } from "../../../core/json-document.js";
-import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
+import { DamagedObjectError, readDocument, type BackupStore } from "../store/backup-store.js";
 import { archiveSpanSchema } from "./archive-record.js";
 
 const PREFIX = "head/";
@@ -41,7 +40,7 @@ export async function* intactHeads(
 ): AsyncGenerator<Head & { readonly name: string }> {
   for (const name of names) {
     try {
-      yield { ...parseDocument(headSchema, await store.get(name, signal), Infinity), name };
+      yield { ...(await readDocument(store, name, headSchema, signal)), name };
     } catch (error) {
       if (!(error instanceof DamagedObjectError)) throw error;
     }

@@ -5,10 +5,9 @@
  * therefore leaves a tombstone, `deleted-backups/<time of deletion>.<id>`, and a manifest with a tombstone does not count.
  */
 import { z } from "zod";
-import { parseDocument } from "../../../core/json-document.js";
 import { tableSchema } from "../../tables/table-record.js";
 import { pointSchema, type Point } from "../objects/point.js";
-import type { BackupStore } from "../store/backup-store.js";
+import { readDocument, type BackupStore } from "../store/backup-store.js";
 import { summarySchema, type BackedUpTable, type BackupSummary } from "./backup-record.js";
 
 const MANIFESTS = "backups/";
@@ -38,7 +37,7 @@ export async function writeManifest(
 
 /** Reads a manifest, even one with a tombstone. Throws DamagedObjectError if it is missing or damaged. */
 export async function readManifest(store: BackupStore, id: string, signal: AbortSignal): Promise<Manifest> {
-  return parseDocument(manifestSchema, await store.get(manifestName(id), signal), Infinity);
+  return await readDocument(store, manifestName(id), manifestSchema, signal);
 }
 
 /** Returns the ids of the backups that have a manifest, oldest first, and of those that were recently deleted. */

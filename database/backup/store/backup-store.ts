@@ -1,5 +1,7 @@
 /** One cluster's folder in the backup bucket. It compresses and seals what it stores, and checks what it reads. */
+import type { z } from "zod";
 import { CoveyError } from "../../../core/errors.js";
+import { FormatError, parseDocument } from "../../../core/json-document.js";
 import type { Bucket } from "../../../core/object-store.js";
 
 /** The objects with the cluster's identities. */
@@ -41,5 +43,22 @@ export class DamagedObjectError extends CoveyError {
   constructor(objectName: string, problem: string) {
     super("InternalServerError", `the backup object ${objectName} ${problem}`);
     this.objectName = objectName;
+  }
+}
+
+/** Reads a JSON object. Rejects like `get`, and with DamagedObjectError if the content does not match the schema. */
+export async function readDocument<T>(
+  store: BackupStore,
+  name: string,
+  schema: z.ZodType<T>,
+  signal: AbortSignal,
+): Promise<T> {
+  const content = await store.get(name, signal);
+  try {
+    return parseDocument(schema, content, Infinity);
+  } catch (error) {
+    if (!(error instanceof FormatError)) throw error;
+    // The seal was intact, so a cluster has really written this.
+    throw new DamagedObjectError(name, `needs a newer release of Covey (${error.message})`);
   }
 }
