@@ -62,7 +62,8 @@ export interface NodeCalls extends AdminCalls {
 }
 
 export interface SupervisorCalls extends AdminCalls {
-  plan(): CorePlan;
+  /** `release` is the supervisor's. This call and that field stay the same in every release. */
+  plan(): CorePlan & { readonly release: string };
   problems(probe: Probe): Promise<string[]>;
   farewell(farewell: Farewell): void;
 }

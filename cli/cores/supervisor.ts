@@ -7,6 +7,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Clock } from "../../core/clock.js";
 import { StartError } from "../../core/start-error.js";
+import { VERSION } from "../../core/version.js";
 import type { NodeConfig } from "../../node/config/settings.js";
 import type { Logger } from "../../node/logging.js";
 import { EXIT_CANNOT_START, EXIT_DISK, type Running } from "../../node/node-process.js";
@@ -149,7 +150,7 @@ class Supervisor implements Running {
     if (this.#isStopping) return;
     const startedMs = this.#clock.monotonicMs();
     const child = new Child(this.#clock, {
-      plan: () => slot.plan,
+      plan: () => ({ ...slot.plan, release: VERSION }),
       problems: (probe) => this.#problems(probe),
       metrics: () => this.#metrics(),
       drain: (timeoutMs) => this.#drainAll((one) => one.drain(timeoutMs)),

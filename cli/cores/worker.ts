@@ -4,13 +4,14 @@ import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
 import { StartError } from "../../core/start-error.js";
 import { SystemClock } from "../../core/system.js";
+import { VERSION } from "../../core/version.js";
 import { HttpError } from "../../node/admin/admin-errors.js";
 import type { AdminHandlers } from "../../node/admin/admin-handlers.js";
 import { LIVE } from "../../node/admin/api/routes.js";
 import { DRAINING } from "../../node/composition/drain.js";
 import { createLogger, type Logger } from "../../node/logging.js";
 import { sharedScrape } from "../../node/metrics/shared-scrape.js";
-import { runNodeProcess, type StartNode } from "../../node/node-process.js";
+import { EXIT_BUG, runNodeProcess, type StartNode } from "../../node/node-process.js";
 import type { SupervisedNode } from "../../node/supervision.js";
 import {
   closedState,
@@ -32,6 +33,14 @@ export async function runWorker(startNode: StartNode): Promise<void> {
   const supervisor = new Channel<SupervisorCalls>(process, worker);
   const plan = await supervisor.call("plan");
   if (plan === undefined) return die();
+  // The package was replaced under a running supervisor, whose settings may not be those that this release needs.
+  if (plan.release !== VERSION) {
+    process.stderr.write(
+      `covey: this node cannot run Covey ${VERSION} under a supervisor of ${plan.release}: restart "covey start"\n`,
+    );
+    // With EXIT_CANNOT_START, the supervisor would stop the machine's other nodes too.
+    process.exit(EXIT_BUG);
+  }
 
   const { config } = plan;
   const clock = new SystemClock();

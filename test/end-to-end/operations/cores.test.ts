@@ -1,11 +1,17 @@
 /** `covey start --cores` on one machine (S16). ../topology/cores.test.ts has three machines. */
+import { fork } from "node:child_process";
 import { renameSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import type { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
+import { WORKER_FLAG } from "../../../cli/cores/calls.js";
+import { Channel } from "../../../cli/cores/channel.js";
+import { EXIT_BUG } from "../../../node/node-process.js";
 import { IS_LONG } from "../../harness/mode.js";
 import { TemporaryDirectory } from "../../support/guard.js";
+import { MAIN } from "../../support/local-nodes.js";
 import { CoresMachine } from "../support/cores-machine.js";
 import { createTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
 import { until } from "../support/patience.js";
@@ -94,6 +100,15 @@ it.runIf(IS_LONG)("restarts the first node too, and fails its probes while anoth
     .finally(() => process.kill(frozen!, "SIGCONT"));
   expect(liveness).toBe("db-core2: not responding\n");
   await machine.untilReady();
+});
+
+it("starts no node of another release, as after an upgrade in place", async () => {
+  const node = fork(MAIN, ["start", WORKER_FLAG], { execArgv: [], serialization: "advanced", silent: true });
+  onTestFinished(() => void node.kill("SIGKILL"));
+  void new Channel(node, { plan: () => ({ release: "0.0.1" }) });
+  const exited = new Promise((resolve) => node.once("exit", resolve));
+  expect(await text(node.stderr!)).toContain('under a supervisor of 0.0.1: restart "covey start"');
+  expect(await exited).toBe(EXIT_BUG);
 });
 
 it("leaves no node behind when it is killed", async () => {
