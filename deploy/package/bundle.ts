@@ -25,7 +25,8 @@ const OUTPUT: OutputOptions = {
   // Code that is loaded through the code cache cannot call `import()`, which the AWS SDK uses for Node's own modules.
   dynamicImportInCjs: false,
   entryFileNames: "[name].cjs",
-  chunkFileNames: "[name].cjs",
+  // With a hash, a process that outlives an upgrade in place cannot load a different chunk of the same name.
+  chunkFileNames: "[name]-[hash].cjs",
   comments: false,
   // Keep names and lines, so that stack traces are readable. Escape all but ASCII: V8 keeps each file's source in
   // memory, and needs two bytes per character if a single one is outside Latin-1.

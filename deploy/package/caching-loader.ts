@@ -47,8 +47,14 @@ export class CachingLoader {
       const folder = dirname(file);
       const load = (id: string): unknown =>
         /^\..*\.cjs$/.test(id) ? this.load(join(folder, id)) : require(id);
-      const run = this.#compile(file).runInThisContext() as (...parameters: unknown[]) => void;
-      run.call(module.exports, module.exports, load, module, file, folder);
+      try {
+        const run = this.#compile(file).runInThisContext() as (...parameters: unknown[]) => void;
+        run.call(module.exports, module.exports, load, module, file, folder);
+      } catch (error) {
+        // The file may be missing only for now, as during an upgrade in place.
+        this.#modules.delete(file);
+        throw error;
+      }
     }
     return module.exports;
   }

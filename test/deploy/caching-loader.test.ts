@@ -31,6 +31,14 @@ it("runs each file once, even in a cycle, and leaves other modules to Node.js", 
   expect(run(source)).toEqual({ isSame: true, join });
 });
 
+it("tries again to load a file that was missing", () => {
+  const loader = new CachingLoader(cache);
+  const file = join(folder, "late.cjs");
+  expect(() => loader.load(file)).toThrow("ENOENT");
+  writeFileSync(file, "module.exports = 1;");
+  expect(loader.load(file)).toBe(1);
+});
+
 it("reports the file and line of an error", () => {
   expect(run("\n\nmodule.exports = new Error().stack;")).toContain(`${join(folder, "main.cjs")}:3:`);
 });
