@@ -7,12 +7,13 @@ import { VERSION } from "../../core/version.js";
 import { decodeReadRequest } from "../../database/commands/read-request.js";
 import { decodeCommand } from "../../database/commands/write-command.js";
 import { decodePacket } from "../../gossip/wire/packet.js";
+import { readResponse } from "../../node/admin/api/responses.js";
 import { MONITOR_TOPIC } from "../../node/monitor/peer-poll.js";
 import { ANSWERS } from "../../node/monitor/questions.js";
 import { readFrame, type Frame } from "../../node/peer/frame-reader.js";
 import { PROTOCOL_VERSION } from "../../node/peer/peer-limits.js";
 import { StringCache } from "../../node/peer/string-cache.js";
-import { plain, readRecording, recordedReleases } from "./recording.js";
+import { plain, readRecording, recordedReleases, UPGRADE_ROUTES } from "./recording.js";
 
 /** The recorded cluster had four partitions. The system group comes after them. */
 const SYSTEM_PARTITION = 4;
@@ -24,7 +25,7 @@ it("this release has been recorded", () => {
 });
 
 describe.each(recordedReleases())("the messages of %s", (release) => {
-  const { frames, generatedFrames, packets } = readRecording(release, "messages");
+  const { frames, generatedFrames, packets, adminResponses } = readRecording(release, "messages");
   const messages = () => frames.flatMap(({ bytes }) => frameOf(bytes).messages);
   const payloadsOf = (topic: string) =>
     messages().flatMap((message) =>
@@ -51,6 +52,10 @@ describe.each(recordedReleases())("the messages of %s", (release) => {
     expect(kinds).toEqual(expect.arrayContaining(["transaction", "feed"]));
   });
 
+  it.each(UPGRADE_ROUTES)("include the admin response %s, which this build can read", (name) => {
+    expect(() => readResponse(name, "", { status: 200, text: adminResponses[name]! })).not.toThrow();
+  });
+
   it("hold control messages that this build can read", () => {
     expect(payloadsOf(BOOTSTRAP_TOPIC).map((bytes) => decodeBootstrapMessage(bytes).kind)).toContain(
       "accept",
@@ -64,4 +69,14 @@ describe.each(recordedReleases())("the messages of %s", (release) => {
     const readings = answers.filter((answer) => answer !== undefined && "details" in answer);
     expect(readings.map((answer) => ANSWERS.reading.parse(answer).details.version)).toContain(release);
   });
+});
+
+it("the admin responses of a later release may have new kinds of events and jobs", () => {
+  const read = <Name extends "events" | "backupStatus">(name: Name, body: object) =>
+    readResponse(name, "", { status: 200, text: JSON.stringify(body) });
+  const events = [{ atMs: 1, kind: "later", severity: "info", subject: "", message: "Later." }];
+  expect(read("events", { events })).toEqual({ events });
+  const running = [{ kind: "later", id: "1", table: "orders", startedAtMs: 1 }];
+  const status = JSON.parse(readRecording(VERSION, "messages").adminResponses["backupStatus"]!) as object;
+  expect(read("backupStatus", { ...status, running }).running).toEqual(running);
 });

@@ -7,6 +7,7 @@ import { IAM } from "@aws-sdk/client-iam";
 import fc from "fast-check";
 import { VERSION } from "../../core/version.js";
 import { decodePacket } from "../../gossip/wire/packet.js";
+import { ADMIN_ROUTES } from "../../node/admin/api/routes.js";
 import { readFrame } from "../../node/peer/frame-reader.js";
 import { FrameWriter } from "../../node/peer/frame-writer.js";
 import { StringCache } from "../../node/peer/string-cache.js";
@@ -15,7 +16,15 @@ import { messagesByKind } from "../node/peer/messages.js";
 import { TemporaryDirectory } from "../support/guard.js";
 import { LocalNodes, type LocalNodesOptions } from "../support/local-nodes.js";
 import { buildPatched } from "../support/patched-build.js";
-import { packFiles, plain, TABLE, USER, writeRecording, type Recordings } from "./recording.js";
+import {
+  packFiles,
+  plain,
+  TABLE,
+  UPGRADE_ROUTES,
+  USER,
+  writeRecording,
+  type Recordings,
+} from "./recording.js";
 
 const ITEMS = 40;
 /** How many recorded frames or packets to keep for each kind of content. */
@@ -166,11 +175,14 @@ async function recordMessages(): Promise<Recordings["messages"]> {
     },
   ]);
   const program = (): string => join(build.path, "covey", "covey.cjs");
+  const adminResponses: Record<string, string> = {};
   const lines = await withNodes({ count: 4, initialMembers: 3, program }, async (nodes) => {
     await fill(nodes, async () => {
       await nodes.restart(3);
       for (const page of ["nodes", "partitions", "tables", "hot"])
         await nodes.adminPage(0, `/cluster/${page}`);
+      for (const name of UPGRADE_ROUTES)
+        adminResponses[name] = await (await nodes.adminPage(0, ADMIN_ROUTES[name].path)).text();
       // This is refused, but only after all nodes have been asked for their versions.
       await nodes.adminPage(0, "/upgrade/finish", {
         method: "POST",
@@ -217,6 +229,7 @@ async function recordMessages(): Promise<Recordings["messages"]> {
     frames: frames.map(entry(decodeFrame)),
     generatedFrames: generated.map(entry(decodeFrame)),
     packets: packets.map(entry(decodePacket)),
+    adminResponses,
   };
 }
 

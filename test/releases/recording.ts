@@ -35,8 +35,13 @@ export interface Recordings {
     /** One message each, of every kind, with random payloads. */
     readonly generatedFrames: Sample[];
     readonly packets: Sample[];
+    /** The bodies of `UPGRADE_ROUTES`. */
+    readonly adminResponses: Record<string, string>;
   };
 }
+
+/** The admin routes that the controller and the commands read from nodes that have not been upgraded yet. */
+export const UPGRADE_ROUTES = ["status", "readiness", "load", "topology", "nodes", "backupStatus"] as const;
 
 export const TABLE = "messages";
 export const USER = "reader";

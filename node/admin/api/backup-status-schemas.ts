@@ -1,5 +1,6 @@
 /** The schema of the backup status. Times in seconds are Unix seconds. */
 import { z } from "zod";
+import { openEnum } from "./route.js";
 
 const count = z.number().min(0);
 
@@ -28,7 +29,7 @@ const table = z.object({
 });
 
 const job = z.object({
-  kind: z.enum(["backup", "restore", "import", "export", "verification"]),
+  kind: openEnum(["backup", "restore", "import", "export", "verification"]),
   id: z.string(),
   table: z.string().describe("Empty for the daily check of all backups"),
   startedAtMs: count,

@@ -1,5 +1,6 @@
 /** Bodies of the admin routes under `/cluster`. The descriptions go into docs/admin-api.md. */
 import { z } from "zod";
+import { openEnum } from "./route.js";
 
 const count = z.number().min(0);
 const atMs = count.describe("Unix time.");
@@ -154,7 +155,7 @@ export const tables = z.object({
 
 export const event = z.object({
   atMs: count.describe("Unix time at which the responding node noticed it. No two events have the same."),
-  kind: z.enum([
+  kind: openEnum([
     "nodeUp",
     "nodeSuspect",
     "nodeDead",

@@ -1,5 +1,5 @@
 /** What the declaration of an admin route consists of. */
-import type { z } from "zod";
+import { z } from "zod";
 
 /** An action that a policy must allow on the resource `*`. */
 export type AdminPermission =
@@ -45,3 +45,12 @@ export type AdminRoute = GetRoute | PostRoute;
 
 /** Client timeout for routes that commit a change, which have to wait for a majority of the system group. */
 export const COMMIT_TIMEOUT_MS = 60_000;
+
+/**
+ * A string in a response that has one of these values, or one that a later release has added (docs/stability.md). Its type
+ * has only these values, so use it only for text that readers pass on.
+ */
+export function openEnum<const Value extends string>(values: readonly Value[]) {
+  const description = `One of ${values.map((value) => `\`${value}\``).join(", ")}. Later releases may add others.`;
+  return z.string().describe(description) as unknown as z.ZodType<Value>;
+}
