@@ -281,7 +281,8 @@ class CoveyNode implements RunningNode {
 
   #waitingFor(): string {
     if (this.#ready) {
-      const notReadyReason = this.#disk!.notReadyReason || this.#nodeStore.notReadyReason;
+      const notReadyReason =
+        this.#disk!.notReadyReason || this.#links.explain(this.#nodeStore.notReadyReason);
       return notReadyReason || (this.#drain.isDraining ? DRAINING : this.#services!.startupNotReadyReason);
     }
     if (this.#stopping) return "the node is stopping";

@@ -17,7 +17,7 @@ interface Peer {
 
 interface PeerLinksOptions {
   readonly clock: Clock;
-  readonly transport: Pick<PeerTransport, "isLinked" | "setFencedStores" | "setPeers">;
+  readonly transport: Pick<PeerTransport, "isLinked" | "links" | "setFencedStores" | "setPeers">;
   readonly members: () => readonly Member[];
   readonly topology: () => Topology | undefined;
   /** Makes gossip refuse these stores. */
@@ -69,6 +69,19 @@ export class PeerLinks {
       clock.after(REMOVAL_GRACE_MS, () => this.linkEnded(nodeId));
     }
     this.refresh();
+  }
+
+  /**
+   * Extends the reason why the store is not ready, if the peers refuse this node's release. That happens if an old release
+   * runs on a copy of the directory from before an upgrade was finished (S27).
+   */
+  explain(reason: string): string {
+    const links = reason === "" ? [] : this.#options.transport.links();
+    const isRefused =
+      !links.some(({ up }) => up) && links.some(({ exchange }) => exchange.lastGoodbye === "protocolVersion");
+    return isRefused
+      ? `${reason}, but the other nodes are at a different cluster version: start the release that they run`
+      : reason;
   }
 
   linkEnded(nodeId: NodeId): void {

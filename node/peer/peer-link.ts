@@ -110,6 +110,8 @@ export class PeerLink implements LaneOwner {
       isOutdated: this.#context.isOutdated,
     });
     if (refusal !== undefined) {
+      // The node reports this reason in `/readyz`, whichever end opens the streams.
+      if (refusal.reason === "protocolVersion" && !this.#up) this.#exchange.lastGoodbye = refusal;
       stream.close(refusal.reason, refusal.detail);
     } else if (this.#exchange.opens) {
       stream.close("wrongNode", "only the node with the smaller id opens streams");

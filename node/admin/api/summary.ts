@@ -78,13 +78,13 @@ export function upgradeOf(
   if (releases.length > 1)
     return state(
       "mixed",
-      `The nodes run different releases at cluster version ${clusterVersion}: ${groups.join("; ")}. Upgrade the remaining nodes, or roll the others back.`,
+      `The nodes run different releases: ${groups.join("; ")}. Upgrade the remaining nodes, or roll the others back.`,
     );
   const running = `All ${up.length < nodes.length ? "reachable " : ""}nodes run Covey ${releases.join()}`;
   if (nextVersion === undefined) return state("none", `${running}, at cluster version ${clusterVersion}.`);
   return state(
     "unfinished",
-    `${running}, but the cluster is still at version ${clusterVersion}, so you can roll back. Run "covey upgrade finish" to raise it to ${nextVersion}.`,
+    `${running}, but the cluster is still at version ${clusterVersion}, so you can roll back. Run "covey upgrade finish" ${up.length < nodes.length ? "once all nodes are up, " : ""}to raise it to ${nextVersion}.`,
   );
 }
 

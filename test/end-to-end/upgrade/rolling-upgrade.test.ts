@@ -3,7 +3,7 @@
  * CoveyClient both have their default retries, and any error that reaches the application fails the test.
  */
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { DynamoDBClient, GetItemCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -28,7 +28,7 @@ const programs = [MAIN, MAIN, MAIN, MAIN];
 const nodes = useNodes({
   count: 4,
   initialMembers: 3,
-  environment: { COVEY_PARTITIONS: "16" },
+  environment: { COVEY_PARTITIONS: "16", COVEY_BALLAST_SIZE: "0" },
   program: (i) => programs[i]!,
 });
 
@@ -97,6 +97,8 @@ it("upgrades node by node, rolls back, upgrades again and finishes, without an e
   await run(2, "drain");
   await nodes().kill(2, "SIGTERM");
   expect(await run(0, "upgrade finish --yes", 1)).toMatch(/no reply from node-3.* Nothing was changed/);
+  const snapshot = join(nodes().directory, "snapshot");
+  cpSync(nodes().dataDirectory(2), snapshot, { recursive: true });
   await nodes().restart(2);
   await restart([0], MAIN);
   await restart([0], next);
@@ -135,6 +137,19 @@ it("upgrades node by node, rolls back, upgrades again and finishes, without an e
     `${writer.acknowledged.length} writes from version ${CLUSTER_VERSIONS.max} to ${NEXT_VERSION}, longest ${writer.writeMsMax.toFixed()} ms`,
   );
   expect(errors).toEqual([]);
+
+  // A disk snapshot does not know that the upgrade was finished, so the old release starts on it.
+  await nodes().kill(2, "SIGTERM");
+  rmSync(nodes().dataDirectory(2), { recursive: true });
+  renameSync(snapshot, nodes().dataDirectory(2));
+  programs[2] = MAIN;
+  nodes().launch(2);
+  await expect
+    .poll(async () => (await nodes().adminPage(2, "/readyz")).text())
+    .toContain("the other nodes are at a different cluster version");
+  await nodes().kill(2, "SIGTERM");
+  programs[2] = next;
+  await nodes().restart(2);
   expect(await missing(sdk, TABLE, writer.acknowledged, { consistent: true })).toEqual([]);
 });
 

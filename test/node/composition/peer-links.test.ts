@@ -14,6 +14,7 @@ it("links go where gossip reaches a node, not where name servers say that it is"
     clock: new SystemClock(),
     transport: {
       isLinked: () => false,
+      links: () => [],
       setFencedStores: () => undefined,
       setPeers: (peers) => addresses.push(...[...peers.values()].map(({ address }) => address)),
     },
