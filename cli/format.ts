@@ -50,3 +50,8 @@ export function escapeControls(text: string): string {
       : `\\u${control.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
 }
+
+/** Like `escapeControls`, but keeps tabs and line ends. */
+export function escapeLines(text: string): string {
+  return text.replaceAll("\r\n", "\n").replace(/[^\t\n]+/g, escapeControls);
+}

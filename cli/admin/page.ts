@@ -1,6 +1,7 @@
 /** `covey admin` fetches any path from the admin port, handling TLS and request signing. */
 import { Connection, type ConnectionOptions } from "../connection.js";
 import { CommandError, type CommandContext } from "../command-context.js";
+import { escapeLines } from "../format.js";
 import { noReplyMessage } from "./admin-client.js";
 
 /**
@@ -20,6 +21,7 @@ export async function printPage(
       if (error instanceof CommandError) throw error;
       throw new CommandError(noReplyMessage(admin, error));
     });
-  print(text.endsWith("\n") ? text : `${text}\n`);
+  // Responses can hold names and keys that any client chose.
+  print(escapeLines(text.endsWith("\n") ? text : `${text}\n`));
   if (status >= 300) throw new CommandError(`${admin}${path} replied ${status}`);
 }

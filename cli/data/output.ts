@@ -2,7 +2,7 @@
 import { toJson as stringify, type Row } from "../../client/dynamodb/values.js";
 import { csvLines } from "../../client/dynamodb/write-items.js";
 import { CommandError } from "../command-context.js";
-import { escapeControls, table } from "../format.js";
+import { escapeControls, escapeLines, table } from "../format.js";
 import type { DataContext, Format } from "./context.js";
 
 /** Values are cut at the longest length in this range with which the table fits the terminal. */
@@ -125,5 +125,5 @@ function cellsOf(row: Row, columns: readonly string[]): (string | undefined)[] {
 
 function toJson(value: unknown, indent?: number): string {
   // JSON escapes only the ASCII control characters. The line breaks that remain are indentation.
-  return stringify(value, indent).split("\n").map(escapeControls).join("\n");
+  return escapeLines(stringify(value, indent));
 }

@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import { withConnectionOptions } from "../connection-flags.js";
 import type { ConnectionOptions } from "../connection.js";
 import { durationOption } from "../duration.js";
+import { escapeLines } from "../format.js";
 import { CommandError, type CommandContext } from "../command-context.js";
 import {
   deleteRole,
@@ -41,7 +42,11 @@ export function addIdentityCommands(
         const { Connection } = await import("../handlers.js");
         const options = command.opts<ConnectionOptions & { endpoint: string }>();
         const iam = new IamClient(options.endpoint, Connection.of(options));
-        return report(run(iam, ...(given as never)).then(context.print));
+        return report(
+          run(iam, ...(given as never))
+            .then(escapeLines)
+            .then(context.print),
+        );
       });
     };
   const addParent = (name: string, description: string, examples: readonly string[]): Add =>

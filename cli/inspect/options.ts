@@ -1,7 +1,7 @@
 /** What the commands in this folder have in common. */
 import { FailoverClient } from "../admin/failover-client.js";
 import { Connection, type ConnectionOptions } from "../connection.js";
-import { escapeControls } from "../format.js";
+import { escapeLines } from "../format.js";
 
 export interface InspectOptions extends ConnectionOptions {
   readonly admin: string;
@@ -13,5 +13,5 @@ export function clientOf(options: InspectOptions): FailoverClient {
 }
 
 export function jsonOf(value: unknown): string {
-  return `${JSON.stringify(value, undefined, 2).split("\n").map(escapeControls).join("\n")}\n`;
+  return `${escapeLines(JSON.stringify(value, undefined, 2))}\n`;
 }

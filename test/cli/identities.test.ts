@@ -100,6 +100,18 @@ test("covey user enables and deletes keys, and both kinds delete policies", asyn
   expect(await covey("role list")).toContain(`${ARN}:role/job`);
 });
 
+test("covey user show does not let a policy control the terminal", async () => {
+  await covey("user create alice");
+  const PolicyDocument = allow("dynamodb:GetItem").replace(
+    /}(]?})$/,
+    ',\r\n"Condition":{"StringEquals":{"aws:username":"\u009b2J"}}}$1',
+  );
+  await node.iam.putUserPolicy({ UserName: "alice", PolicyName: "p", PolicyDocument });
+  expect(await covey("user show alice")).toContain(
+    ',\n"Condition":{"StringEquals":{"aws:username":"\\u009b2J"}}',
+  );
+});
+
 test("runs every example in the help of user and role", async () => {
   for (const example of [...examplesOf("user"), ...examplesOf("role")]) await covey(example);
   expect(await covey("user show ada")).toMatch(/active[^]*policy read-chat/);
