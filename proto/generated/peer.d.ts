@@ -4101,7 +4101,7 @@ export namespace covey {
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
 
-                    /** A stable error code from core/errors.ts. */
+                    /** A stable error code from core/errors.ts. An unknown one is read as InternalServerError. */
                     code: string;
 
                     /** Failure message. */
@@ -4145,7 +4145,7 @@ export namespace covey {
                     /** Properties of a Failure. */
                     interface $Properties {
 
-                        /** A stable error code from core/errors.ts. */
+                        /** A stable error code from core/errors.ts. An unknown one is read as InternalServerError. */
                         code?: (string|null);
 
                         /** Failure message */
