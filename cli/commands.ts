@@ -106,13 +106,15 @@ export function addClusterCommands(program: Command, context: CommandContext): v
 }
 
 function addUpgradeCommands(program: Command, context: CommandContext): void {
-  const add = adderOf(program.command("upgrade").description("check and finish a rolling upgrade"), context);
-  withOutputOption(
-    add("status", "show which release each node runs, and what to do next", ["covey upgrade status"]),
-  ).action((options: InspectOptions) => run(({ showUpgrade }) => showUpgrade(options, context)));
-  add("finish", "raise the cluster version once all nodes run the new release; this cannot be undone", [
-    "covey upgrade finish --yes",
-  ])
+  const upgrade = program
+    .command("upgrade")
+    .description("check and finish a rolling upgrade")
+    .addHelpText("after", examplesText(["covey upgrade status", "covey upgrade finish --yes"]));
+  const add = adderOf(upgrade, context);
+  withOutputOption(add("status", "show which release each node runs, and what to do next", [])).action(
+    (options: InspectOptions) => run(({ showUpgrade }) => showUpgrade(options, context)),
+  );
+  add("finish", "raise the cluster version once all nodes run the new release; this cannot be undone", [])
     .option("--yes", "finish without asking")
     .action((options: InspectOptions) => run(({ finishUpgrade }) => finishUpgrade(options, context)));
 }

@@ -105,7 +105,7 @@ it("shows the members, and decommissions one, also when that one is asked", asyn
   });
 });
 
-it("runs every example in the help of status, console, drain, undrain, admin, decommission, rebalance and set-replication-factor", async () => {
+it("runs every example in the help of status, console, drain, undrain, admin, decommission, rebalance, set-replication-factor and upgrade", async () => {
   const names = /help of (.*)/.exec(expect.getState().currentTestName!)![1]!.split(/, | and /);
   for (const example of names.flatMap((name) => examplesOf(name))) {
     // The tests above have run most of them.
