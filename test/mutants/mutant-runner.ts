@@ -61,9 +61,10 @@ export class MutantRunner {
   /** Compiles the unmodified code once. `root` is the repository root. */
   static async open(root: string): Promise<MutantRunner> {
     const runner = new MutantRunner(await mkdtemp(join(tmpdir(), "covey-mutants-")), await readSources(root));
-    await writeFile(join(runner.#directory, "package.json"), '{"type":"module"}');
     await symlink(join(root, "node_modules"), join(runner.#directory, "node_modules"));
     for (const [path, source] of runner.#sources) await compile(runner.original, path, source);
+    // core/version.ts imports the manifest.
+    await cp(join(root, "package.json"), join(runner.original, "package.json"));
     return runner;
   }
 

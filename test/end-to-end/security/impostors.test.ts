@@ -10,6 +10,7 @@ import { connect } from "node:net";
 import { buffer } from "node:stream/consumers";
 import protobuf from "protobufjs";
 import { expect, it, vi } from "vitest";
+import { CLUSTER_VERSIONS } from "../../../core/version.js";
 import { encodeClaim, encodeRecord } from "../../../gossip/wire/claim.js";
 import type { MemberRecord } from "../../../gossip/wire/member.js";
 import {
@@ -67,6 +68,7 @@ async function greet(to: number, target: MemberRecord, as: MemberRecord): Promis
   const { nodeId, storeId, bootCount, status } = as;
   const hello = {
     protocolVersion: PROTOCOL_VERSION,
+    ...{ clusterVersionMin: CLUSTER_VERSIONS.min, clusterVersionMax: CLUSTER_VERSIONS.max },
     clusterId: status.clusterId,
     ...{ nodeId, storeId, bootCount: bootCount + 1, attempt: 1 },
     ...{ targetNodeId: target.nodeId, targetStoreId: target.storeId },
