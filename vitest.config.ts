@@ -45,7 +45,8 @@ const LONG_ONLY = [
   "test/end-to-end/docs/**",
   "test/end-to-end/upgrade/rolling-upgrade.test.ts",
   "test/end-to-end/faults/import-export.test.ts",
-  "test/end-to-end/api/{many-tables,synchronous-indexes}.test.ts",
+  "test/end-to-end/api/{global-indexes,many-tables,read-your-writes,synchronous-indexes}.test.ts",
+  "test/end-to-end/disks/full.test.ts",
   "test/end-to-end/console/{cluster,data-pages,items,tables}.test.ts",
   "test/end-to-end/transactions/bank.test.ts",
 ];

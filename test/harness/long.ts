@@ -54,8 +54,12 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     command: endToEnd("api/many-tables.test.ts"),
   },
   indexes: {
-    summary: "checks that none of 10,000 queries on a synchronous index misses the write before it",
-    command: endToEnd("api/synchronous-indexes.test.ts"),
+    summary: "checks that thousands of reads and index queries see the write before them, also after a kill",
+    command: endToEnd(
+      "api/synchronous-indexes.test.ts",
+      "api/global-indexes.test.ts",
+      "api/read-your-writes.test.ts",
+    ),
   },
   dev: {
     summary: "runs 10,000 index queries and 500 deletions of a table against covey dev",
