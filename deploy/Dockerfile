@@ -4,22 +4,12 @@
 # Both images must be of the same Debian release, because rocksdb-native and Node.js link its C++ library.
 ARG BUILD_IMAGE=node:24-bookworm-slim
 ARG BASE_IMAGE=debian:bookworm-slim
-# The stage that provides the npm package: `source` builds it, and `prebuilt` takes it from the build context.
-ARG PACKAGE=source
 
-FROM ${BUILD_IMAGE} AS source
+FROM ${BUILD_IMAGE} AS build
 WORKDIR /covey
-COPY package.json package-lock.json .npmrc ./
-RUN npm ci --ignore-scripts --no-update-notifier
 COPY . .
-RUN npm pack --silent
-
-# `npm run release` uses this stage, so that the image holds the very package that is published.
-FROM ${BUILD_IMAGE} AS prebuilt
-WORKDIR /covey
-COPY covey-*.tgz ./
-
-FROM ${PACKAGE} AS build
+# `npm run release` passes only its package as the context, so that the image holds the very package that is published.
+RUN [ -e covey-*.tgz ] || { npm ci --ignore-scripts --no-update-notifier && npm pack --silent && rm -rf node_modules; }
 RUN npm install --global --prefix /opt/covey --no-update-notifier ./covey-*.tgz \
   # The package has binaries for six platforms.
   && find /opt/covey/lib/node_modules/covey/dist/covey/addons -type f ! -path "*/linux-$(node -p process.arch)/*" -delete \

@@ -27,7 +27,7 @@ export function buildImage(release: Release, work: string, options: ImageOptions
   };
   run([
     ...[builder, "build", "--file", "deploy/Dockerfile", "--tag", nameOf(release)],
-    ...flags("--build-arg", "", { PACKAGE: "prebuilt", BUILD_IMAGE: buildImage, BASE_IMAGE: baseImage }),
+    ...flags("--build-arg", "", { BUILD_IMAGE: buildImage, BASE_IMAGE: baseImage }),
     ...flags("--label", "org.opencontainers.image.", labels),
     work,
   ]);
