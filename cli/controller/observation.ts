@@ -152,6 +152,7 @@ function clusterOf(
     members: podsOf(nodes),
     unmanaged: found.flatMap(({ name, ordinal }) => (ordinal === undefined ? [name] : [])),
     replicationFactor,
+    replicasMin: Math.min(...topology.partitions.map(({ replicas }) => replicas.length)),
     isMoving: !isAtRest(topology),
     withoutMajority: lostMajority.partitions.length + (lostMajority.systemGroup ? 1 : 0),
     disk: Math.max(...Array.from(readings.values(), ({ load }) => load.diskBytesUsed / load.diskBytes)),

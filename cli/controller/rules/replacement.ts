@@ -9,6 +9,7 @@ import {
   describePod,
   isProven,
   wait,
+  whyIrreplaceable,
   whyNeeded,
   type Cluster,
   type Decision,
@@ -18,8 +19,6 @@ import {
 
 /** Longest wait between the two steps. It gives Kubernetes time to add a machine on which the volume can be used. */
 const SCHEDULING_MS = 300_000;
-/** With fewer replicas, the others are no majority. */
-const REPLICAS_MIN = 3;
 
 /**
  * Whether Kubernetes cannot run the pod and the cluster has lost its nodes. A pod that merely crashes is not stranded,
@@ -37,7 +36,7 @@ export function replaceStranded(situation: Situation): Decision | undefined {
 }
 
 function replace(situation: Situation, pod: Pod): Decision | undefined {
-  const { set, cluster, policy, notes, strandedMs } = situation;
+  const { set, policy, notes, strandedMs } = situation;
   const claim = at(set.claims, pod.ordinal);
   const isUnschedulable = pod.phase === "unschedulable";
   if (isUnschedulable && (claim === undefined || claim.isDeleting))
@@ -61,14 +60,7 @@ function replace(situation: Situation, pod: Pod): Decision | undefined {
         : "covey/replace-after is not set";
     return wait(`${stranded}; ${outlook}`);
   }
-  const hasData = at(cluster.members, pod.ordinal) !== undefined;
-  const copies = Math.min(
-    cluster.replicationFactor,
-    new Set(cluster.members.map(({ ordinal }) => ordinal)).size,
-  );
-  const obstacle =
-    whyNeeded(situation, pod.ordinal) ??
-    (hasData && copies < REPLICAS_MIN ? `partitions have only ${copies} replicas` : undefined);
+  const obstacle = whyNeeded(situation, pod.ordinal) ?? whyIrreplaceable(situation, pod.ordinal);
   if (obstacle !== undefined) return wait(`${pod.name} cannot be replaced yet: ${obstacle}`);
   return isUnschedulable
     ? { kind: "deleteClaim", claim: claim!, reason: stranded }

@@ -8,6 +8,7 @@ import {
   isProven,
   lastOrdinal,
   wait,
+  whyIrreplaceable,
   whyNeeded,
   type Cluster,
   type Decision,
@@ -30,6 +31,8 @@ export function repairBroken({ set, cluster }: Situation<Cluster | NoCluster>): 
   const isOnTrial = isTried && !isProven(set, set.revision);
   const pod = set.pods.find(({ revision, phase, ordinal }) => {
     if (revision === set.revision) return false;
+    // Only the pod keeps a deleted claim's volume in existence. `restartOutdated` checks whether the data is needed.
+    if (phase !== "unschedulable" && at(set.claims, ordinal)?.isDeleting === true) return false;
     // A node that is not ready may still be needed for a majority.
     if (phase === "running") return isNodeDown(ordinal) && !isProven(set, revision);
     const isBroken = phase === "stopped" || phase === "unschedulable";
@@ -44,7 +47,7 @@ export function restartOutdated(situation: Situation): Decision | undefined {
   if (set.revision === undefined) return wait("Kubernetes has not processed the latest change yet");
   const outdated = set.pods
     .filter(({ ordinal, phase }) => ordinal <= lastOrdinal(set) && phase !== "terminating")
-    // A claim that is being deleted goes away with its pod. Better now than at a moment that nobody has checked.
+    // A deleted claim goes away when its pod does. Restart the pod while that is safe, before something else does.
     .filter(
       ({ ordinal, revision }) => revision !== set.revision || at(set.claims, ordinal)?.isDeleting === true,
     )
@@ -63,7 +66,10 @@ export function restartOutdated(situation: Situation): Decision | undefined {
   };
 }
 
-function whyNotNow({ set, cluster }: Situation, pod: Pod): string | undefined {
+function whyNotNow(situation: Situation, pod: Pod): string | undefined {
+  const { set, cluster } = situation;
+  const loss = at(set.claims, pod.ordinal)?.isDeleting ? whyIrreplaceable(situation, pod.ordinal) : undefined;
+  if (loss !== undefined) return `it would lose its volume, because its claim was deleted, and ${loss}`;
   if (pod.phase === "silent") return describePod(set, pod.ordinal);
   if (pod.phase !== "ready") return undefined;
   if (cluster.isMoving) return "partitions are moving";

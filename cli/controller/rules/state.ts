@@ -23,6 +23,8 @@ export interface Cluster {
   /** Members that are not pods of the StatefulSet. */
   readonly unmanaged: readonly string[];
   readonly replicationFactor: number;
+  /** The fewest replicas that any partition has now. */
+  readonly replicasMin: number;
   readonly isMoving: boolean;
   /** Number of replica groups that have lost their majority. */
   readonly withoutMajority: number;
@@ -168,6 +170,13 @@ export function whyNeeded({ set, cluster }: Situation, ordinal: number): string 
     (behind && `${behind.name} is catching up`) ??
     (away && describePod(set, away.ordinal))
   );
+}
+
+/** Returns why the pod with this ordinal could not get its data back after losing its volume, or undefined if it could. */
+export function whyIrreplaceable({ cluster }: Situation, ordinal: number): string | undefined {
+  if (at(cluster.members, ordinal) === undefined) return undefined;
+  // Without this pod, the other replicas must still be a majority.
+  return cluster.replicasMin < 3 ? "some partitions have fewer than three replicas" : undefined;
 }
 
 /** Returns, for example, "covey-1 is not running (ImagePullBackOff)". */

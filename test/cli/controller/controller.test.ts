@@ -121,6 +121,34 @@ describe("a rolling restart", () => {
   });
 });
 
+describe("a pod whose claim was deleted by mistake", () => {
+  it("gets a new volume, one pod at a time", async () => {
+    const cluster = await ModelCluster.of(3);
+    for (const claim of cluster.claims.values()) claim.isDeleting = true;
+    await cluster.settle();
+    expect(new Set(cluster.steps)).toEqual(new Set([0, 1, 2].map((ordinal) => `restart covey-${ordinal}`)));
+  });
+
+  it.each([1, 2])("keeps its volume with a replication factor of %i", async (replicationFactor) => {
+    const cluster = await ModelCluster.of(3);
+    cluster.replicationFactor = replicationFactor;
+    cluster.claims.get(2)!.isDeleting = true;
+    await cluster.run(HOUR_MS);
+    expect([cluster.steps, cluster.status]).toEqual([[], expect.stringContaining("would lose its volume")]);
+  });
+
+  it("keeps its volume if it crashes together with another, although its template has changed", async () => {
+    const cluster = await ModelCluster.of(3);
+    for (const ordinal of [0, 1]) {
+      cluster.claims.get(ordinal)!.isDeleting = true;
+      cluster.crash(ordinal, 2 * HOUR_MS);
+    }
+    cluster.revision = "2";
+    await cluster.run(HOUR_MS);
+    expect(cluster.steps).toEqual([]);
+  });
+});
+
 describe("a pod on a dead machine", () => {
   it("is replaced after the set time, with its local volume", async () => {
     const cluster = await ModelCluster.of(3, REPLACING);

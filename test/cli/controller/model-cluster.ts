@@ -267,10 +267,11 @@ export class ModelCluster {
     };
     const { replicationFactor, disk } = this;
     const isMoving = [...this.members.values()].some(({ state }) => state !== "active");
+    const replicasMin = Math.min(replicationFactor, members.length);
     const withoutMajority = this.#lacksMajority() ? 5 : 0;
     return {
       node: { call } as Observation["node"],
-      cluster: { members, unmanaged: [], replicationFactor, isMoving, withoutMajority, disk },
+      cluster: { members, unmanaged: [], replicationFactor, replicasMin, isMoving, withoutMajority, disk },
       members: [...this.members.keys()].join(),
       cpu: Math.min(1, this.work / members.length),
     };
