@@ -4,7 +4,7 @@
 # with @schema adds JSON Schema to the type of the default.
 
 # Number of pods. You can change it at any time: the controller moves a pod's data before it removes the pod, and never
-# goes below the replication factor. With autoscaling, this is the minimum.
+# goes below the replication factor. With autoscaling, this is the minimum, and must be at least 2.
 # @schema { minimum: 1 }
 pods: 3
 

@@ -271,6 +271,7 @@ describe("the chart", needs("helm"), () => {
     [{ replicas: 5, storage: { class: "fast" } }, /'replicas' not allowed/, /'class' not allowed/],
     [{ settings: { httpPort: 80, durability: "fsnc" } }, /'httpPort' not allowed/, /one of 'fsync', 'os'/],
     [{ pods: 10, autoscaling: { enabled: true } }, /maxPods \(9\)/, /at least pods \(10\)/],
+    [{ pods: 1, autoscaling: { enabled: true } }, /at least 2 pods/, /new, empty cluster/],
     [
       { backups: { s3: { endpoint: "https://s3" }, folder: { existingClaim: "nfs" } } },
       /one object store/,

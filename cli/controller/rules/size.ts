@@ -50,10 +50,11 @@ export function resize(situation: Situation, { pods, reason }: Wanted): Decision
   if (own.some(({ state }) => state === "leaving")) return wait(`${name} is handing over its data`);
   const obstacle = troubleOf(cluster, last) ?? (own.length === 0 ? undefined : whyNotDecommission(situation));
   if (obstacle !== undefined) return wait(`${name} cannot be removed yet: ${obstacle}`);
+  if (own.length > 0) return { kind: "decommission", member: own[0]!, reason };
+  // Only members are ready. So the pod has just left or joined, or the nodes that responded are of another cluster.
+  if (at(set.pods, last)?.phase === "ready") return wait(`${name} is not a member, but is still ready`);
   // All members have responded, so the topology is current and the pod has no data.
-  if (own.length === 0)
-    return { kind: "setReplicas", replicas: set.replicas - 1, reason: `${name} has no data` };
-  return { kind: "decommission", member: own[0]!, reason };
+  return { kind: "setReplicas", replicas: set.replicas - 1, reason: `${name} has no data` };
 }
 
 function whyNotDecommission({ cluster, policy }: Situation): string | undefined {

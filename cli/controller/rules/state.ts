@@ -173,10 +173,11 @@ export function whyNeeded({ set, cluster }: Situation, ordinal: number): string 
 }
 
 /** Returns why the pod with this ordinal could not get its data back after losing its volume, or undefined if it could. */
-export function whyIrreplaceable({ cluster }: Situation, ordinal: number): string | undefined {
+export function whyIrreplaceable({ cluster, policy }: Situation, ordinal: number): string | undefined {
   if (at(cluster.members, ordinal) === undefined) return undefined;
   // Without this pod, the other replicas must still be a majority.
-  return cluster.replicasMin < 3 ? "some partitions have fewer than three replicas" : undefined;
+  if (cluster.replicasMin < 3) return "some partitions have fewer than three replicas";
+  return policy.expect === 1 ? "covey/expect is 1, so an empty node could form a second cluster" : undefined;
 }
 
 /** Returns, for example, "covey-1 is not running (ImagePullBackOff)". */

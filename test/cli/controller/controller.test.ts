@@ -179,6 +179,7 @@ describe("a pod on a dead machine", () => {
   it.each<[string, (cluster: ModelCluster) => unknown]>([
     ["covey/replace-after is not set", (cluster) => delete cluster.annotations["covey/replace-after"]],
     ["partitions have no majority", (cluster) => cluster.killMachine(2)],
+    ["covey/expect is 1", (cluster) => (cluster.annotations["covey/expect"] = "1")],
     ["covey-0 is catching up", (cluster) => cluster.behind.add(0)],
   ])("is kept while %s", async (reason, arrange) => {
     const cluster = await ModelCluster.of(5, REPLACING);

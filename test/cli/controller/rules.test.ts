@@ -1,0 +1,43 @@
+/** Goal: the rules take no harmful step in states that the model of a cluster cannot reach. */
+import { expect, it } from "vitest";
+import { policyOf } from "../../../cli/controller/policy.js";
+import { decide } from "../../../cli/controller/rules/decision.js";
+import type { Decision, Member, Pod } from "../../../cli/controller/rules/state.js";
+
+interface LastPod {
+  readonly pod?: Partial<Pod>;
+  /** Undefined if the pod is not a member. */
+  readonly member?: Partial<Member>;
+}
+
+/** Decides for four pods, of which the first three are healthy. */
+function decideFor(annotations: Record<string, string>, last: LastPod): Decision {
+  const all = [0, 1, 2, 3].map((ordinal) => ({ name: `covey-${ordinal}`, uid: String(ordinal), ordinal }));
+  const pods = all.map((one): Pod => ({ ...one, revision: "new", phase: "ready", detail: "" }));
+  const health = { problem: "", isDead: false, isBehind: false, isFenced: false };
+  const members = all.map((one): Member => ({ ...one, state: "active", partitions: 8, ...health }));
+  const claims = all.map((one) => ({ ...one, isBound: true, isDeleting: false }));
+  pods[3] = { ...pods[3]!, ...last.pod };
+  members[3] = { ...members[3]!, ...last.member };
+  return decide({
+    set: { name: "covey", replicas: 4, firstOrdinal: 0, revision: "new", available: 3, pods, claims },
+    cluster: {
+      members: members.slice(0, last.member === undefined ? 3 : 4),
+      unmanaged: [],
+      replicationFactor: 3,
+      replicasMin: 3,
+      isMoving: false,
+      withoutMajority: 0,
+      disk: 0,
+    },
+    policy: policyOf(annotations),
+    notes: { retiring: [], replacing: undefined },
+    load: { cpu: undefined, cpuPeak: undefined, disk: undefined },
+    strandedMs: new Map([["3", 3_600_000]]),
+  });
+}
+
+it("removes no ready pod just because the topology lacks it", () => {
+  expect(decideFor({ "covey/pods": "3" }, { pod: { phase: "ready" } }).kind).toBe("wait");
+  expect(decideFor({ "covey/pods": "3" }, { pod: { phase: "running" } }).kind).toBe("setReplicas");
+});
