@@ -43,7 +43,9 @@ function replace(situation: Situation, pod: Pod): Decision | undefined {
     return { kind: "deletePod", pod, reason: "it needs a new claim" };
   const isSecondStep = isUnschedulable && claim?.uid === notes.replacing;
   // Deleting the volume would not help a pod that lacks something else, or whose template no machine can satisfy.
-  const isHeldByVolume = claim?.isBound === true && /volume/i.test(pod.detail);
+  // The scheduler speaks of a claim when one is missing or unbound. That is another claim, such as the one for backups.
+  const isHeldByVolume =
+    claim?.isBound === true && /volume/i.test(pod.detail) && !/persistentvolumeclaim/i.test(pod.detail);
   if (isUnschedulable && !(isHeldByVolume && (isSecondStep || isProven(set, pod.revision)))) return undefined;
   const stranded = describePod(set, pod.ordinal);
   const forMs = strandedMs.get(pod.uid) ?? 0;

@@ -41,3 +41,14 @@ it("removes no ready pod just because the topology lacks it", () => {
   expect(decideFor({ "covey/pods": "3" }, { pod: { phase: "ready" } }).kind).toBe("wait");
   expect(decideFor({ "covey/pods": "3" }, { pod: { phase: "running" } }).kind).toBe("setReplicas");
 });
+
+it.each([
+  ["deleteClaim", "1 node(s) had untolerated taint, 3 node(s) had volume node affinity conflict"],
+  ["deleteClaim", "3 node(s) didn't match PersistentVolume's node affinity"],
+  ["wait", 'persistentvolumeclaim "backups" is being deleted'],
+  ["wait", "pod has unbound immediate PersistentVolumeClaims"],
+  ["wait", "4 Insufficient cpu"],
+])("decides to %s if the scheduler says: %s", (kind, detail) => {
+  const last = { pod: { phase: "unschedulable", detail }, member: { problem: "dead", isDead: true } } as const;
+  expect(decideFor({ "covey/pods": "4", "covey/replace-after": "30m" }, last).kind).toBe(kind);
+});
