@@ -57,9 +57,12 @@ export function resize(situation: Situation, { pods, reason }: Wanted): Decision
   return { kind: "setReplicas", replicas: set.replicas - 1, reason: `${name} has no data` };
 }
 
-function whyNotDecommission({ cluster, policy }: Situation): string | undefined {
+function whyNotDecommission({ set, cluster, policy }: Situation): string | undefined {
   const { members, replicationFactor, isMoving, disk } = cluster;
-  if (isMoving || members.some(({ state }) => state === "leaving")) return "partitions are moving";
+  // Moves to a pod that is down never finish. Its decommission replaces them with others.
+  const isDown = at(members, lastOrdinal(set))?.isDead === true;
+  if ((isMoving && !isDown) || members.some(({ state }) => state === "leaving"))
+    return "partitions are moving";
   if (members.length <= replicationFactor) return `the replication factor is ${replicationFactor}`;
   const diskAfter = (disk * members.length) / (members.length - 1);
   if (policy.disk < 1 && diskAfter > DISK_MAX)

@@ -47,6 +47,16 @@ describe("the number of pods", () => {
     }
   });
 
+  it("goes back down if the new pod dies before it has its share", async () => {
+    const cluster = await ModelCluster.of(3);
+    cluster.annotations["covey/pods"] = "4";
+    await cluster.runUntil(() => cluster.members.size === 4);
+    cluster.crash(3, 100 * HOUR_MS);
+    cluster.annotations["covey/pods"] = "3";
+    await cluster.settle();
+    expect(cluster.members.size).toBe(3);
+  });
+
   it("stays at 0, and comes back from any other number with all its data", async () => {
     const cluster = await ModelCluster.of(5);
     cluster.replicas = 0;
