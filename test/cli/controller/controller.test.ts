@@ -67,6 +67,17 @@ describe("the number of pods", () => {
     expect(cluster.steps).toEqual(["scale to 5"]);
   });
 
+  it("comes back from 0 with a pod that had not finished leaving", async () => {
+    const cluster = await ModelCluster.of(4);
+    cluster.annotations["covey/pods"] = "3";
+    await cluster.run(POLL_MS);
+    cluster.replicas = 0;
+    await cluster.run(HOUR_MS);
+    cluster.replicas = 1;
+    await cluster.run(POLL_MS);
+    expect(cluster.steps).toEqual(["decommission covey-3", "scale to 4"]);
+  });
+
   it.each<[string, (cluster: ModelCluster) => unknown]>([
     ["covey/paused is set", (cluster) => (cluster.annotations["covey/paused"] = "true")],
     ['covey/pods is "three"', (cluster) => (cluster.annotations["covey/pods"] = "three")],
