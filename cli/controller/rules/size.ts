@@ -6,6 +6,7 @@
 import type { Wanted } from "./autoscaling.js";
 import {
   at,
+  isBeingDecommissioned,
   lastOrdinal,
   percent,
   troubleOf,
@@ -91,9 +92,7 @@ export function retiringAfter({ set, cluster, notes }: Situation, decision: Deci
   const retiring = set.claims.filter(({ uid, ordinal }) => {
     // A pod without partitions will have left by the next poll.
     if (decision.kind === "decommission" && decision.member.ordinal === ordinal) return true;
-    const own = cluster.members.filter((member) => member.ordinal === ordinal);
-    // A member that was replaced or declared lost is fenced. It has not handed over its data.
-    if (own.length > 0) return own.every(({ state, isFenced }) => state === "leaving" && !isFenced);
+    if (at(cluster.members, ordinal) !== undefined) return isBeingDecommissioned(cluster, ordinal);
     return notes.retiring.includes(uid);
   });
   return retiring.map(({ uid }) => uid);

@@ -140,6 +140,12 @@ export function lastOrdinal({ firstOrdinal, replicas }: Pods): number {
   return firstOrdinal + replicas - 1;
 }
 
+/** A member that was replaced or declared lost is leaving too, but it is fenced and does not hand over its data. */
+export function isBeingDecommissioned({ members }: Cluster, ordinal: number): boolean {
+  const own = members.filter((member) => member.ordinal === ordinal);
+  return own.length > 0 && own.every(({ state, isFenced }) => state === "leaving" && !isFenced);
+}
+
 /** Whether some pod shows that this version of the pod template works. */
 export function isProven({ pods }: Pods, revision: string | undefined): boolean {
   return pods.some((pod) => pod.revision === revision && pod.phase === "ready");

@@ -52,3 +52,8 @@ it.each([
   const last = { pod: { phase: "unschedulable", detail }, member: { problem: "dead", isDead: true } } as const;
   expect(decideFor({ "covey/pods": "4", "covey/replace-after": "30m" }, last).kind).toBe(kind);
 });
+
+it("does not restart a pod whose first node has left while its others are still leaving", () => {
+  const last = { pod: { phase: "running", revision: "old" }, member: { state: "leaving" } } as const;
+  expect(decideFor({ "covey/pods": "3" }, last).kind).toBe("wait");
+});
