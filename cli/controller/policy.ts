@@ -39,19 +39,18 @@ export function policyOf(annotations: Readonly<Record<string, string>>): Policy 
   };
   const pods = read("pods", COUNT);
   if (pods === undefined) throw new CommandError("the StatefulSet lacks the annotation covey/pods");
+  const upAfterMs = read("up-after", TIME) ?? 60_000;
   const policy = {
     pods,
     expect: read("expect", COUNT) ?? 3,
     maxPods: read("max-pods", COUNT),
     cpu: read("target-cpu", PERCENTAGE) ?? 0.6,
     disk: read("target-disk", PERCENTAGE) ?? 0.7,
-    upAfterMs: read("up-after", TIME) ?? 60_000,
-    downAfterMs: read("down-after", TIME) ?? 900_000,
+    upAfterMs,
+    downAfterMs: Math.max(upAfterMs, read("down-after", TIME) ?? 900_000),
     replaceAfterMs: read("replace-after", TIME),
     isPaused: read("paused", SWITCH) ?? false,
   };
   if ((policy.maxPods ?? pods) < pods) throw new CommandError("covey/max-pods must not be below covey/pods");
-  if (policy.downAfterMs < policy.upAfterMs)
-    throw new CommandError("covey/down-after must not be below covey/up-after");
   return policy;
 }

@@ -5,7 +5,7 @@
 
 # Number of pods. You can change it at any time: the controller moves a pod's data before it removes the pod, and never
 # goes below the replication factor. With autoscaling, this is the minimum, and must be at least 2.
-# @schema { minimum: 1 }
+# @schema { minimum: 1, maximum: 999 }
 pods: 3
 
 image:
@@ -90,7 +90,7 @@ backups:
 controller:
   # Replace a pod whose machine has been dead for this long, such as `30m`; never if empty. If its volume is tied to that
   # machine, the volume is deleted, and the new pod copies its data from the others.
-  # @schema { $ref: "#/definitions/duration" }
+  # @schema { pattern: "^([1-9][0-9]*[smhd])?$" }
   replaceAfter: ""
   # Resources of each of the controller's two containers, and of the Job that creates the Secret.
   # @schema { $ref: "#/definitions/resources" }
@@ -102,7 +102,7 @@ autoscaling:
   # Let the controller choose the number of pods, from `pods` to `maxPods` (docs/autoscaling.md).
   enabled: false
   # Highest number of pods.
-  # @schema { minimum: 1 }
+  # @schema { minimum: 1, maximum: 999 }
   maxPods: 9
   # Add a pod when CPU use is above this percentage.
   # @schema { minimum: 1, maximum: 100 }

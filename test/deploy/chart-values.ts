@@ -17,7 +17,7 @@ export const CHART_SETTINGS = settingNames.filter((name) => !RESERVED.test(publi
 const TEXT = { type: "string", minLength: 1 };
 
 const DEFINITIONS = {
-  duration: { type: "string", pattern: "^([0-9]+(\\.[0-9]+)?(ms|s|m|h|d))?$" },
+  duration: { type: "string", pattern: "^[1-9][0-9]*[smhd]$" },
   resources: closed({ requests: { type: "object" }, limits: { type: "object" } }),
   sink: {
     ...closed({

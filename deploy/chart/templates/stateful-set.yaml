@@ -9,6 +9,9 @@ metadata:
     covey/pods: "{{ .Values.pods }}"
     covey/expect: "{{ min .Values.pods 3 }}"
     {{- with .Values.controller.replaceAfter }}
+    {{- if eq (get ($.Values.settings | default dict) "replacePolicy") "manual" }}
+    {{- fail "controller.replaceAfter needs settings.replacePolicy=automatic, or the new pod would wait for an operator." }}
+    {{- end }}
     covey/replace-after: {{ quote . }}
     {{- end }}
     {{- with .Values.autoscaling }}

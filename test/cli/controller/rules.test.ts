@@ -57,3 +57,7 @@ it("does not restart a pod whose first node has left while its others are still 
   const last = { pod: { phase: "running", revision: "old" }, member: { state: "leaving" } } as const;
   expect(decideFor({ "covey/pods": "3" }, last).kind).toBe("wait");
 });
+
+it("accepts a covey/up-after above the default of covey/down-after", () => {
+  expect(policyOf({ "covey/pods": "3", "covey/up-after": "1h" }).downAfterMs).toBe(3_600_000);
+});
