@@ -270,6 +270,7 @@ describe("the chart", needs("helm"), () => {
   it.each<[object, RegExp, RegExp]>([
     [{ replicas: 5, storage: { class: "fast" } }, /'replicas' not allowed/, /'class' not allowed/],
     [{ settings: { httpPort: 80, durability: "fsnc" } }, /'httpPort' not allowed/, /one of 'fsync', 'os'/],
+    [{ settings: { auth: "none" } }, /settings/, /'auth' not allowed/],
     [{ pods: 10, autoscaling: { enabled: true } }, /maxPods \(9\)/, /at least pods \(10\)/],
     [{ pods: 1, autoscaling: { enabled: true } }, /at least 2 pods/, /new, empty cluster/],
     [{ controller: { replaceAfter: "0s" }, autoscaling: { upAfter: "" } }, /replaceAfter/, /upAfter/],
