@@ -3,7 +3,8 @@
  * in memory. After a restart, it measures the load again, and waits for a dead machine once more.
  *
  * Running two instances is safe, because only one holds the Lease at a time, and it renews the Lease right before each
- * step. If it is paused just then, its late step fails if the object has changed or the plan is no longer current.
+ * step. If it is paused just then, its late step fails if the StatefulSet or the topology has changed, or if the pod or
+ * claim has been replaced. A late deletion of the same pod or claim still succeeds.
  */
 import type { Clock } from "../../core/clock.js";
 import type { RouteInput } from "../../node/admin/api/routes.js";
@@ -71,7 +72,7 @@ export class Controller {
     );
   }
 
-  /** An instance that is not active decides too, so that its status is right. */
+  /** A standby instance also decides, without acting, because its readiness depends on the decision. */
   async #step(set: WorkloadView, isActive: boolean): Promise<Report> {
     const { observer, lease } = this.#options;
     const policy = policyOf(set.annotations);
@@ -102,7 +103,7 @@ export class Controller {
     if ("why" in seen || isChanging(seen.cluster, set)) history.clear();
     else if (seen.cpu !== undefined)
       history.add({ atMs: nowMs, cpu: seen.cpu, disk: seen.cluster.disk }, seen.members);
-    // A poll that learns nothing about the cluster says nothing about its pods either.
+    // If the cluster did not respond, we cannot tell which pods are stranded, so the timers keep running.
     if (!("why" in seen)) {
       const stranded = set.pods.filter((pod) => isStranded(pod, seen.cluster));
       this.#strandedAtMs = new Map(stranded.map(({ uid }) => [uid, this.#strandedAtMs.get(uid) ?? nowMs]));

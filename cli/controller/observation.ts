@@ -60,11 +60,11 @@ export class Observer {
       };
     } catch (error) {
       if (!(error instanceof AdminError)) throw error;
-      return { why: `the cluster cannot be asked: ${error.message}` };
+      return { why: `cannot query the cluster: ${error.message}` };
     }
   }
 
-  /** Prefers pods that are ready. The service might lead to the same pod every time, and that pod may know nothing. */
+  /** Prefers pods that are ready. The service might lead to the same pod every time, and that pod may not have joined. */
   async #anyStatus(hosts: readonly string[]): Promise<RouteOutput<"status">> {
     const port = this.#service.slice(this.#service.lastIndexOf(":"));
     for (const host of hosts) {
@@ -159,7 +159,7 @@ function clusterOf(
   };
 }
 
-/** Returns the highest commit index of each partition. A replica that lacks it one poll later is behind. */
+/** Returns the highest commit index of each partition. A replica that has not reached it by the next poll is behind. */
 function commitIndexesOf(readings: Readings): ReadonlyMap<number, number> {
   const indexes = new Map<number, number>();
   for (const { status } of readings.values())

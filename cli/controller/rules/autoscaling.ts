@@ -1,4 +1,4 @@
-/** Decides how many pods there should be. With autoscaling, that changes by one at a time, while all else is at rest. */
+/** Decides how many pods there should be. Autoscaling adds or removes one at a time, while nothing else is changing. */
 import type { Load } from "./load-history.js";
 import {
   at,

@@ -59,7 +59,7 @@ function rebalanceIfEmpty(cluster: Cluster): Decision | undefined {
   return joined && { kind: "rebalance", reason: `${joined.name} has no share of the partitions` };
 }
 
-/** Waits for whatever needs no help from the controller. */
+/** Returns what the cluster is still waiting for, if the controller has no step to take. */
 function unsettled({ set, cluster }: Situation): Decision | undefined {
   const trouble = troubleOf(cluster);
   if (trouble !== undefined) return wait(trouble);

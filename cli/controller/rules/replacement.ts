@@ -1,8 +1,8 @@
 /**
  * Replaces a pod whose machine is dead, in two steps. First the pod is deleted by force, which is enough if its volume
  * can move to another machine. If the volume then keeps the new pod from being scheduled, the claim is deleted too, and
- * the pod's nodes start empty and replace their former selves (R32). That fences the old stores, so it does no harm if
- * the machine returns.
+ * the pod's nodes start empty and replace the old members of the same names (R32). That fences the old stores, so they
+ * do no harm if the machine returns.
  */
 import {
   at,

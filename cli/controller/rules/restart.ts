@@ -19,7 +19,7 @@ import {
 } from "./state.js";
 
 /**
- * Replaces an outdated pod that serves nobody, without waiting for the others. This is what makes a rollback work. But a
+ * Replaces an outdated pod that is not working, without waiting for the others. This is what makes a rollback work. But a
  * pod whose template works elsewhere may be about to recover, so it is left alone while another pod tries the new one.
  */
 export function repairBroken({ set, cluster }: Situation<Cluster | NoCluster>): Decision | undefined {
@@ -39,7 +39,7 @@ export function repairBroken({ set, cluster }: Situation<Cluster | NoCluster>): 
     const isBroken = phase === "stopped" || phase === "unschedulable";
     return isBroken && !(isOnTrial && isProven(set, revision));
   });
-  return pod && { kind: "deletePod", pod, reason: "it does not work, and its template has changed" };
+  return pod && { kind: "deletePod", pod, reason: "it is not working, and its template has changed" };
 }
 
 /** Restarts one pod, if the cluster can do without it. A pod that is down goes first, and otherwise the last one. */

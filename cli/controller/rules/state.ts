@@ -9,7 +9,7 @@ export interface Member {
   readonly state: "joining" | "active" | "leaving";
   /** Why the member is not serving, such as "dead" or "draining". Empty if it is healthy. */
   readonly problem: string;
-  /** Gossip has given up on all its nodes. */
+  /** Gossip reports all its nodes as dead or stopped. */
   readonly isDead: boolean;
   /** It lacks writes that other replicas committed a while ago. */
   readonly isBehind: boolean;
@@ -100,7 +100,7 @@ export interface Policy {
  * can never apply to a later pod with the same name.
  */
 export interface Notes {
-  /** Claims whose nodes are being decommissioned, or have been. Nothing else tells such a pod from one that has yet to join. */
+  /** Claims whose nodes are leaving or have left. Without this, a pod that has left looks like one that has not joined. */
   readonly retiring: readonly string[];
   /** The claim of the pod that was last taken off a dead machine, until its nodes are back. */
   readonly replacing: string | undefined;
@@ -146,7 +146,7 @@ export function isBeingDecommissioned({ members }: Cluster, ordinal: number): bo
   return own.length > 0 && own.every(({ state, isFenced }) => state === "leaving" && !isFenced);
 }
 
-/** Whether some pod shows that this version of the pod template works. */
+/** Whether a pod with this version of the pod template is ready, which shows that the template works. */
 export function isProven({ pods }: Pods, revision: string | undefined): boolean {
   return pods.some((pod) => pod.revision === revision && pod.phase === "ready");
 }
@@ -156,7 +156,7 @@ export function troubleOf(
   { members, unmanaged, withoutMajority }: Cluster,
   except?: number,
 ): string | undefined {
-  if (unmanaged.length > 0) return `${unmanaged.join(", ")} is not a pod of the StatefulSet`;
+  if (unmanaged.length > 0) return `the cluster has members outside the StatefulSet: ${unmanaged.join(", ")}`;
   if (withoutMajority > 0) return `${withoutMajority} partitions have no majority`;
   const ill = members.find(({ ordinal, problem }) => ordinal !== except && problem !== "");
   if (ill === undefined) return undefined;
