@@ -274,7 +274,11 @@ describe("the chart", needs("helm"), () => {
     [{ pods: 10, autoscaling: { enabled: true } }, /maxPods \(9\)/, /at least pods \(10\)/],
     [{ pods: 1, autoscaling: { enabled: true } }, /at least 2 pods/, /new, empty cluster/],
     [{ controller: { replaceAfter: "0s" }, autoscaling: { upAfter: "" } }, /replaceAfter/, /upAfter/],
-    [{ controller: { replaceAfter: "1h" }, settings: { replacePolicy: "manual" } }, /replaceAfter/, /automatic/],
+    [
+      { controller: { replaceAfter: "1h" }, settings: { replacePolicy: "manual" } },
+      /replaceAfter/,
+      /automatic/,
+    ],
     [
       { backups: { s3: { endpoint: "https://s3" }, folder: { existingClaim: "nfs" } } },
       /one object store/,

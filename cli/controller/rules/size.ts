@@ -28,8 +28,11 @@ export function restoreScaledAway(situation: Situation<Cluster | NoCluster>): De
   const { set, cluster, policy, notes } = situation;
   const claims = set.claims.filter(({ isBound, isDeleting }) => isBound && !isDeleting);
   // A retiring pod has usually left, so it is no reason to scale up. But it starts with the others, in case it has not.
-  const isShort = claims.some(({ uid, ordinal }) => ordinal > lastOrdinal(set) && !notes.retiring.includes(uid));
-  const needed = "why" in cluster ? (isShort ? claims : []) : cluster.members.filter(({ isFenced }) => !isFenced);
+  const isShort = claims.some(
+    ({ uid, ordinal }) => ordinal > lastOrdinal(set) && !notes.retiring.includes(uid),
+  );
+  const needed =
+    "why" in cluster ? (isShort ? claims : []) : cluster.members.filter(({ isFenced }) => !isFenced);
   const highest = Math.max(-1, ...needed.map(({ ordinal }) => ordinal));
   const replicas = highest - set.firstOrdinal + 1;
   if ("why" in cluster && Math.max(replicas, set.replicas) < policy.expect && policy.expect <= policy.pods)

@@ -49,7 +49,10 @@ it.each([
   ["wait", "pod has unbound immediate PersistentVolumeClaims"],
   ["wait", "4 Insufficient cpu"],
 ])("decides to %s if the scheduler says: %s", (kind, detail) => {
-  const last = { pod: { phase: "unschedulable", detail }, member: { problem: "dead", isDead: true } } as const;
+  const last = {
+    pod: { phase: "unschedulable", detail },
+    member: { problem: "dead", isDead: true },
+  } as const;
   expect(decideFor({ "covey/pods": "4", "covey/replace-after": "30m" }, last).kind).toBe(kind);
 });
 
