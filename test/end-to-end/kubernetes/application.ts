@@ -107,15 +107,19 @@ export function acknowledged(outcomes: readonly Outcome[]): string[] {
   return outcomes.filter(({ error }) => error === undefined).map(({ id }) => id);
 }
 
-/** Describes each writer's writes in one line, followed by a line for every write that failed. */
+/** Describes each writer's writes in one line, followed by a line for each error with the writes that it failed. */
 export function summary(outcomes: readonly Outcome[]): string[] {
   return WRITERS.flatMap((writer) => {
     const own = outcomes.filter(({ id }) => id.startsWith(writer));
     const failed = own.filter(({ error }) => error !== undefined);
     const slowestMs = own.reduce((max, { ms }) => Math.max(max, ms), 0);
+    const errors = [...new Set(failed.map(({ error }) => error))].map((error) => {
+      const ids = failed.filter((outcome) => outcome.error === error).map(numberOf);
+      return `    ${error} (writes ${ids.join(" ")})`;
+    });
     return [
       `  ${writer}: ${own.length - failed.length} acknowledged, ${failed.length} failed, slowest ${slowestMs} ms`,
-      ...failed.map(({ id, ms, error }) => `    ${id} after ${ms} ms: ${error}`),
+      ...errors,
     ];
   });
 }
