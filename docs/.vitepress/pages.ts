@@ -12,7 +12,13 @@ const PART =
   /^ *(`{3,}).*\n[^]*?^ *\1$|`[^`\n]*`|(^ *<!--[^]*?-->\n?)|(\]\(|\b(?:src|srcset)=")([^)"#\s]+)/gm;
 /** A link whose text is a file name, which means nothing on the site. */
 const NAMED_BY_FILE = /\[[\w./-]+\.md\](?=\(([\w./-]+\.md)[#)])/g;
-const LANGUAGES: Readonly<Record<string, string>> = { tf: "hcl", service: "ini", cfg: "text", txt: "text" };
+const LANGUAGES: Readonly<Record<string, string>> = {
+  tf: "hcl",
+  mjs: "js",
+  service: "ini",
+  cfg: "text",
+  txt: "text",
+};
 
 /** Returns the contents of the site's files by their paths. Throws if a link leads to no file. */
 export function collectPages(roots: readonly string[]): Map<string, string | Buffer> {
