@@ -78,6 +78,11 @@ export async function sourceOf(
     .BackupDescription!;
   const items = SourceTableDetails?.ItemCount ?? 0;
   if (second === undefined) return { arn: BackupArn, items };
+  const lastSecond = BackupDetails!.BackupCreationDateTime!;
+  if (isLastPoint(BackupDetails!) && second > lastSecond)
+    throw new CommandError(
+      `the backup "${BackupDetails!.BackupName}" ends at ${formatTime(lastSecond)}; pass an earlier --time, or leave it out`,
+    );
   // With an earlier time in its ARN, the last point of a lost cluster names that point.
   if (isLastPoint(BackupDetails!))
     return { arn: BackupArn.replace(/\d{14}(?=-\w+$)/, String(second * 1_000).padStart(14, "0")), items };

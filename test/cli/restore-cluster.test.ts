@@ -1,7 +1,9 @@
 /** `covey restore` after the loss of a cluster, and the backups of other clusters. */
 import { describe, expect, it } from "vitest";
 import { ClusterSecret } from "../../access/secret/cluster-secret.js";
+import { sourceOf } from "../../cli/backup/restore-table.js";
 import { parseTime } from "../../cli/backup/time.js";
+import type { DynamoApi } from "../../client/dynamodb/api.js";
 import { formatTime } from "../../core/format-time.js";
 import { createAdminHandlers } from "../../node/admin/admin-handlers.js";
 import { allow, ARN, SECRET, trust } from "../access/iam/iam-node.js";
@@ -254,6 +256,21 @@ describe("the backups of another cluster", () => {
       "belongs to the cluster old",
     );
     expect(folder()).toEqual(before);
+  });
+
+  it("say where they end when a later time is asked for", async () => {
+    const { old, lose } = twoClusters();
+    await old.create("orders");
+    await old.backUp("orders", "kept");
+    const end = await old.archived();
+    const api = { call: (await lose()).run } as unknown as DynamoApi;
+
+    await expect(sourceOf(api, "orders", "orders$LastPoint", end)).resolves.toMatchObject({
+      arn: expect.stringContaining(`${end}000-`),
+    });
+    await expect(sourceOf(api, "orders", "orders$LastPoint", end + 1)).rejects.toThrow(
+      `the backup "orders$LastPoint" ends at ${formatTime(end)}`,
+    );
   });
 
   it("do not hide a cluster's own when a newer release wrote them", async () => {
