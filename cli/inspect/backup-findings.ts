@@ -78,7 +78,7 @@ export function unprotectedTables({ store, tables }: BackupStatus): Trouble[] {
   return [
     warning(
       `There is no backup of ${names.slice(0, NAMED_MAX).join(", ")}${more}.`,
-      'Run "covey backup pitr TABLE on".',
+      'Run "covey backup pitr TABLE on". Backups that another cluster made do not count.',
     ),
   ];
 }

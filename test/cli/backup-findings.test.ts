@@ -19,7 +19,10 @@ const gap = (from: number, to?: number) => ({ from, to, reason: "backlog" });
 it.each<[Partial<BackupStatus>, RegExp]>([
   [{}, /^$/],
   [{ store: undefined }, /^warning No object store/],
-  [{ tables: [{ ...TABLE, recoveryDays: undefined }] }, /^warning There is no backup of orders\./],
+  [
+    { tables: [{ ...TABLE, recoveryDays: undefined }] },
+    /^warning There is no backup of orders\..* another cluster/,
+  ],
   [{ tables: [{ ...TABLE, recoveryDays: undefined, lastBackupAtMs: 1 }] }, /^$/],
   [{ nodes: [{ ...NODE, storeProblem: "why" }] }, /^problem a cannot use the object store: why\./],
   [{ nodes: [{ ...NODE, backlogBytes: 600 }] }, /^problem 600 B of changes on a wait/],
