@@ -62,6 +62,12 @@ export default defineConfig({
         const render = markdown.renderer.rules[name]!;
         markdown.renderer.rules[name] = (...args) => render(...args).replaceAll("{{", "{<!---->{");
       }
+      // Browsers would break a flag after any of its hyphens.
+      const renderCode = markdown.renderer.rules.code_inline!;
+      markdown.renderer.rules.code_inline = (tokens, index, ...rest) => {
+        if (/^--[\w-]+$/.test(tokens[index]!.content)) tokens[index]!.attrJoin("class", "flag");
+        return renderCode(tokens, index, ...rest);
+      };
     },
   },
   themeConfig: {
