@@ -4,6 +4,9 @@
  */
 import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
 
+/** The user to which `covey provision controller-key` gives control of the topology (U10). */
+export const CONTROLLER_USER_NAME = "covey-controller";
+
 export type Tag = readonly [key: string, value: string];
 
 export interface EntityBase {

@@ -4,12 +4,13 @@
  */
 import { existsSync } from "node:fs";
 import { rename, writeFile } from "node:fs/promises";
+import { CONTROLLER_USER_NAME } from "../../access/identities/entity.js";
 import { CLUSTER_USER_PATH } from "../../access/identities/restore-identities.js";
 import { textOf } from "../../client/dynamodb/iam.js";
 import { readKeyFile } from "../connection.js";
 import type { IamClient } from "../identities/iam-client.js";
 
-const USER = { UserName: "covey-controller" };
+const USER = { UserName: CONTROLLER_USER_NAME };
 const POLICY = {
   Version: "2012-10-17",
   Statement: [{ Effect: "Allow", Action: ["covey:Read", "covey:ChangeTopology"], Resource: "*" }],

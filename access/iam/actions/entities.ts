@@ -1,5 +1,6 @@
 /** Create, rename, list and delete logic shared by users, groups, roles and managed policies. */
 import {
+  CONTROLLER_USER_NAME,
   newIamId,
   type Entity,
   type EntityBase,
@@ -85,8 +86,15 @@ export function nameView({ kind, name, id }: Entity): XmlMembers {
   return { [`${kind}Name`]: name, [`${kind}Id`]: id };
 }
 
-function refuseTakenName({ account }: Call, { kind, name, id }: Pick<Entity, "kind" | "name" | "id">): void {
+function refuseTakenName(
+  { account, principal }: Call,
+  { kind, name, id }: Pick<Entity, "kind" | "name" | "id">,
+): void {
   const other = account.byName(kind, name);
   if (other !== undefined && other.id !== id)
     throw new IamError("EntityAlreadyExists", `${kind} with name ${name} already exists.`);
+  // Whoever created this user could keep a key for it, and would get the controller's permissions later (U10).
+  const isReserved = kind === "User" && name.toLowerCase() === CONTROLLER_USER_NAME;
+  if (isReserved && principal.kind !== "administrator")
+    throw new IamError("AccessDenied", `Only the built-in administrator can give a user the name ${name}.`);
 }

@@ -7,7 +7,7 @@ import { planIdentities } from "../../../access/identities/restore-identities.js
 import { Connection } from "../../../cli/connection.js";
 import { provisionControllerKey } from "../../../cli/provision/controller-key.js";
 import { IamApi } from "../../../client/dynamodb/iam.js";
-import { IamNode, type Key } from "../../access/iam/iam-node.js";
+import { allow, ARN, IamNode, outcome, type Key } from "../../access/iam/iam-node.js";
 
 let node: IamNode;
 let directory: string;
@@ -49,4 +49,13 @@ it("is not in the way of a restore from another cluster, which had the same user
   await keyOf("b");
   const saved = { identities: [lost.byName("User", "covey-controller")!], secretAccessKeys: {} };
   expect(planIdentities(saved, await node.identities.catalog.read())).toEqual({ missing: [], problems: [] });
+});
+
+it.each(["covey-controller", "Covey-Controller"])("lets no tenant take the name %s", async (name) => {
+  const lead = node.iamAs(await node.createUser("lead", allow("iam:*", { Resource: `${ARN}:user/team/*` })));
+  await lead.createUser({ UserName: "member", Path: "/team/" });
+  expect(await outcome(lead.createUser({ UserName: name, Path: "/team/" }))).toBe("403 AccessDenied");
+  expect(await outcome(lead.updateUser({ UserName: "member", NewUserName: name }))).toBe("403 AccessDenied");
+  expect(node.find(await keyOf("a"))).toBeDefined();
+  expect(await outcome(lead.createAccessKey({ UserName: name }))).toBe("403 AccessDenied");
 });
