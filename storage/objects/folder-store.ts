@@ -37,6 +37,8 @@ const CHUNK_BYTES = 256 * 1024;
 const PARTIAL = /^\.[0-9a-f]{16}\.part$/;
 /** A delete removes folders that become empty, which can make a put on another node start again. */
 const PUT_ATTEMPTS_MAX = 5;
+/** A put checks and syncs every folder on its path while all other calls wait, and clients choose the paths of exports. */
+const DEPTH_MAX = 32;
 const ABSENT: ReadonlySet<unknown> = new Set(["ENOENT", "ENOTDIR", "EISDIR"]);
 /** Errors that a retry will not cure. */
 const DENIED: ReadonlySet<unknown> = new Set([
@@ -100,6 +102,8 @@ export class FolderBucket implements Bucket {
 
   async put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
     checkObjectName(name);
+    if (name.split("/").length - 1 > DEPTH_MAX)
+      throw new ObjectStoreError("denied", `the name ${name} has more than ${DEPTH_MAX} levels of folders`);
     await this.#run(signal, async () => {
       for (let attempt = 1; ; attempt++) {
         try {

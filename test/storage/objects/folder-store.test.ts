@@ -54,6 +54,14 @@ describe("a folder", () => {
     expect(synced).toEqual(["folder false", "folder false", "file false", "folder true"]);
   });
 
+  it("refuses a name so deep that writing it would delay all other calls", async () => {
+    const { bucket, path } = bucketWith("deep");
+    const put = (depth: number) => bucket.put(`${"d/".repeat(depth)}a`, Buffer.of(1), NEVER);
+    await expect(put(33)).rejects.toMatchObject({ reason: "denied" });
+    expect(readdirSync(path)).toEqual([]);
+    await put(32);
+  });
+
   it("leaves nothing behind after a failed put or the last delete", async () => {
     const fsync = vi.fn(NO_SYNC.fsync);
     const { bucket, path } = bucketWith("tidy", fsync);
