@@ -122,7 +122,6 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
   };
 
   const respond = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-    // Save the socket, because it is detached from the request if the body is too large.
     const { socket } = request;
     const { status, headers, body } = await handle(request, response).catch((error: unknown) =>
       errorResponse(request, error),

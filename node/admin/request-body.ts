@@ -12,15 +12,19 @@ import { BODY_BYTES_MAX } from "./api/routes.js";
 export async function readBody(request: IncomingMessage): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let bytes = 0;
-  for await (const chunk of request as AsyncIterable<Buffer>) {
+  for await (const chunk of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes > BODY_BYTES_MAX) {
-      const message = `the request body has more than ${BODY_BYTES_MAX} bytes`;
-      throw new HttpError(413, "SerializationException", message);
-    }
+    if (bytes > BODY_BYTES_MAX) break;
     chunks.push(chunk);
   }
-  return Buffer.concat(chunks);
+  if (bytes <= BODY_BYTES_MAX) return Buffer.concat(chunks);
+  // Discard the rest, or the next request on this connection would never be read.
+  request.resume();
+  throw new HttpError(
+    413,
+    "SerializationException",
+    `the request body has more than ${BODY_BYTES_MAX} bytes`,
+  );
 }
 
 /**

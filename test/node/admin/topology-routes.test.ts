@@ -1,3 +1,5 @@
+import { connect } from "node:net";
+import { text } from "node:stream/consumers";
 import { expect, it, vi } from "vitest";
 import { planMoves } from "../../../cluster/changes/move-plan.js";
 import { refused } from "../../../cluster/changes/refusal.js";
@@ -134,6 +136,17 @@ it.each([
   const error = { code, message: expect.stringContaining(problem) };
   expect(await post(path, body)).toEqual({ status, body: { error } });
   expect(calls).toEqual([]);
+});
+
+it("answers the next request on a connection that sent too large a body", async () => {
+  const { port } = await start();
+  const socket = connect(port, "127.0.0.1");
+  const body = "x".repeat(500_000);
+  socket.write(
+    `POST /topology/plan HTTP/1.1\r\nHost: localhost\r\nContent-Length: ${body.length}\r\n\r\n${body}`,
+  );
+  socket.write("GET /unknown HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+  expect((await text(socket)).match(/^HTTP\S+ \d+/gm)).toEqual(["HTTP/1.1 413", "HTTP/1.1 404"]);
 });
 
 it.each([0, 8, 1.5, 1e30])("says in one line why %d is no replication factor", async (replicationFactor) => {
