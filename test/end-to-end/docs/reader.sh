@@ -141,7 +141,7 @@ start_prometheus() {
 any_credentials() { export AWS_DEFAULT_REGION=us-east-1 AWS_ACCESS_KEY_ID=any AWS_SECRET_ACCESS_KEY=any; }
 
 # Makes the current folder look like a clone that has been built.
-clone() { ln -s "$REPOSITORY"/{deploy,dist,examples} .; }
+clone() { ln -s "$REPOSITORY"/{deploy,dist,examples,package.json} .; }
 
 # Gives the page its own, empty copy of system folders.
 private() { for _folder; do mount -t tmpfs none "$_folder"; done; }
