@@ -47,12 +47,16 @@ static int fault(void) {
 WRAP(fsync)
 WRAP(fdatasync)
 
-ssize_t pwrite64(int descriptor, const void *bytes, size_t length, off64_t position) {
-  static ssize_t (*real)(int, const void *, size_t, off64_t);
-  if (!real) real = dlsym(RTLD_NEXT, "pwrite64");
-  if ((fcntl(descriptor, F_GETFL) & O_DSYNC) && fault()) { errno = EIO; return -1; }
-  return real(descriptor, bytes, length, position);
-}
+#define WRAP_WRITE(name)                                                                \\
+  ssize_t name(int descriptor, const void *bytes, size_t length, off64_t position) {    \\
+    static ssize_t (*real)(int, const void *, size_t, off64_t);                         \\
+    if (!real) real = dlsym(RTLD_NEXT, #name);                                          \\
+    if ((fcntl(descriptor, F_GETFL) & O_DSYNC) && fault()) { errno = EIO; return -1; }  \\
+    return real(descriptor, bytes, length, position);                                   \\
+  }
+// Which one is called depends on how Node.js was built.
+WRAP_WRITE(pwrite)
+WRAP_WRITE(pwrite64)
 `;
 
 export class SyncShim {

@@ -18,8 +18,9 @@ const cleanups: (() => void)[] = [];
 afterEach(async () => {
   for (const end of cleanups.splice(0)) end();
   await fixture.stop();
-  expect(fixture.memory.messages.bytes).toBe(0);
-  expect(fixture.memory.responses.bytes).toBe(0);
+  // On Node.js 24, streams can close after their server has.
+  await expect.poll(() => fixture.memory.messages.bytes).toBe(0);
+  await expect.poll(() => fixture.memory.responses.bytes).toBe(0);
 });
 
 /** Opens a stream. `ended` resolves to its final status or to how it was reset. */
