@@ -11,7 +11,9 @@ export type Read = (path: string) => string;
 export function versionProblems(read: Read, tag?: string): string[] {
   const { version } = JSON.parse(read("package.json")) as { version: string };
   const chart = parse(read("deploy/chart/Chart.yaml")) as { version?: string; appVersion?: string };
-  const heading = /^## (\S+)(.*)$/m.exec(read("CHANGELOG.md"));
+  const headings = [...read("CHANGELOG.md").matchAll(/^## (\S+)(.*)$/gm)];
+  // Between releases, the changelog may begin with changes that have no version yet.
+  const heading = headings[tag === undefined && headings[0]?.[1] === "Unreleased" ? 1 : 0];
   const found = {
     "package-lock.json": (JSON.parse(read("package-lock.json")) as { version?: string }).version,
     "version in deploy/chart/Chart.yaml": chart.version,

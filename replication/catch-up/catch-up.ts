@@ -424,8 +424,8 @@ export class CatchUp {
       this.#skipPeer(from);
       return this.#finishAsking();
     }
-    // Ignore chunks from a different snapshot. If our first request was delivered twice, the peer may have opened two
-    // snapshots under the same id.
+    // If our first request was delivered twice, the peer may have opened two snapshots under the same id. They can
+    // continue each other only if they have the same applied index.
     if (this.#installing !== undefined && chunk.appliedIndex !== this.#installing.applied.index) return;
     // Ignore duplicates. Each one would request the next chunk, which would multiply the duplicates.
     if (isRepeated(chunk, this.#installing?.lastKey)) return;
@@ -543,9 +543,9 @@ export class CatchUp {
 }
 
 /**
- * Whether a chunk repeats rows that were already received. The last chunk never counts as a repeat: it ends the
- * transfer, and its operation records (R11) are not in scan order.
+ * Whether a chunk repeats rows that were already received. Even a last chunk can: a second snapshot may group the same
+ * operations into other records, and records that overlap would hide operations from a retry (R11).
  */
-function isRepeated({ rows: [first], last }: TransferChunk, lastKey: Uint8Array | undefined): boolean {
-  return !last && first !== undefined && lastKey !== undefined && compareBytes(first.key, lastKey) <= 0;
+function isRepeated({ rows: [first] }: TransferChunk, lastKey: Uint8Array | undefined): boolean {
+  return first !== undefined && lastKey !== undefined && compareBytes(first.key, lastKey) <= 0;
 }

@@ -1,6 +1,10 @@
 /**
  * The sending side of a transfer (R18). It serves a consistent snapshot of a partition, page by page as the receiver
  * requests it, followed by the operations that are still in the log. The receiving side is in catch-up.ts.
+ *
+ * A repeated first request can open a second snapshot under the same transfer id. At the same applied index, it has the
+ * same rows, but a trim may have moved operations from the log into records. So a chunk that ends among the operations
+ * ends with a record of one operation, whose key tells every such snapshot where to continue (R11).
  */
 import { crc32 } from "node:zlib";
 import { compareBytes } from "../../core/bytes.js";
@@ -18,6 +22,7 @@ import {
   APPLIED_KEY,
   decodeApplied,
   decodeLogEntry,
+  decodeOperations,
   encodeOperations,
   indexOfLogKey,
   logKey,
@@ -25,6 +30,8 @@ import {
   OPERATIONS_START,
   operationsKey,
   STATE_RANGES,
+  versionOf,
+  withoutVersion,
   withVersion,
   type Applied,
 } from "../log/records.js";
@@ -203,8 +210,9 @@ export class TransferSource {
     serving: OutgoingTransfer,
     afterKey: Uint8Array | undefined,
   ): Promise<{ rows: Row[]; last: boolean }> {
-    const rows: Row[] = [];
+    const rows = await this.#restOfRecord(serving, afterKey);
     const room = this.#newRoom();
+    if (rows.some(({ key, value }) => !room.take(key.length + value.length))) return endChunk(rows);
     for (const range of STATE_RANGES) {
       if (afterKey !== undefined && compareBytes(afterKey, range.lt) >= 0) continue;
       const gte =
@@ -212,11 +220,22 @@ export class TransferSource {
       for await (const page of this.#pages(serving, gte, range.lt, room)) {
         for (const row of page) {
           rows.push(row);
-          if (!room.take(row.key.length + row.value.length)) return { rows, last: false };
+          if (!room.take(row.key.length + row.value.length)) return endChunk(rows);
         }
       }
     }
     return { rows, last: true };
+  }
+
+  /** If the receiver stopped in the middle of one of this snapshot's records, returns the operations that it lacks. */
+  async #restOfRecord({ snapshot }: OutgoingTransfer, afterKey: Uint8Array | undefined): Promise<Row[]> {
+    if (!isOperationsKey(afterKey)) return [];
+    const range = { gte: OPERATIONS_START, lt: keyAfter(afterKey), reverse: true, limit: 1 };
+    const [record] = await snapshot.scan(this.#replica.family, range);
+    const receivedTo = indexOfLogKey(afterKey);
+    if (record === undefined || versionOf(record.value) <= receivedTo) return [];
+    const rest = decodeOperations(withoutVersion(record.value)).filter(({ index }) => index > receivedTo);
+    return recordOf(rest, versionOf(record.value));
   }
 
   /**
@@ -229,13 +248,7 @@ export class TransferSource {
     appliedIndex: LogIndex,
     afterKey: Uint8Array | undefined,
   ): Promise<boolean> {
-    const isResumed = afterKey !== undefined && compareBytes(afterKey, OPERATIONS_START) > 0;
-    const gte = logKey(isResumed ? indexOfLogKey(afterKey) + 1 : 0);
-    const add = (operations: readonly KnownOperation[]): void => {
-      if (operations.length === 0) return;
-      const value = withVersion(appliedIndex, encodeOperations(operations));
-      rows.push({ key: operationsKey(operations[0]!.index), value });
-    };
+    const gte = logKey(isOperationsKey(afterKey) ? indexOfLogKey(afterKey) + 1 : 0);
     const found: KnownOperation[] = [];
     const room = this.#newRoom();
     // Read from the snapshot, because the live log may have been trimmed since.
@@ -246,14 +259,11 @@ export class TransferSource {
         if (operation === undefined) continue;
         found.push({ ...operation, index });
         if (room.take(operationBytes(found.at(-1)!))) continue;
-        // A record's key names its first operation. The last operation gets a record of its own, so that the key after
-        // which the receiver continues says exactly where this chunk ended.
-        add(found.slice(0, -1));
-        add(found.slice(-1));
+        rows.push(...closingRecords(found, appliedIndex));
         return false;
       }
     }
-    add(found);
+    rows.push(...recordOf(found, appliedIndex));
     return true;
   }
 
@@ -292,6 +302,32 @@ export class TransferSource {
     serving.closed = true;
     serving.snapshot.close().catch(this.#context.fail);
   }
+}
+
+/** Whether the key is that of a record of operations. No row of a partition's state sorts after these. */
+function isOperationsKey(key: Uint8Array | undefined): key is Uint8Array {
+  return key?.[0] === OPERATIONS_START[0];
+}
+
+/** Returns a record whose key names the first of `operations`, or nothing if there are none. */
+function recordOf(operations: readonly KnownOperation[], version: LogIndex): Row[] {
+  if (operations.length === 0) return [];
+  return [
+    { key: operationsKey(operations[0]!.index), value: withVersion(version, encodeOperations(operations)) },
+  ];
+}
+
+/** Gives the last operation a record of its own, so that the chunk's last key says exactly where the chunk ended. */
+function closingRecords(operations: readonly KnownOperation[], version: LogIndex): Row[] {
+  return [...recordOf(operations.slice(0, -1), version), ...recordOf(operations.slice(-1), version)];
+}
+
+/** Ends a full chunk. If its last row is a record of operations, that is replaced by `closingRecords`. */
+function endChunk(rows: Row[]): { rows: Row[]; last: false } {
+  const { key, value } = rows.at(-1)!;
+  if (isOperationsKey(key))
+    rows.splice(-1, 1, ...closingRecords(decodeOperations(withoutVersion(value)), versionOf(value)));
+  return { rows, last: false };
 }
 
 /** Returns the CRC-32 of a chunk's rows, in order. */

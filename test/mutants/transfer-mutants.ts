@@ -61,6 +61,14 @@ export const TRANSFER_MUTANTS: readonly Mutant[] = [
     from: "indexOfLogKey(afterKey) + 1",
     to: "indexOfLogKey(afterKey) + 2",
   }),
+  {
+    ...mutant("R11", "a second snapshot skips the operations that were trimmed since the first", {
+      file: "replication/catch-up/transfer-source.ts",
+      from: "if (!isOperationsKey(afterKey)) return [];",
+      to: "return [];",
+    }),
+    seed: 100_187,
+  },
   mutant("R38", "every start repeats the transfer ids", {
     file: "replication/replication-driver.ts",
     from: "firstIdOf(boot)",
