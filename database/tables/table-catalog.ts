@@ -280,16 +280,17 @@ export class TableCatalog implements TableLookup {
   /**
    * Binds a client's operation to the table that has this name now, or to none. Throws ResourceNotFoundException if
    * another attempt has bound it differently (F8). The write changes no record, but its key contains the table id, and
-   * the system group refuses a known operation id with another command (R11).
+   * the system group refuses a known operation id with another command (R11). The deadline tells the group how old
+   * the attempt is, so that it refuses one whose binding it may have forgotten.
    */
   async #bind(
-    { operationId, retry }: WriteOptions,
+    { operationId, retry, deadlineMs }: WriteOptions,
     name: string,
     tableId: number | undefined,
   ): Promise<void> {
     const changes = [{ key: `${BOUND_PREFIX}${tableId ?? "none"}`, expectedVersion: 0 }];
     try {
-      await this.#group.compareAndSet(changes, { operationId, retry });
+      await this.#group.compareAndSet(changes, { operationId, retry, deadlineMs });
     } catch (error) {
       const isRebound = error instanceof CoveyError && error.code === "IdempotentParameterMismatchException";
       throw isRebound ? tableNotFound(name) : error;

@@ -55,6 +55,8 @@ export class ClientRequests {
     // Treat the write as a retry only if the caller supplied the id, since a newly generated id has no earlier
     // attempts.
     const mayBeOld = retry && operationId !== undefined;
+    // The caller's deadline does not show that the machine has just been suspended, but `arrivals` does.
+    const arrivedMs = Math.min(deadlineMs - requestTimeoutMs, this.options.arrivals.earliestMs());
     return this.#serve({
       partition,
       operation: "write",
@@ -62,7 +64,7 @@ export class ClientRequests {
       command,
       operationId: operationId ?? this.#newOperationId(),
       retry: mayBeOld,
-      beganMs: deadlineMs - requestTimeoutMs - arrivalMs - (mayBeOld ? operationWindowMs : 0),
+      beganMs: arrivedMs - arrivalMs - (mayBeOld ? operationWindowMs : 0),
       deadlineMs,
       afterIndex: 0,
       session: options.session,

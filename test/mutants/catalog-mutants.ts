@@ -101,4 +101,14 @@ export const CATALOG_MUTANTS: readonly Mutant[] = [
     "if (operation.operationId !== undefined)",
     "if (false)",
   ),
+  {
+    ...mutant(
+      "F8",
+      "an attempt at DeleteTable that outlasts its deadline deletes the next table",
+      CATALOG,
+      "changes, { operationId, retry, deadlineMs }",
+      "changes, { operationId, retry }",
+    ),
+    seed: 24,
+  },
 ];

@@ -60,3 +60,15 @@ test("only a write with an operation id can be a retry", async () => {
   await world.within(2_000, driver.write(0, failing, { retry: true, operationId: "op" }));
   expect(consensus.lastIndex).toBe(before + 1);
 });
+
+test("a write that was held while its machine was suspended is refused, although its deadline has not passed", async () => {
+  const world = new World(1);
+  const cluster = new SimulatedCluster(world, { nodeCount: 1, partitionCount: 1, replicationFactor: 1 });
+  await cluster.start();
+  await world.run(world.nowMs + 2_000);
+  const { driver, clock, skew } = cluster.nodes[0]!;
+  const options = { operationId: "op", deadlineMs: clock.monotonicMs() + 2_000 };
+  skew.wallOffsetMs += 3_600_000;
+  const outcome = driver.write(0, put(1), options).catch((error: unknown) => error);
+  expect(await world.within(3_000, outcome)).toMatchObject({ outcome: "unknown" });
+});

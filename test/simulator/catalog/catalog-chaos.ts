@@ -124,11 +124,12 @@ class RecreatingWorkload {
       const absent = (this.#absent = this.#pick(this.#cluster.nodes));
       const backMs = this.#takeOffline(absent);
       const deletion = await this.#delete(table);
+      const { deleteSentMs } = table;
       table = await this.#create();
       while (!absent.isUp) await this.#world.sleep(1);
       // Send every kind of request to the absent node. If it is frozen, it receives them when it resumes.
       const requests = this.#clients.requests(absent, table).map((request) => request());
-      requests.push(this.#deleteLate(absent, deletion));
+      requests.push(this.#deleteLate(absent, deletion, deleteSentMs));
       await Promise.race([Promise.all(requests), this.#world.sleep(backMs - this.#world.nowMs + 1_000)]);
       requests.forEach((request) => this.#inBackground(request));
     }
@@ -160,13 +161,17 @@ class RecreatingWorkload {
     return operationId;
   }
 
-  /** Delivers a delayed first attempt at a DeleteTable whose table has been replaced. */
-  async #deleteLate(node: SimulatedNode, operationId: string): Promise<void> {
+  /**
+   * Delivers a delayed first attempt at a DeleteTable whose table has been replaced. Like every request on a real node,
+   * it has a deadline. This one is late, at the end of the time for which the operation is remembered (R11).
+   */
+  async #deleteLate(node: SimulatedNode, operationId: string, sentMs: number): Promise<void> {
+    const leftMs = sentMs + this.#cluster.options.settings!.operationWindowMs! - this.#world.nowMs;
     const response = await this.#clients.send(
       node,
       "DeleteTable",
       { TableName: TABLE_NAME },
-      { operationId },
+      { operationId, deadlineMs: node.clock.monotonicMs() + leftMs },
     );
     if (response !== undefined && !(response instanceof CoveyError))
       throw new InvariantViolation("F8", `a late attempt to ${operationId} deleted a later table`);

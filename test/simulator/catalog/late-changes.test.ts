@@ -17,6 +17,7 @@ const Policy = JSON.stringify({
     Resource: ResourceArn,
   },
 });
+const SETTINGS = { operationWindowMs: 15_000, arrivalMs: 1_000, requestTimeoutMs: 2_000 };
 const FIRST = { operationId: "operation", retry: false };
 const RETRY = { ...FIRST, retry: true };
 const CHANGES = Object.entries({
@@ -53,6 +54,7 @@ beforeEach(async () => {
     partitionCount: 2,
     replicationFactor: 3,
     catalogLagMs: 0,
+    settings: SETTINGS,
   });
   await cluster.start();
   await world.run(world.nowMs + 1_000);
@@ -74,6 +76,21 @@ describe("a first attempt that arrives after its retry", () => {
     await create();
 
     expect(await send(1, "DeleteTable", { TableName }, FIRST)).toBe("ResourceNotFoundException");
+    expect(await send(0, "DescribeTable", { TableName })).toBe("ok");
+  });
+});
+
+describe("a first attempt that its node holds until the operation is forgotten", () => {
+  it.each(CHANGES)("does not apply %s to the next table", async (operation, input) => {
+    const { world, nodes } = cluster;
+    await create();
+    const deadlineMs = nodes[1]!.clock.monotonicMs() + SETTINGS.requestTimeoutMs;
+    expect(await send(0, operation, input, RETRY)).toBe("ok");
+    await send(0, "DeleteTable", { TableName });
+    await create();
+    await world.run(world.nowMs + 30_000);
+
+    expect(await send(1, operation, input, { ...FIRST, deadlineMs })).toBe("ServiceUnavailable");
     expect(await send(0, "DescribeTable", { TableName })).toBe("ok");
   });
 });
