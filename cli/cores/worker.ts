@@ -8,7 +8,7 @@ import { VERSION } from "../../core/version.js";
 import { HttpError } from "../../node/admin/admin-errors.js";
 import type { AdminHandlers } from "../../node/admin/admin-handlers.js";
 import { LIVE } from "../../node/admin/api/routes.js";
-import { DRAINING } from "../../node/composition/drain.js";
+import { DRAINING } from "../../node/runtime/drain.js";
 import { createLogger, type Logger } from "../../node/logging.js";
 import { sharedScrape } from "../../node/metrics/shared-scrape.js";
 import { EXIT_BUG, runNodeProcess, type StartNode } from "../../node/node-process.js";

@@ -3,7 +3,7 @@ import { adoptStore } from "../../database/backup/adopt-store.js";
 import type { RouteOutput } from "../admin/api/routes.js";
 import type { NodeConfig } from "../config/settings.js";
 import type { ClusterMonitor } from "../monitor/cluster-monitor.js";
-import type { ClusterServices } from "./cluster-services.js";
+import type { ClusterServices } from "../runtime/cluster-services.js";
 import { storeLocationOf } from "./object-store.js";
 
 const FAILURES_MAX = 100;

@@ -13,8 +13,8 @@ import type { BackupServices } from "../../database/backup/backup-services.js";
 import { markDeleting } from "../../database/backup/records/backups.js";
 import type { Database, RequestContext } from "../../database/database.js";
 import type { SystemChange } from "../../replication/system-group/system-group.js";
-import type { ClusterServices } from "./cluster-services.js";
-import type { GatedDatabase } from "./gated-database.js";
+import type { ClusterServices } from "../runtime/cluster-services.js";
+import type { GatedDatabase } from "../runtime/gated-database.js";
 
 /** How long a reset waits for a table that is in use, for example because an index is being built. */
 const RESET_TIMEOUT_MS = 50_000;

@@ -1,7 +1,7 @@
 /** Registers a node's metrics, some at startup and the rest once it belongs to a cluster. */
 import type { Registry } from "prom-client";
 import type { Clock } from "../../core/clock.js";
-import type { ClusterServices } from "./cluster-services.js";
+import type { ClusterServices } from "../runtime/cluster-services.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
 import { registerBackgroundMetrics } from "../metrics/background-metrics.js";
 import { registerBackupMetrics } from "../metrics/backup-metrics.js";

@@ -8,8 +8,8 @@ import type { NodeConfig } from "../config/settings.js";
 import type { Metrics } from "../metrics/metrics.js";
 import { ClusterMonitor, STORE_CHECK_MS, type ClusterMonitorOptions } from "../monitor/cluster-monitor.js";
 import { VERSION } from "../../core/version.js";
-import type { ClusterServices } from "./cluster-services.js";
-import type { Drain } from "./drain.js";
+import type { ClusterServices } from "../runtime/cluster-services.js";
+import type { Drain } from "../runtime/drain.js";
 import { cpuUsage, diskUsage, replicasWithoutVote, type DiskUsage } from "./node-load.js";
 import type { ProcessContext } from "./process-context.js";
 

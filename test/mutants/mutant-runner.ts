@@ -13,7 +13,7 @@ import { patched, type Mutant } from "./mutant.js";
 
 /** The folders needed to run a simulated cluster. */
 const FOLDERS = [
-  "node/composition",
+  "node",
   "core",
   "ring",
   "storage",

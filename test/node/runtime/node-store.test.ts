@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import pino from "pino";
 import { newId, systemRandom } from "../../../core/system.js";
 import { acceptLoss } from "../../../cli/accept-loss.js";
-import { NodeStore } from "../../../node/composition/node-store.js";
+import { NodeStore } from "../../../node/runtime/node-store.js";
 import { resolveConfig } from "../../../node/config/resolve.js";
 import { DataDirectory } from "../../../storage/directory/data-directory.js";
 import { makeDirectory, removeDirectory, stillClock } from "../../storage/rocks-directory.js";

@@ -7,7 +7,7 @@ import { newId } from "../../core/system.js";
 import { isLive, type Member } from "../../gossip/wire/member.js";
 import { initialTopology, type MemberDescription, type Topology } from "../../ring/topology.js";
 import { BootstrapDriver } from "../../cluster/bootstrap/bootstrap-driver.js";
-import type { ProcessContext } from "./process-context.js";
+import type { ProcessContext } from "../composition/process-context.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
 import { Join } from "../../cluster/topology/join.js";
 

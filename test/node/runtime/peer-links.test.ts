@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { PeerLinks } from "../../../node/composition/peer-links.js";
+import { PeerLinks } from "../../../node/runtime/peer-links.js";
 import { SystemClock } from "../../../core/system.js";
 import type { Member } from "../../../gossip/wire/member.js";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { StartupCatchUp } from "../../../node/composition/startup-catch-up.js";
+import { StartupCatchUp } from "../../../node/runtime/startup-catch-up.js";
 import { initialTopology, type Topology } from "../../../ring/topology.js";
 
 const members = ["a", "b", "c"].map((nodeId) => ({

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { ignoredSettings, refoundingWarnings } from "../../../node/composition/bootstrap-settings.js";
+import { ignoredSettings, refoundingWarnings } from "../../../node/runtime/bootstrap-settings.js";
 import { resolveConfig, type ConfigSources } from "../../../node/config/resolve.js";
 import { topologyOf } from "../../ring/topologies.js";
 

@@ -14,7 +14,7 @@ import type { Address } from "../../gossip/wire/member.js";
 import type { Ports } from "../listener.js";
 import { listenProblem } from "../listener.js";
 import { registerGossipMetrics } from "../metrics/gossip-metrics.js";
-import type { ProcessContext } from "./process-context.js";
+import type { ProcessContext } from "../composition/process-context.js";
 
 const SECRET_PROBLEMS: Readonly<Record<string, string>> = {
   unknownKey: ": its sender has a different cluster secret",

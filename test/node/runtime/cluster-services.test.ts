@@ -10,7 +10,7 @@ import { pino } from "pino";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { CACHED_KEYS } from "../../../database/records/cached-keys.js";
-import { ClusterServices, type ClusterServicesOptions } from "../../../node/composition/cluster-services.js";
+import { ClusterServices, type ClusterServicesOptions } from "../../../node/runtime/cluster-services.js";
 import { settings, withDerivedSettings } from "../../../node/config/settings.js";
 import { SecretLoader } from "../../../node/security/secret-loader.js";
 import { initialTopology, type Topology } from "../../../ring/topology.js";

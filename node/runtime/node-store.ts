@@ -24,7 +24,7 @@ import type { RocksStore } from "../../storage/rocks/rocks-store.js";
 import { admitStore } from "../../storage/directory/store-admission.js";
 import type { StoreStats } from "../../storage/rocks/store-stats.js";
 import type { Store } from "../../storage/store.js";
-import type { ProcessContext } from "./process-context.js";
+import type { ProcessContext } from "../composition/process-context.js";
 import { LatencyHistogram } from "../metrics/latency-histogram.js";
 import { StoreQueryClient } from "../peer/store-query-client.js";
 import { readStoredTopology } from "../../cluster/topology/topology-record.js";

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from "vitest";
-import { MajorityWatch } from "../../../node/composition/majority-watch.js";
+import { MajorityWatch } from "../../../node/runtime/majority-watch.js";
 import { createLogger } from "../../../node/logging.js";
 import { initialTopology } from "../../../ring/topology.js";
 import { SimulatedClock, Skew } from "../../simulator/world/clock.js";

@@ -1,6 +1,6 @@
 import { pino } from "pino";
 import { expect, it } from "vitest";
-import { ControlMessages } from "../../../node/composition/control-messages.js";
+import { ControlMessages } from "../../../node/runtime/control-messages.js";
 import { decodeRecoveryMessage } from "../../../cluster/topology/recovery-message.js";
 import { decodeTopologyMessage } from "../../../cluster/topology/topology-message.js";
 import { decodeBootstrapMessage } from "../../../cluster/bootstrap/bootstrap-codec.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { EpochGossip } from "../../../node/composition/epoch-gossip.js";
+import { EpochGossip } from "../../../node/runtime/epoch-gossip.js";
 import { ManualClock } from "../../support/single-node.js";
 
 test("of a burst of epochs, the first and the last are gossiped, and none after the stop", () => {
