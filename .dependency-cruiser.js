@@ -20,8 +20,41 @@ const below = {
   console: ["node", "client", "cli"],
 };
 
-/** Folders below `node` that are given a clock and randomness. */
-export const injected = ["core", "gossip", "ring", "replication", "cluster", "access", "database"];
+/**
+ * The code that the simulator runs. It is handed its clock, randomness, network, disk and object store. eslint.config.js
+ * restricts what these folders and files contain, and this file what they import.
+ */
+export const injected = [
+  ...["core", "gossip", "ring", "replication", "cluster", "access", "database"],
+  ...["storage/cache", "node/runtime", "node/admission", "node/memory"],
+];
+export const injectedFiles = [
+  ...["storage/errors.ts", "storage/store.ts"],
+  ...["node-identity", "store-admission", "store-generation"].map((name) => `storage/directory/${name}.ts`),
+  ...["node/attempt.ts", "node/operation-runner.ts", "node/metrics/collectors.ts"],
+  ...["node/security/auth-context.ts", "node/security/cpu-budget.ts"],
+];
+
+/** The files in those folders that hold the real things. The others may import only their types. */
+export const worldly = [
+  "core/system.ts",
+  "core/crypto/kernel-random.ts",
+  "gossip/resolver.ts",
+  "gossip/sockets.ts",
+  "access/secret/secret-source.ts",
+];
+
+/** These make new secrets, certificates, credentials and audit ids with real randomness. The simulator makes none of them. */
+export const withRealRandomness = [
+  "core/node-key.ts",
+  "access/audit-log.ts",
+  "access/identities/entity.ts",
+  "access/secret/cluster-secret.ts",
+  // Only as a default, which the simulator overrides.
+  "access/secret/cluster-secrets.ts",
+  "access/tls/certificate.ts",
+  "access/tls/node-certificates.ts",
+];
 
 /** Folders of pure code. eslint.config.js restricts what they contain, and this file what they import. */
 export const pure = [
@@ -72,6 +105,8 @@ const browserCode = [
 const browserPackages = ["zod", "lossless-json"].map((name) => `node_modules/${name}`);
 
 const inside = (...folders) => `^(${folders.join("|")})/`;
+const oneOf = (files) => `^(${files.join("|")})$`;
+const simulated = [inside(...injected), oneOf(injectedFiles)];
 
 export default {
   forbidden: [
@@ -127,8 +162,18 @@ export default {
     {
       name: "clock-and-randomness-are-injected",
       severity: "error",
-      from: { path: inside(...injected) },
-      to: { path: "^core/system[.]ts$" },
+      from: { path: simulated, pathNot: oneOf([...worldly, ...withRealRandomness]) },
+      to: { path: oneOf(worldly), dependencyTypesNot: ["type-only"] },
+    },
+    {
+      name: "simulated-code-imports-only-simulated-code",
+      severity: "error",
+      from: { path: simulated },
+      to: {
+        dependencyTypes: ["local"],
+        dependencyTypesNot: ["type-only"],
+        pathNot: [...simulated, "^package[.]json$"],
+      },
     },
     ...Object.entries(packageHomes).map(([name, homes]) => ({
       name: `only-${homes.join("-and-")}-may-use-${name}`,

@@ -1,16 +1,10 @@
-// The structural rules that need ESLint's selectors: time, timers, sockets and randomness reach the layers below node as
-// arguments. ESLint is slow, so it reads only the folders that these rules name. The general rules are in .oxlintrc.json,
+// The structural rules that need ESLint's selectors: time, timers, sockets and randomness reach the code that the
+// simulator runs as arguments. ESLint is slow, so it reads only the folders that these rules name. The general rules are in .oxlintrc.json,
 // and which folder may import which is in .dependency-cruiser.js.
 import tseslint from "typescript-eslint";
-import { injected, pure } from "./.dependency-cruiser.js";
+import { injected, injectedFiles, pure, withRealRandomness, worldly } from "./.dependency-cruiser.js";
 
-/** The only files of the layers below `node`, other than storage, that use sockets or files. */
-const worldly = [
-  "gossip/resolver.ts",
-  "gossip/sockets.ts",
-  "cluster/bootstrap/bootstrap-driver.ts",
-  "access/secret/secret-source.ts",
-];
+const simulated = [...[...injected, ...pure].map((folder) => `${folder}/**/*.ts`), ...injectedFiles];
 
 const noWorld = [
   {
@@ -51,13 +45,13 @@ const impure = [
 export default tseslint.config(
   { ignores: ["node_modules", "dist", "proto/generated", "docs"] },
   {
-    files: [...injected, ...pure, "client/dynamodb", "console"].map((folder) => `${folder}/**/*.{ts,tsx}`),
+    files: [...simulated, "client/dynamodb/**/*.ts", "console/**/*.{ts,tsx}"],
     languageOptions: { parser: tseslint.parser },
   },
   {
     // Time, timers and randomness are injected. core/system.ts provides the real implementations.
-    files: [...injected, ...pure].map((folder) => `${folder}/**/*.ts`),
-    ignores: ["core/system.ts", ...worldly],
+    files: simulated,
+    ignores: worldly,
     rules: {
       "no-restricted-globals": [
         "error",
@@ -69,6 +63,24 @@ export default tseslint.config(
         { object: "Math", property: "random", message: "Use the Random that this part is given." },
       ],
       "no-restricted-syntax": ["error", ...noWorld],
+    },
+  },
+  {
+    files: simulated,
+    ignores: [...worldly, ...withRealRandomness],
+    rules: {
+      "no-restricted-imports": [
+        "error",
+        {
+          patterns: [
+            {
+              regex: "^(node:)?crypto$",
+              importNamePattern: "^(default|random|generate|getRandom|webcrypto)",
+              message: "Use the randomness that this part is given.",
+            },
+          ],
+        },
+      ],
     },
   },
   {

@@ -5,7 +5,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { newId } from "../core/system.js";
-import { DAMAGED_TAIL, DataDirectory, FILE_NAME } from "../storage/directory/data-directory.js";
+import { DataDirectory, FILE_NAME } from "../storage/directory/data-directory.js";
+import { DAMAGED_TAIL } from "../storage/directory/node-identity.js";
 import { forgetWatermark } from "../storage/rocks/sync-watermark.js";
 import { StartError } from "../core/start-error.js";
 import { storageProblem } from "../node/storage-problem.js";

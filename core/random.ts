@@ -4,6 +4,9 @@ export interface Random {
   next(): number;
 }
 
+/** Returns bytes for keys and nonces. A real node gets them from `kernelRandomBytes` (E9). */
+export type RandomBytes = (length: number) => Uint8Array;
+
 /** Returns a uniform integer in [0, bound). `bound` must be at least 1. */
 export function nextInteger(random: Random, bound: number): number {
   return Math.floor(random.next() * bound);

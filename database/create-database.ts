@@ -4,7 +4,6 @@
  * partitions.
  */
 import { Account } from "../access/identities/account.js";
-import { randomTableKey } from "../access/sealing/table-keyring.js";
 import { checkArnScope } from "./operations/resource-arn.js";
 import type { Background } from "../core/background.js";
 import type { Clock } from "../core/clock.js";
@@ -58,10 +57,11 @@ export interface DatabaseDependencies {
   /** See `ExpirerOptions`. */
   readonly expiryLeadMs?: () => number;
   /** Dependencies for key rotation. By default there are no cluster secrets and no other members to wait for. */
-  readonly keys?: Pick<JobsOptions, "secrets" | "newKey" | "membersBehind">;
+  readonly keys?: Pick<JobsOptions, "secrets" | "membersBehind">;
   readonly backup: BackupDependencies;
-  /** Maximum bytes of index rows per feed command; see `FeedDriverOptions`. */
-  readonly commandBytesMax?: number;
+  /** See `FeedDriverOptions`. */
+  readonly commandBytesMax?: number | undefined;
+  readonly targetBytesMax?: number | undefined;
   /** The mode of tables without the tag `covey:indexes`. Defaults to "asynchronous". */
   readonly indexes?: IndexMode;
   /** Receives the failures of background jobs. */
@@ -121,7 +121,7 @@ class Coordinator implements DatabaseWithJobs {
       lastRecovery = () => 0,
       isFirstReplica = () => true,
       isLinked = () => true,
-      keys = { secrets: undefined, newKey: randomTableKey, membersBehind: () => [] },
+      keys = { secrets: undefined, membersBehind: () => [] },
       meter = NO_METER,
       indexes = "asynchronous",
       capacityPeers = { transport: { send() {} }, keeperOf: () => coordinator.nodeId, nodeCount: () => 1 },

@@ -83,7 +83,7 @@ export interface MachineDependencies {
   /** Shared with this node's database. By default, cluster time is the time on `clock`. */
   readonly changeRows?: ChangeRows;
   /** Maximum bytes of a committed transaction to apply per entry (T17). Default: FINISH_BYTES_MAX. */
-  readonly finishBytesMax?: number;
+  readonly finishBytesMax?: number | undefined;
   /** See `ExpirerOptions`. */
   readonly expiryLeadMs?: () => number;
   /** Used to build ARNs. */

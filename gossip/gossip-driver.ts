@@ -18,9 +18,8 @@ import {
   type MemberStatus,
 } from "./wire/member.js";
 import type { SwimEffect, Source } from "./swim/effects.js";
-import { advertisedHost, systemResolve, type Resolve } from "./resolver.js";
 import { parseSeeds, SeedSchedule } from "./swim/seed-schedule.js";
-import { Sockets } from "./sockets.js";
+import type { GossipNetwork, GossipSockets } from "./sockets.js";
 import { Swim } from "./swim/swim.js";
 
 /** The node's own record at startup. Gossip adds the address and incarnation. */
@@ -46,7 +45,7 @@ export interface GossipOptions {
   readonly self: LocalMember;
   /** The key that this node's id was derived from, if any. */
   readonly key?: NodeKey | undefined;
-  readonly resolve?: Resolve;
+  readonly network: GossipNetwork;
 }
 
 /** Caps the timer delay, because `setTimeout` cannot wait forever. */
@@ -59,8 +58,7 @@ export class GossipDriver {
   readonly #config: GossipConfig;
   readonly #seeds: readonly Address[];
   readonly #schedule: SeedSchedule;
-  readonly #resolve: Resolve;
-  readonly #sockets: Sockets;
+  readonly #sockets: GossipSockets;
   readonly #listeners = new Set<(event: GossipEvent) => void>();
   /** Exchanges in flight. `stop` waits for them. */
   readonly #exchanges = new Set<Promise<void>>();
@@ -81,8 +79,7 @@ export class GossipDriver {
     this.#config = gossipConfig(options.config);
     this.#seeds = parseSeeds(options.seeds);
     this.#schedule = new SeedSchedule(options.random);
-    this.#resolve = options.resolve ?? systemResolve;
-    this.#sockets = new Sockets(options.clock, {
+    this.#sockets = options.network.createSockets(options.clock, {
       bind: options.bind,
       requestTimeoutMs: this.#config.streamTimeoutMs,
       handlers: {
@@ -97,8 +94,8 @@ export class GossipDriver {
    * advertised host cannot be resolved, or this node's record cannot be encoded (RangeError). Call it only once.
    */
   async start(): Promise<void> {
-    const { bind, advertiseHost, self, key, random, clock } = this.#options;
-    const host = await advertisedHost(this.#resolve, { bind: bind.host, advertise: advertiseHost });
+    const { bind, advertiseHost, self, key, random, clock, network } = this.#options;
+    const host = await network.advertisedHost({ bind: bind.host, advertise: advertiseHost });
     const port = await this.#sockets.start();
     try {
       this.#swim = new Swim(random, {
@@ -281,7 +278,7 @@ export class GossipDriver {
   async #trySeed({ host, port }: Address): Promise<void> {
     let addresses: readonly string[];
     try {
-      addresses = await this.#resolve(host);
+      addresses = await this.#options.network.resolve(host);
     } catch (cause) {
       if (this.#running) this.#report({ kind: "seedUnresolved", seed: { host, port }, cause });
       return;

@@ -7,6 +7,7 @@ import { createSocket, type Socket as DatagramSocket } from "node:dgram";
 import { connect, createServer, isIPv6, type Server, type Socket } from "node:net";
 import type { Clock } from "../core/clock.js";
 import { UnauthenticatedConnections } from "../core/connections/unauthenticated-connections.js";
+import { advertisedHost, systemResolve, type Resolve } from "./resolver.js";
 import type { Address } from "./wire/member.js";
 import { FrameReader, frameLength } from "./wire/stream-frame.js";
 
@@ -24,6 +25,28 @@ export interface SocketHandlers {
   request(bytes: Uint8Array, from: Address): Uint8Array | undefined;
 }
 
+interface SocketOptions {
+  readonly bind: Address;
+  readonly handlers: SocketHandlers;
+  readonly requestTimeoutMs: number;
+}
+
+export type GossipSockets = Pick<Sockets, keyof Sockets>;
+
+/** What gossip needs from the operating system. The simulator has its own. */
+export interface GossipNetwork {
+  readonly createSockets: (clock: Clock, options: SocketOptions) => GossipSockets;
+  readonly resolve: Resolve;
+  /** See `advertisedHost`. */
+  readonly advertisedHost: (hosts: Parameters<typeof advertisedHost>[1]) => Promise<string>;
+}
+
+export const SYSTEM_NETWORK: GossipNetwork = {
+  createSockets: (clock, options) => new Sockets(clock, options),
+  resolve: systemResolve,
+  advertisedHost: (hosts) => advertisedHost(systemResolve, hosts),
+};
+
 export class Sockets {
   readonly #clock: Clock;
   readonly #bind: Address;
@@ -34,7 +57,7 @@ export class Sockets {
   #server: Server | undefined;
   #exchangesOpen = 0;
 
-  constructor(clock: Clock, options: { bind: Address; handlers: SocketHandlers; requestTimeoutMs: number }) {
+  constructor(clock: Clock, options: SocketOptions) {
     this.#clock = clock;
     this.#bind = options.bind;
     this.#handlers = options.handlers;

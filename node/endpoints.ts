@@ -90,6 +90,7 @@ export class Endpoints {
     this.#admission = new Admission({
       clock: options.clock,
       costMax: options.config.admissionCostMax,
+      idleMs: () => performance.nodeTiming.idleTime,
       contention: coreContention(options.clock),
     });
     registerAdmissionMetrics(options.metrics.registry, this.#admission);
@@ -256,9 +257,9 @@ export class Endpoints {
         return cluster && monitor && new BackupAdmin(this.#options.config, cluster, monitor);
       },
       monitor: this.#options.monitor,
-      keys: () => services()?.keys,
-      verifications: () => services()?.backup.verifications,
-      restore: () => services()?.restore,
+      keys: () => services()?.database.jobs.keyRotation,
+      verifications: () => services()?.database.backup.verifications,
+      restore: () => services()?.database.clusterRestore,
       identities: this.#options.identities,
       dev: this.#dev,
       verifiesSignatures: isVerified,

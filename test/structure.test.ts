@@ -11,14 +11,24 @@ import { beforeAll, describe, expect, it } from "vitest";
 
 const root = join(import.meta.dirname, "..");
 
+const eslint = new ESLint({ cwd: root });
+
+async function brokenRules(code: string, filePath = "replication/consensus/new/file.ts") {
+  const [result] = await eslint.lintText(code, { filePath });
+  return result!.messages.map(({ ruleId }) => ruleId);
+}
+
+it.each([
+  "Date.now()",
+  'randomUUID(); import { randomUUID } from "node:crypto"',
+  'statfs(""); import { statfs } from "node:fs/promises"',
+])("the runtime of a node may not use %s", async (code) => {
+  expect(await brokenRules(`export const x = ${code};`, "node/runtime/new.ts")).toEqual([
+    expect.stringMatching(/^no-restricted-/),
+  ]);
+});
+
 describe("a pure folder", () => {
-  const eslint = new ESLint({ cwd: root });
-
-  async function brokenRules(code: string): Promise<(string | null)[]> {
-    const [result] = await eslint.lintText(code, { filePath: "replication/consensus/new/file.ts" });
-    return result!.messages.map(({ ruleId }) => ruleId);
-  }
-
   it("may compute", async () => {
     const code = 'import { createHash } from "node:crypto"; export const x = createHash("md5");';
     expect(await brokenRules(code)).toEqual([]);
@@ -45,14 +55,14 @@ describe("a pure folder", () => {
     'new Worker(""); import { Worker } from "node:worker_threads"',
     'readFileSync(0); import { readFileSync } from "fs"',
   ])("may not use %s", async (code) => {
-    expect(await brokenRules(`export const x = ${code};`)).toEqual([
+    expect(await brokenRules(`export const x = ${code};`)).toContainEqual(
       expect.stringMatching(/^no-restricted-/),
-    ]);
+    );
   });
 });
 
 describe("imports", () => {
-  /** The imports of each file in a small sample repository. */
+  /** The imports of each file in a small sample repository. They import a type, or the module if they begin with "!". */
   const FILES: Record<string, readonly string[]> = {
     "core/ids": [],
     "core/pause": [],
@@ -64,10 +74,11 @@ describe("imports", () => {
     "database/left/b": [],
     "database/right/a": ["../left/b"],
     "database/right/b": [],
-    "database/clocked": ["../core/system"],
+    "database/clocked": ["!../core/system"],
     "cli/program": [],
     "node/admin/api/routes": ["../../../core/ids"],
     "node/main": ["../cli/program"],
+    "node/runtime/files": ["!../../storage/first"],
     "node/upward": ["../cli/program"],
     "ring/pure": ["../core/ids"],
     "ring/waiting": ["../core/pause"],
@@ -79,7 +90,11 @@ describe("imports", () => {
     writeFileSync(join(cwd, "tsconfig.json"), "{}");
     for (const [file, imports] of Object.entries(FILES)) {
       mkdirSync(dirname(join(cwd, file)), { recursive: true });
-      const lines = imports.map((path, i) => `import type { T as T${i} } from "${path}.js";`);
+      const lines = imports.map((path, i) =>
+        path.startsWith("!")
+          ? `import "${path.slice(1)}.js";`
+          : `import type { T as T${i} } from "${path}.js";`,
+      );
       writeFileSync(join(cwd, `${file}.ts`), [...lines, "export type T = 1;"].join("\n"));
     }
     const args = ["--config", join(root, ".dependency-cruiser.js"), "--output-type", "json", "."];
@@ -99,6 +114,10 @@ describe("imports", () => {
     [
       "lead from browser code to other code",
       "node/admin/api/routes.ts: browser-code-imports-only-browser-code",
+    ],
+    [
+      "lead from simulated code to other code",
+      "node/runtime/files.ts: simulated-code-imports-only-simulated-code",
     ],
     ["lead from pure code to other code", "ring/waiting.ts: pure-code-imports-only-pure-code"],
   ])("may not %s", (_what, violation) => {

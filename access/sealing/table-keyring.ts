@@ -3,7 +3,7 @@
  * unwrapped on first use.
  */
 import { CoveyError } from "../../core/errors.js";
-import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
+import type { RandomBytes } from "../../core/random.js";
 import { sealerOf, type ClusterSecrets } from "../secret/cluster-secrets.js";
 import { LookupKey } from "./lookup-key.js";
 import { keyIdOf, ValueKey } from "./value-key.js";
@@ -16,8 +16,8 @@ const LOOKUP_ID = 0;
  */
 const IDS_END = "{".charCodeAt(0) * 2 ** 24;
 
-export function randomTableKey(): Uint8Array {
-  return kernelRandomBytes(KEY_BYTES);
+export function randomTableKey(randomBytes: RandomBytes): Uint8Array {
+  return randomBytes(KEY_BYTES);
 }
 
 export interface StoredKeys {
@@ -145,7 +145,9 @@ export class TableKeyring {
     let key = this.#valueKeys.get(id);
     if (key !== undefined) return key;
     if (this.#stored.wrapped[id] === undefined) return this.#laterKey(id);
-    this.#valueKeys.set(id, (key = new ValueKey(id, this.#unwrap(id))));
+    // `#unwrap` throws if there are no secrets.
+    key = new ValueKey(id, this.#unwrap(id), this.#owner.secrets!.randomBytes);
+    this.#valueKeys.set(id, key);
     return key;
   }
 

@@ -4,7 +4,7 @@
  *     sealed   key id (4 bytes) · random nonce (24) · ciphertext · tag (16)
  */
 import { Aead, AEAD_BYTES, NONCE_BYTES } from "../../core/crypto/aead.js";
-import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
+import type { RandomBytes } from "../../core/random.js";
 
 const ID_BYTES = 4;
 /** Bytes that sealing adds to a value. */
@@ -13,9 +13,11 @@ export const VALUE_SEAL_BYTES = ID_BYTES + AEAD_BYTES;
 export class ValueKey {
   readonly #id: number;
   readonly #aead: Aead;
+  readonly #randomBytes: RandomBytes;
 
   /** `id` is a 32-bit integer and `key` is 32 bytes long. */
-  constructor(id: number, key: Uint8Array) {
+  constructor(id: number, key: Uint8Array, randomBytes: RandomBytes) {
+    this.#randomBytes = randomBytes;
     this.#id = id;
     this.#aead = new Aead(key);
   }
@@ -25,7 +27,7 @@ export class ValueKey {
    * bytes of the result are left for the caller to fill.
    */
   seal(plain: Uint8Array, place: Uint8Array, room: number): Buffer {
-    const sealed = this.#aead.seal(plain, place, kernelRandomBytes(NONCE_BYTES), room + ID_BYTES);
+    const sealed = this.#aead.seal(plain, place, this.#randomBytes(NONCE_BYTES), room + ID_BYTES);
     sealed.writeUInt32BE(this.#id, room);
     return sealed;
   }

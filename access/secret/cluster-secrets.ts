@@ -6,6 +6,7 @@
  */
 import { Aead, NONCE_BYTES } from "../../core/crypto/aead.js";
 import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
+import type { RandomBytes } from "../../core/random.js";
 import { FINGERPRINT_BYTES, type ClusterSecret } from "./cluster-secret.js";
 
 /** A component that stores wrapped keys. A secret can be dropped only when no stored key is wrapped with it (K2). */
@@ -17,11 +18,14 @@ export interface WrappedKeys {
 }
 
 export class ClusterSecrets {
+  /** Makes the nonces of everything that is sealed with these secrets, or with the keys that they wrap. */
+  readonly randomBytes: RandomBytes;
   #all: readonly ClusterSecret[];
   readonly #listeners = new Set<() => void>();
 
   /** `all` must not be empty. */
-  constructor(all: readonly ClusterSecret[]) {
+  constructor(all: readonly ClusterSecret[], randomBytes: RandomBytes = kernelRandomBytes) {
+    this.randomBytes = randomBytes;
     this.#all = all;
   }
 
@@ -47,7 +51,7 @@ export class ClusterSecrets {
   /** Encrypts `plain` with the first secret. Decryption requires the same `owner`, such as an access key id. */
   seal(label: "wrap" | "session", plain: Uint8Array, owner: string): Buffer {
     const aead = new Aead(this.first.key(label));
-    const sealed = aead.seal(plain, Buffer.from(owner), kernelRandomBytes(NONCE_BYTES), FINGERPRINT_BYTES);
+    const sealed = aead.seal(plain, Buffer.from(owner), this.randomBytes(NONCE_BYTES), FINGERPRINT_BYTES);
     sealed.write(this.first.fingerprint, "hex");
     return sealed;
   }

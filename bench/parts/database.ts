@@ -7,6 +7,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { parseArgs } from "node:util";
+import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
 import { Background } from "../../core/background.js";
 import { randomTableKey } from "../../access/sealing/table-keyring.js";
 import { ClusterSecret } from "../../access/secret/cluster-secret.js";
@@ -35,7 +36,7 @@ const seconds = Number(values.seconds);
 const clock = new SystemClock();
 const sealing = {
   secrets: new ClusterSecrets([new ClusterSecret()]),
-  newKey: values.plain ? undefined : randomTableKey,
+  newKey: values.plain ? undefined : () => randomTableKey(kernelRandomBytes),
 };
 const group = new LocalSystemGroup();
 const tables = new TableCatalog(group, undefined, sealing);

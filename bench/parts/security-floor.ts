@@ -12,6 +12,7 @@ import { once } from "node:events";
 import { createServer, type AddressInfo, type Socket } from "node:net";
 import { createServer as createTlsServer } from "node:tls";
 import { fileURLToPath } from "node:url";
+import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
 import { ValueKey } from "../../access/sealing/value-key.js";
 import { ClusterSecret } from "../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
@@ -113,7 +114,7 @@ function workOf(step: Step): (body: Buffer) => void {
   const signingKey = new SigningKey("secret", "20150830/us-east-1/dynamodb/aws4_request");
   const canonicalRequest = randomBytes(290).toString("hex");
   const signature = randomBytes(32).toString("hex");
-  const valueKey = new ValueKey(1, randomBytes(32));
+  const valueKey = new ValueKey(1, randomBytes(32), kernelRandomBytes);
   const rowKey = randomBytes(50);
   return (body) => {
     if (step === "nothing" || step === "TLS") return;

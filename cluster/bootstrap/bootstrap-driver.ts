@@ -3,11 +3,9 @@
  * forms a cluster or learns that one exists. After the cluster has formed, it keeps replying to nodes that have not
  * found out yet.
  */
-import { readFile } from "node:fs/promises";
-import { lookup } from "node:dns/promises";
-import { join } from "node:path";
 import type { Clock } from "../../core/clock.js";
 import type { NodeId } from "../../core/ids.js";
+import type { Resolve } from "../../gossip/resolver.js";
 import type { Member } from "../../gossip/wire/member.js";
 import { isLive } from "../../gossip/wire/member.js";
 import {
@@ -27,15 +25,13 @@ import {
 import { FormatError } from "../../core/json-document.js";
 import type { Candidate, Seed } from "./readiness.js";
 import type { TopologyInputs } from "../../ring/topology.js";
-import { replaceFile, systemFileSync } from "../../storage/directory/file-sync.js";
-import { unlessMissing } from "../../storage/directory/missing-file.js";
+import type { SmallFile } from "../../storage/directory/node-identity.js";
 import type { Transport } from "../../replication/transport.js";
 import { StartError } from "../../core/start-error.js";
 
 /** Control message topic for JSON-encoded bootstrap messages. */
 export const BOOTSTRAP_TOPIC = "bootstrap";
 
-const FILE_NAME = "bootstrap.json";
 const TICK_MS = 100;
 /** DNS lookup interval for the seeds, until the cluster has formed. */
 const LOOKUP_MS = 2_000;
@@ -43,8 +39,9 @@ const LOOKUP_MS = 2_000;
 export interface BootstrapDriverOptions extends Omit<BootstrapOptions, "retryMs" | "takeOverMs"> {
   readonly clock: Clock;
   readonly transport: Transport;
-  /** The data directory, where the bootstrap record is stored in its own file. */
-  readonly directory: string;
+  /** Holds the bootstrap record. */
+  readonly file: SmallFile;
+  readonly resolve: Resolve;
   /** True if the node already belongs to a cluster, regardless of its bootstrap record. */
   readonly inCluster: boolean;
   readonly seeds: readonly string[];
@@ -137,9 +134,8 @@ export class BootstrapDriver {
   }
 
   #persist(sequence: number, record: BootstrapRecord): void {
-    const path = join(this.#options.directory, FILE_NAME);
     this.#work = this.#work
-      .then(() => replaceFile(path, Buffer.from(encodeBootstrapRecord(record)).toString(), systemFileSync))
+      .then(() => this.#options.file.replace(Buffer.from(encodeBootstrapRecord(record)).toString()))
       .then(() => this.#carryOut(this.#bootstrap.persisted(sequence)))
       .catch(this.#options.fail);
   }
@@ -175,7 +171,7 @@ export class BootstrapDriver {
       const colon = seed.lastIndexOf(":");
       const host = seed.slice(0, colon).replace(/^\[|\]$/g, "");
       try {
-        const { address } = await lookup(host);
+        const [address] = await this.#options.resolve(host);
         this.#addresses.set(seed, `${address}${seed.slice(colon)}`);
       } catch {
         // Gossip already reports seeds that do not resolve.
@@ -186,9 +182,8 @@ export class BootstrapDriver {
   }
 }
 
-async function readRecord({ directory, inCluster }: BootstrapDriverOptions): Promise<BootstrapRecord> {
-  const path = join(directory, FILE_NAME);
-  const bytes = await unlessMissing(readFile(path));
+async function readRecord({ file, inCluster }: BootstrapDriverOptions): Promise<BootstrapRecord> {
+  const bytes = await file.read();
   if (bytes === undefined) return BOOTSTRAP_RECORD_NONE;
   try {
     return decodeBootstrapRecord(bytes);
@@ -197,7 +192,7 @@ async function readRecord({ directory, inCluster }: BootstrapDriverOptions): Pro
     const remedy = inCluster
       ? "this node is already in a cluster and does not need the file: move it away and start again"
       : "it is the only record of the bootstrap proposal that this node accepted: keep this data directory and start the node with another one";
-    throw new StartError("directory-unusable", `${path} is damaged (${error.message}); ${remedy}`, {
+    throw new StartError("directory-unusable", `${file.path} is damaged (${error.message}); ${remedy}`, {
       cause: error,
     });
   }

@@ -12,7 +12,6 @@
  * for its state. A later attempt therefore either sees the earlier attempt's topology or stops it from being installed.
  * A survivor keeps the attempt's id in memory only, so restarting it cancels that attempt.
  */
-import { randomUUID } from "node:crypto";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import type { NodeId } from "../../core/ids.js";
@@ -49,6 +48,7 @@ const RECORD_RETRY_MS = 200;
 export interface RecoveryDriverOptions {
   readonly self: NodeId;
   readonly clock: Clock;
+  readonly newUuid: () => string;
   readonly transport: Transport;
   readonly replication: ReplicationDriver;
   readonly topology: TopologyDriver;
@@ -155,7 +155,7 @@ export class Recovery {
       if (!lost.includes(member)) lost.push(member);
     }
     const attempt: Attempt = {
-      id: randomUUID(),
+      id: this.#options.newUuid(),
       states: new Map([[self, this.#state()]]),
       replies: new Map(),
       onReply: () => undefined,

@@ -3,6 +3,7 @@ import type { Account } from "../../access/identities/account.js";
 import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import type { Epoch, PartitionId } from "../../core/ids.js";
 import type { ObjectStore } from "../../core/object-store.js";
+import type { RandomBytes } from "../../core/random.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
 import type { BackupSchedule } from "../tables/backups-tag.js";
 import type { KeyRange } from "../records/record-key.js";
@@ -37,12 +38,13 @@ export interface BackupDependencies {
   readonly formats: LazyFormats;
   readonly scratch: Scratch;
   readonly secrets: ClusterSecrets | undefined;
+  readonly randomBytes: RandomBytes;
   readonly membersWithout: BackupStoresOptions["membersWithout"];
   /** Shared with this node's state machine. */
   readonly changeRows: ChangeRows;
   /** Size of a page of changes or items; see `PartitionChanges`. */
-  readonly pageBytes?: number;
-  readonly tuning?: Partial<ArchiveTuning>;
+  readonly pageBytes?: number | undefined;
+  readonly tuning?: Partial<ArchiveTuning> | undefined;
   /** This node's disk. */
   readonly disk: {
     readonly approximateBytes: (partition: PartitionId, range: KeyRange) => Promise<number>;

@@ -1,7 +1,7 @@
 /**
  * Operator commands for table encryption keys: rotate a key, reseal rows (E5), and rewrap keys with a new secret (K2).
  */
-import type { TableKeyring } from "../../access/sealing/table-keyring.js";
+import { randomTableKey, type TableKeyring } from "../../access/sealing/table-keyring.js";
 import { sealerOf, type ClusterSecrets, type WrappedKeys } from "../../access/secret/cluster-secrets.js";
 import { compareBytes } from "../../core/bytes.js";
 import { CoveyError, validationError } from "../../core/errors.js";
@@ -27,8 +27,6 @@ const RESEALED_KINDS = [RecordKind.item, RecordKind.localIndex, RecordKind.globa
 
 export interface KeyRotationOptions extends Pick<JobContext, "tables" | "partitions" | "clock"> {
   readonly secrets: ClusterSecrets | undefined;
-  /** Returns 32 random bytes. */
-  readonly newKey: () => Uint8Array;
   /**
    * Returns the names of the members, reachable or not, that have not confirmed having this version of the system
    * group.
@@ -112,14 +110,17 @@ export class KeyRotation implements WrappedKeys {
   }
 
   async #rotate(name: string, attempt: Attempt): Promise<KeyState> {
-    const { tables, newKey } = this.#options;
+    const { tables, secrets } = this.#options;
     await tables.refresh();
     const table = this.#sealedTable(name);
     await tables.changeKeys(table, (keyring, revision) => {
       // Resume an unfinished rotation instead of adding another key.
       if (keyring.ids.at(-1)! > keyring.currentId) return keyring;
-      if (keyring.ids.length < KEYS_MAX) return keyring.withKey(revision, newKey());
-      throw new CoveyError("LimitExceededException", `a table can have at most ${KEYS_MAX} keys`);
+      if (keyring.ids.length >= KEYS_MAX)
+        throw new CoveyError("LimitExceededException", `a table can have at most ${KEYS_MAX} keys`);
+      if (secrets === undefined)
+        throw new CoveyError("ServiceUnavailable", "this node has no cluster secret");
+      return keyring.withKey(revision, randomTableKey(secrets.randomBytes));
     });
     const id = this.#sealedTable(name).keyring.ids.at(-1)!;
     await this.#untilEverywhere(tables.described(name).version, attempt);

@@ -6,7 +6,6 @@
  * wait grows too long (`window.ts`). While several principals or tables share the node, the bound is the smallest
  * that keeps the event loop busy. Principals that stay under the bound never wait.
  */
-import { performance } from "node:perf_hooks";
 import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
 import { Window, type Slot, type Waiter, type WindowStats } from "./window.js";
@@ -43,7 +42,7 @@ export interface AdmissionOptions {
   readonly clock: Clock;
   /** The bound while the node has spare time or is not shared. */
   readonly costMax: number;
-  /** Returns the total time that the event loop has spent waiting. */
+  /** Returns the total time that the event loop has spent waiting. By default, it is never busy. */
   readonly idleMs?: () => number;
   /** Returns how many times longer work takes because the thread waits for a core. Defaults to 1. */
   readonly contention?: () => number;
@@ -111,7 +110,7 @@ export class Admission {
     this.#clock = clock;
     this.costMax = costMax;
     this.#bound = costMax;
-    this.#idleMs = idleMs ?? ((): number => performance.nodeTiming.idleTime);
+    this.#idleMs = idleMs ?? ((): number => clock.monotonicMs());
     this.#contention = contention ?? ((): number => 1);
   }
 

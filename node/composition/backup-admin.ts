@@ -30,7 +30,7 @@ export class BackupAdmin {
   }
 
   async status(): Promise<RouteOutput<"backupStatus">> {
-    const { backup, backupStatus: status } = this.#services;
+    const { backup, backupStatus: status } = this.#services.database;
     const location = storeLocationOf(this.#config);
     const { isUsed } = backup.stores;
     const nodes = await this.#monitor.backupNodes(isUsed);
@@ -48,7 +48,10 @@ export class BackupAdmin {
 
   async adoptStore(): Promise<RouteOutput<"adoptStore">> {
     return {
-      backupsForgotten: await adoptStore(this.#services.backup, AbortSignal.timeout(ADOPT_TIMEOUT_MS)),
+      backupsForgotten: await adoptStore(
+        this.#services.database.backup,
+        AbortSignal.timeout(ADOPT_TIMEOUT_MS),
+      ),
     };
   }
 }

@@ -62,7 +62,7 @@ export class DevMode implements Pick<Database, "operations" | "execute"> {
     this.#resetId = newId();
     const names = await this.#tableNames();
     await forEachBounded(names, TABLE_CONCURRENCY, (name) => this.#deleteTable(name, services, deadlineMs));
-    await this.#deleteBackups(services.backup);
+    await this.#deleteBackups(services.database.backup);
     await this.#deleteIdentities();
     return names.length;
   }
@@ -77,7 +77,7 @@ export class DevMode implements Pick<Database, "operations" | "execute"> {
     if (leadMs > LEAD_MS_MAX)
       throw validationError("time cannot be advanced by more than 100 years in total");
     services.expiryLeadMs = leadMs;
-    await services.jobs.expireNow();
+    await services.database.jobs.expireNow();
     return leadMs;
   }
 
@@ -105,12 +105,13 @@ export class DevMode implements Pick<Database, "operations" | "execute"> {
   }
 
   /** Deletes the table, and resolves once it is not found any more. */
-  async #deleteTable(name: string, { tables, backup }: ClusterServices, deadlineMs: number): Promise<void> {
+  async #deleteTable(name: string, { tables, database }: ClusterServices, deadlineMs: number): Promise<void> {
     const { clock } = this.#options;
     for (let isProtected = false; ;) {
       try {
         // Otherwise DeleteTable would first make a system backup.
-        if (tables.byName(name)?.table.recovery) await backup.archiver.setRecovery(name, undefined, {});
+        if (tables.byName(name)?.table.recovery)
+          await database.backup.archiver.setRecovery(name, undefined, {});
         if (isProtected)
           await this.#call("UpdateTable", { TableName: name, DeletionProtectionEnabled: false });
         await this.#call("DeleteTable", { TableName: name });

@@ -42,23 +42,23 @@ export function registerClusterMetrics(
   transport: PeerTransport,
   clock: Clock,
 ): void {
-  const { replication, topology } = services;
+  const { replication, topology, database } = services;
   registerReplicationMetrics(registry, { replication, transport });
   registerLeaderMetrics(registry, { replication, transport });
   registerTopologyMetrics(registry, topology, () => services.unappliedSettings.length);
-  registerJobMetrics(registry, services.jobs);
+  registerJobMetrics(registry, database.jobs);
   registerBackgroundMetrics(registry, services.background);
-  registerFeedMetrics(registry, services.jobs, services.indexWaits);
+  registerFeedMetrics(registry, database.jobs, database.indexWaits);
   registerLimitMetrics(registry, () => {
-    const { capacity, inspector } = services.database!;
+    const { capacity, inspector } = database;
     return inspector
       .tables()
       .map((table) => [...capacity.limitsOf(table, "read"), ...capacity.limitsOf(table, "write")]);
   });
-  const checkStore = () => services.backup.stores.problemWith(undefined, AbortSignal.timeout(STORE_CHECK_MS));
+  const checkStore = () => database.backup.stores.problemWith(undefined, AbortSignal.timeout(STORE_CHECK_MS));
   registerBackupMetrics(registry, {
-    status: services.backupStatus,
-    backlog: services.jobs.backlog.stats,
+    status: database.backupStatus,
+    backlog: database.jobs.backlog.stats,
     storeProblem: sharedResult(clock, checkStore, () => STORE_FRESH_MS),
   });
 }

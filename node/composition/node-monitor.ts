@@ -37,14 +37,15 @@ export async function createMonitor(options: NodeMonitorOptions): Promise<Cluste
     clock,
     transport,
     members,
-    inspector: services.inspector,
+    inspector: services.database.inspector,
     topology: () => services.topology.topology,
     hasLostMajority: () => services.majority.isLost,
     isStarting: () => services.startupNotReadyReason !== "",
     clockOffsets: () => services.replication.clockOffsets(),
     own: new OwnReport(options, await diskUsage(directory.path)),
   });
-  services.onCatalogChange(() => monitor.noticeChanges());
+  // The catalog subscribed when the services started, so it has taken in each change by now.
+  services.systemGroup.onChange(() => monitor.noticeChanges());
   return monitor;
 }
 
@@ -105,7 +106,9 @@ class OwnReport implements Own {
 
   usage(): ReturnType<Own["usage"]> {
     const { directory, metrics, services } = this.#options;
-    const usage = metrics.tables.usageOf(new Set(services.inspector.tables().map(({ name }) => name)));
+    const usage = metrics.tables.usageOf(
+      new Set(services.database.inspector.tables().map(({ name }) => name)),
+    );
     return {
       run: directory.startId,
       uptimeMs: process.uptime() * 1_000,
@@ -136,7 +139,7 @@ class OwnReport implements Own {
   }
 
   async backup(storeId: string | undefined): ReturnType<Own["backup"]> {
-    const { backup, jobs } = this.#options.services;
+    const { backup, jobs } = this.#options.services.database;
     const storeProblem = await backup.stores.problemWith(storeId, AbortSignal.timeout(STORE_CHECK_MS));
     return {
       storeProblem,

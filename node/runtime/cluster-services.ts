@@ -2,16 +2,11 @@
  * The services that a node runs once it belongs to a cluster: its replicas, its copy of the system group, the topology
  * driver, and the database on top of them.
  */
-import { randomUUID } from "node:crypto";
 import { randomTableKey } from "../../access/sealing/table-keyring.js";
 import { Background } from "../../core/background.js";
 import { ANY_REGION, type NodeId, type PartitionId } from "../../core/ids.js";
-import type { BackupDependencies, BackupServices } from "../../database/backup/backup-services.js";
-import type { ClusterRestore } from "../../database/cluster-restore/cluster-restore.js";
+import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
-import type { Database } from "../../database/database.js";
-import type { Jobs } from "../../database/jobs/jobs.js";
-import type { KeyRotation } from "../../database/jobs/key-rotation.js";
 import { createMachine } from "../../database/machine.js";
 import { ChangeRows } from "../../database/replica/change-rows.js";
 import { mayBeCached } from "../../database/tables/cache-tag.js";
@@ -24,17 +19,15 @@ import { ReplicationDriver } from "../../replication/replication-driver.js";
 import type { RingView } from "../../replication/catch-up/stand-ins.js";
 import { SystemGroupFollower } from "../../replication/system-group/follower.js";
 import { SystemMachine } from "../../replication/system-group/system-machine.js";
+import type { Transport } from "../../replication/transport.js";
 import { votersOf } from "../../ring/configuration.js";
 import { RingOrder } from "../../ring/stand-ins.js";
 import { lastRecoveryOf, type Topology } from "../../ring/topology.js";
 import type { CachedStore } from "../../storage/cache/cached-store.js";
-import { coreContention } from "../core-contention.js";
 import { MajorityWatch } from "./majority-watch.js";
-import { backupDependenciesOf } from "../composition/node-backup.js";
-import type { ProcessContext } from "../composition/process-context.js";
+import type { RuntimeContext } from "./platform.js";
 import { replicationSettingsOf } from "./replication-settings.js";
 import { StartupCatchUp } from "./startup-catch-up.js";
-import type { PeerTransport } from "../peer/peer-transport.js";
 import { ignoredSettings, refoundingWarnings } from "./bootstrap-settings.js";
 import { remainingWarnings } from "../../cluster/changes/topology-warnings.js";
 import { pendingUpdates, updateWarning } from "../../cluster/topology/member-updates.js";
@@ -51,13 +44,12 @@ const DISCOVERY_MS = 10_000;
 /** The control topic on which a node says that it has clients (S25). Its messages are empty. */
 export const CLIENTS_TOPIC = "clients";
 
-export interface ClusterServicesOptions extends ProcessContext {
-  readonly transport: PeerTransport;
-  readonly gossip: GossipDriver;
+export interface ClusterServicesOptions extends RuntimeContext {
+  readonly transport: Transport;
+  readonly gossip: Pick<GossipDriver, "members" | "updateSelf">;
   readonly store: CachedStore;
   /** The newest known topology. This node is a member of it. */
   readonly topology: Topology;
-  readonly diskStalled: () => boolean;
   /** Returns true if the store may have lost synced writes (R16). */
   readonly distrusted: () => boolean;
   readonly meter: TableMeter;
@@ -72,6 +64,7 @@ export interface ClusterServicesOptions extends ProcessContext {
 export class ClusterServices {
   readonly background: Background;
   readonly replication: ReplicationDriver;
+  readonly systemGroup: SystemGroupFollower;
   readonly topology: TopologyDriver;
   readonly recovery: Recovery;
   readonly admin: TopologyAdmin;
@@ -81,7 +74,6 @@ export class ClusterServices {
   readonly majority: MajorityWatch;
   readonly #options: ClusterServicesOptions;
   readonly #startedMs: number;
-  readonly #systemGroup: SystemGroupFollower;
   readonly #changeRows = new ChangeRows(() => this.replication.clusterMs());
   #tables: TableCatalog | undefined;
   #database: DatabaseWithJobs | undefined;
@@ -93,14 +85,14 @@ export class ClusterServices {
     this.background = new Background({
       clock: options.clock,
       percent: options.config.backgroundPercent,
-      contention: coreContention(options.clock),
+      contention: options.platform.contention,
       announceClients: () => {
         for (const peer of this.#linkedPeers())
           options.transport.send(peer, { kind: "control", topic: CLIENTS_TOPIC, bytes: new Uint8Array() });
       },
     });
     this.replication = this.#createReplication();
-    this.#systemGroup = new SystemGroupFollower({
+    this.systemGroup = new SystemGroupFollower({
       replication: this.replication,
       clock: options.clock,
       peers: () => this.#linkedPeers(),
@@ -114,7 +106,7 @@ export class ClusterServices {
       isLinked: (nodeId) => options.transport.isLinked(nodeId),
       replicas: () => this.replication.replicas(),
       topology: () => this.topology.topology,
-      followedIndex: () => this.#systemGroup.version,
+      followedIndex: () => this.systemGroup.version,
     });
     this.majority = new MajorityWatch({
       clock: options.clock,
@@ -127,6 +119,7 @@ export class ClusterServices {
     this.recovery = new Recovery({
       self: options.directory.nodeId,
       clock: options.clock,
+      newUuid: options.platform.newUuid,
       transport: options.transport,
       replication: this.replication,
       topology: this.topology,
@@ -145,10 +138,10 @@ export class ClusterServices {
    */
   async start(): Promise<void> {
     await this.replication.start();
-    await this.#systemGroup.start();
+    await this.systemGroup.start();
     const { identities, topology, config } = this.#options;
     const scope = config.isDev === true ? { ...topology.arnScope, region: ANY_REGION } : topology.arnScope;
-    identities?.attach(this.#systemGroup, scope);
+    identities?.attach(this.systemGroup, scope);
     await this.topology.start();
     this.majority.start();
     this.#logWarnings();
@@ -171,55 +164,13 @@ export class ClusterServices {
     return this.startupCatchUp.notReadyReason || (this.#options.secretLoader?.startupNotReadyReason() ?? "");
   }
 
-  /** Starts the database and returns it. Call once, after `start`. */
-  startDatabase(): Database {
-    this.#database!.start();
+  /** Available after `start`, like `tables`. Its jobs run once the caller has started it too. */
+  get database(): DatabaseWithJobs {
     return this.#database!;
-  }
-
-  /** Available after `start`. */
-  get jobs(): Jobs {
-    return this.#database!.jobs;
   }
 
   get tables(): TableCatalog {
     return this.#tables!;
-  }
-
-  get backup(): BackupServices {
-    return this.#database!.backup;
-  }
-
-  get backupStatus(): DatabaseWithJobs["backupStatus"] {
-    return this.#database!.backupStatus;
-  }
-
-  get inspector(): DatabaseWithJobs["inspector"] {
-    return this.#database!.inspector;
-  }
-
-  /** Call after `start`, so that the catalog has taken in each change before `listener` runs. */
-  onCatalogChange(listener: () => void): void {
-    this.#systemGroup.onChange(listener);
-  }
-
-  /** Undefined until `start` has opened the database. */
-  get database(): Pick<DatabaseWithJobs, "capacity" | "grants" | "inspector"> | undefined {
-    return this.#database;
-  }
-
-  get indexWaits(): DatabaseWithJobs["indexWaits"] {
-    return this.#database!.indexWaits;
-  }
-
-  /** Available after `start`. */
-  get restore(): ClusterRestore {
-    return this.#database!.clusterRestore;
-  }
-
-  /** Available after `start`. */
-  get keys(): KeyRotation {
-    return this.jobs.keyRotation;
   }
 
   /**
@@ -263,15 +214,16 @@ export class ClusterServices {
 
   #openDatabase(): void {
     const { config, clock, random, directory, secretLoader, store } = this.#options;
-    const { endpoint, identities, logger, meter, topology, transport } = this.#options;
+    const { endpoint, identities, logger, meter, platform, topology, transport } = this.#options;
+    const { tuning = {} } = platform;
     const { replication } = this;
     const secrets = secretLoader?.secrets;
     const sealing = secrets && {
       secrets,
       notes: store.cache,
-      newKey: config.encryptAtRest ? randomTableKey : undefined,
+      newKey: config.encryptAtRest ? () => randomTableKey(platform.randomBytes) : undefined,
     };
-    this.#tables = new TableCatalog(this.#systemGroup, () => lastRecoveryOf(this.topology.topology), sealing);
+    this.#tables = new TableCatalog(this.systemGroup, () => lastRecoveryOf(this.topology.topology), sealing);
     store.cache.admits = (key) => mayBeCached(this.#tables!, key);
     const membersBehind = (version: number): string[] =>
       this.topology.topology.members
@@ -290,21 +242,17 @@ export class ClusterServices {
         nodeCount: () => this.topology.topology.members.length,
       },
       expiryLeadMs: () => this.expiryLeadMs,
-      keys: { secrets, newKey: randomTableKey, membersBehind },
-      backup: backupDependenciesOf(this.#options, {
-        group: this.#systemGroup,
-        clusterId: topology.clusterId,
-        changeRows: this.#changeRows,
-        store,
-        membersWithout: this.#options.membersWithoutStore,
-      }),
+      keys: { secrets, membersBehind },
+      backup: this.#backupDependencies(),
       indexes: config.indexes,
       logger,
       meter,
       clock,
       random,
       background: this.background,
-      newUuid: randomUUID,
+      newUuid: platform.newUuid,
+      commandBytesMax: tuning.commandBytesMax,
+      targetBytesMax: tuning.targetBytesMax,
       coordinator: { nodeId: directory.nodeId, startId: directory.startId, bootCount: directory.bootCount },
       isLinked: (nodeId) => transport.isLinked(nodeId),
       account: identities && (() => identities.catalog.account),
@@ -315,8 +263,30 @@ export class ClusterServices {
         enforceProvisioned: config.enforceProvisioned,
       },
     });
-    secretLoader?.protect(this.keys);
+    secretLoader?.protect(this.#database.jobs.keyRotation);
     secretLoader?.protect(this.#database.backup.stores);
+  }
+
+  #backupDependencies(): BackupDependencies {
+    const { config, platform, secretLoader, store, topology, membersWithoutStore } = this.#options;
+    return {
+      ...platform.openBackup(),
+      group: this.systemGroup,
+      clusterId: topology.clusterId,
+      changeRows: this.#changeRows,
+      membersWithout: membersWithoutStore,
+      backupBucket: config.backupBucket,
+      schedule: { intervalMs: config.backupIntervalMs, retentionMs: config.backupRetentionMs },
+      disk: {
+        approximateBytes: (partition, range) => store.approximateBytes(partition, range),
+        backlogBytesMax: async () =>
+          Math.floor(((await platform.diskBytes()) * config.backupBacklogPercent) / 100),
+      },
+      secrets: secretLoader?.secrets,
+      randomBytes: platform.randomBytes,
+      pageBytes: platform.tuning?.pageBytes,
+      tuning: platform.tuning?.archive,
+    };
   }
 
   #createReplication(): ReplicationDriver {
@@ -330,12 +300,12 @@ export class ClusterServices {
       transport,
       store,
       topology,
-      diskStalled,
+      platform,
       distrusted,
       fail,
     } = this.#options;
     return new ReplicationDriver({
-      diskStalled,
+      diskStalled: () => platform.diskWatch.stalled,
       distrusted,
       hasDamagedTail: () => directory.hasDamagedTail,
       isLossAccepted: directory.isLossAccepted,
@@ -347,7 +317,7 @@ export class ClusterServices {
       random,
       background: this.background,
       transport,
-      settings: replicationSettingsOf(config),
+      settings: { ...replicationSettingsOf(config), ...platform.tuning?.replication },
       // The dependency is circular: the machine needs the catalog, which needs the system group, which needs
       // replication. Lazy access is safe because replication receives no messages until all three exist.
       machine: createMachine({
@@ -357,9 +327,10 @@ export class ClusterServices {
           hasIssued: (id) => this.#tables!.hasIssued(id),
         },
         changeRows: this.#changeRows,
+        finishBytesMax: platform.tuning?.finishBytesMax,
         outboxes: {
-          fullness: (itemToken, rowToken) => this.jobs.feed.fullness(itemToken, rowToken),
-          delivery: (itemKeys) => this.jobs.feed.delivery(itemKeys),
+          fullness: (itemToken, rowToken) => this.database.jobs.feed.fullness(itemToken, rowToken),
+          delivery: (itemKeys) => this.database.jobs.feed.delivery(itemKeys),
         },
         expiryLeadMs: () => this.expiryLeadMs,
         config: topology.arnScope,
@@ -370,7 +341,7 @@ export class ClusterServices {
       isLeaving: (nodeId) => this.#isLeaving(nodeId),
       onFailure: fail,
       onCommandBug: (partition, err) => logger.error({ partition, err }, "unhandled error in command"),
-      onSystemApplied: (index, effects) => this.#systemGroup.applied(index, effects),
+      onSystemApplied: (index, effects) => this.systemGroup.applied(index, effects),
       onCorruption: (found) => {
         if (found.kind === "rowDiffers") logger.error(found, "row differs between replicas");
         else logger.error({ partition: found.partition, err: found.cause }, "replica quarantined");
@@ -430,13 +401,13 @@ export class ClusterServices {
       versions: directory,
       transport,
       replication: this.replication,
-      systemGroup: this.#systemGroup,
+      systemGroup: this.systemGroup,
       topology,
       joining: {
         policy: { rebalance: config.joinPolicy, replace: config.replacePolicy },
         isDead: ({ nodeId }) => this.#isDead(nodeId),
       },
-      lineageChanges: () => skipLostNumbers(this.#systemGroup),
+      lineageChanges: () => skipLostNumbers(this.systemGroup),
       runningAs: (nodeId) =>
         this.#options.gossip.members().find((one) => one.nodeId === nodeId && isLive(one)),
       onChange: (after, before) => {

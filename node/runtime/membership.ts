@@ -3,16 +3,15 @@
  * nodes, or joins an existing one (R34). Bootstrap and join run concurrently until one of them produces a topology.
  */
 import type { NodeId } from "../../core/ids.js";
-import { newId } from "../../core/system.js";
 import { isLive, type Member } from "../../gossip/wire/member.js";
 import { initialTopology, type MemberDescription, type Topology } from "../../ring/topology.js";
 import { BootstrapDriver } from "../../cluster/bootstrap/bootstrap-driver.js";
-import type { ProcessContext } from "../composition/process-context.js";
-import type { PeerTransport } from "../peer/peer-transport.js";
+import type { Transport } from "../../replication/transport.js";
+import type { RuntimeContext } from "./platform.js";
 import { Join } from "../../cluster/topology/join.js";
 
-export interface MembershipOptions extends ProcessContext {
-  readonly transport: PeerTransport;
+export interface MembershipOptions extends RuntimeContext {
+  readonly transport: Transport;
   readonly members: () => readonly Member[];
   /** Called when the node has a cluster. May be called twice, because bootstrap and join can both finish. */
   readonly onEnter: (topology: Topology) => void;
@@ -62,7 +61,7 @@ export class Membership {
   }
 
   async #startBootstrap({ mayBootstrap }: { mayBootstrap: boolean }): Promise<void> {
-    const { config, clock, transport, directory, members, fail } = this.#options;
+    const { config, clock, transport, directory, platform, members, fail } = this.#options;
     const { clusterName, expect, explicit, cores, replicationFactor, seeds, region, accountId } = config;
     const bootstrap = await BootstrapDriver.open({
       self: this.#description(),
@@ -75,10 +74,11 @@ export class Membership {
         replicationFactor,
         arnScope: { region, accountId },
       },
-      newId,
+      newId: platform.newId,
       clock,
       transport,
-      directory: directory.path,
+      file: platform.bootstrapFile,
+      resolve: platform.gossipNetwork.resolve,
       inCluster: !mayBootstrap,
       seeds,
       members,

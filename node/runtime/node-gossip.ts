@@ -1,7 +1,5 @@
-/** Starts gossip from the node's settings and data directory, and logs its events. */
-import type { Registry } from "prom-client";
+/** Sets up gossip from the node's settings and data directory, and logs its events. */
 import type { NodeId } from "../../core/ids.js";
-import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
 import { GossipDriver } from "../../gossip/gossip-driver.js";
 import type {
   IdentityConflictEvent,
@@ -12,9 +10,7 @@ import type {
 import { Keyring } from "../../gossip/wire/keyring.js";
 import type { Address } from "../../gossip/wire/member.js";
 import type { Ports } from "../listener.js";
-import { listenProblem } from "../listener.js";
-import { registerGossipMetrics } from "../metrics/gossip-metrics.js";
-import type { ProcessContext } from "../composition/process-context.js";
+import type { RuntimeContext } from "./platform.js";
 
 const SECRET_PROBLEMS: Readonly<Record<string, string>> = {
   unknownKey: ": its sender has a different cluster secret",
@@ -22,9 +18,8 @@ const SECRET_PROBLEMS: Readonly<Record<string, string>> = {
   sealed: ": its sender has a cluster secret, and this node has none",
 };
 
-export interface NodeGossipOptions extends ProcessContext {
+export interface NodeGossipOptions extends RuntimeContext {
   readonly ports: Ports;
-  readonly registry: Registry;
   /** Called when a member changes. */
   readonly onMember: (event: MemberEvent) => void;
   /** Called when a peer reports that this node's store is fenced (R16). */
@@ -38,8 +33,8 @@ export interface NodeGossipOptions extends ProcessContext {
   readonly onCopied: (event: IdentityConflictEvent) => void;
 }
 
-/** Starts gossip and resolves when its sockets are bound. Rejects with StartError. */
-export async function startGossip(options: NodeGossipOptions): Promise<GossipDriver> {
+/** Returns a driver that has not been started. */
+export function createGossip(options: NodeGossipOptions): GossipDriver {
   const { config, directory, ports, clock, random, logger, onMember, onFenced, onNameTaken, onCopied } =
     options;
   const { name, zone, machine, advertiseHost, gossipHost, gossipPort, seeds, expect } = config;
@@ -50,6 +45,8 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
     bind: { host: gossipHost, port: gossipPort },
     advertiseHost,
     seeds,
+    network: options.platform.gossipNetwork,
+    config: options.platform.tuning?.gossip ?? {},
     keyring: keyringOf(options),
     key,
     self: {
@@ -110,15 +107,6 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
         onMember(event);
     }
   });
-  registerGossipMetrics(options.registry, gossip);
-  try {
-    await gossip.start();
-  } catch (error) {
-    // Gossip wraps the operating system's error, so unwrap it.
-    const { cause = error } = error as Error;
-    const address = { host: gossipHost, port: gossipPort, purpose: "gossip", flag: "--gossip-port" };
-    throw listenProblem(cause as NodeJS.ErrnoException, address);
-  }
   return gossip;
 }
 
@@ -131,11 +119,11 @@ function textOf({ host, port }: Address): string {
   return `${host}:${port}`;
 }
 
-function keyringOf({ secretLoader }: ProcessContext): Keyring | undefined {
+function keyringOf({ secretLoader, platform }: RuntimeContext): Keyring | undefined {
   if (secretLoader === undefined) return undefined;
   const { secrets } = secretLoader;
   const keys = (): Uint8Array[] => secrets.all.map((secret) => secret.key("gossip"));
-  const keyring = new Keyring(kernelRandomBytes, { keys: keys() });
+  const keyring = new Keyring(platform.randomBytes, { keys: keys() });
   secrets.onChange(() => keyring.setKeys(keys()));
   return keyring;
 }

@@ -15,27 +15,19 @@ import { PeerStoreTracker, type StorePeer } from "../../cluster/peer-store-track
 import { votersOf } from "../../ring/configuration.js";
 import { CachedStore } from "../../storage/cache/cached-store.js";
 import type { CacheStats, RowCache } from "../../storage/cache/row-cache.js";
-import { removeSetAside, setAside, setForeignAside } from "../../storage/directory/corrupt-store.js";
-import { DAMAGED_TAIL } from "../../storage/directory/data-directory.js";
 import { StoreCorruptError, StoreOutdatedError } from "../../storage/errors.js";
-import { systemFileSync } from "../../storage/directory/file-sync.js";
-import { openRocksStore } from "../../storage/rocks/open-rocks-store.js";
-import type { RocksStore } from "../../storage/rocks/rocks-store.js";
+import { DAMAGED_TAIL } from "../../storage/directory/node-identity.js";
 import { admitStore } from "../../storage/directory/store-admission.js";
-import type { StoreStats } from "../../storage/rocks/store-stats.js";
 import type { Store } from "../../storage/store.js";
-import type { ProcessContext } from "../composition/process-context.js";
-import { LatencyHistogram } from "../metrics/latency-histogram.js";
-import { StoreQueryClient } from "../peer/store-query-client.js";
+import type { OpenedStore, Platform, RuntimeContext } from "./platform.js";
 import { readStoredTopology } from "../../cluster/topology/topology-record.js";
 
 const CHECK_MS = 1_000;
 /** How long startup waits for reachable peers to report the last state they recorded for this store. */
 const CONSULT_MS = 2_000;
 
-export interface NodeStoreOptions extends ProcessContext {
-  /** See `openRocksStore`. */
-  readonly openFilesMax: number;
+export interface NodeStoreOptions extends Pick<RuntimeContext, "config" | "directory" | "clock" | "logger"> {
+  readonly platform: Pick<Platform, "storeFiles" | "askStore">;
   /** See `PeerStoreTrackerOptions`. */
   readonly notifyPeer: (peer: StorePeer) => void;
   /** Called when the store fails. The process must then exit (R15). */
@@ -43,36 +35,23 @@ export interface NodeStoreOptions extends ProcessContext {
 }
 
 export class NodeStore {
-  /** Latency of the store's log syncs. */
-  readonly syncs = new LatencyHistogram();
   readonly #options: NodeStoreOptions;
-  #store: RocksStore | undefined;
+  #store: Store | undefined;
   #cache: RowCache | undefined;
   #cancel: () => void = () => undefined;
   #checking: Promise<void> | undefined;
   #replication: ReplicationDriver | undefined;
-  readonly #questions: StoreQueryClient;
   #memory: PeerStoreTracker | undefined;
   /** Addresses of the peers already consulted. */
   readonly #consulted = new Set<string>();
 
   constructor(options: NodeStoreOptions) {
     this.#options = options;
-    this.#questions = new StoreQueryClient(
-      options.directory.storeId,
-      options.clock,
-      options.tls?.certificates,
-    );
   }
 
   /** This node's record of its peers' stores. Undefined until its own store is open. */
   get memory(): PeerStoreTracker | undefined {
     return this.#memory;
-  }
-
-  /** Returns the store's statistics, or undefined until the store is open. */
-  async stats(): Promise<StoreStats | undefined> {
-    return this.#store?.stats();
   }
 
   /** Undefined until the store is open. */
@@ -107,15 +86,14 @@ export class NodeStore {
    * or in `covey dev` StartError if the store has lost data.
    */
   async open(partitionCount: number): Promise<CachedStore> {
-    const { directory, config, logger } = this.#options;
+    const { directory, config, logger, platform } = this.#options;
     let store = await this.#openReadable(partitionCount);
     if (store.recoveredBelowSync && !directory.isLossAccepted)
       await directory.distrust("the store lacks writes that were synced");
     if (store.hasDamagedTail && !directory.isLossAccepted) await directory.noteDamagedTail();
     if ((await admitStore(store, directory)) === "foreign") {
       await store.close();
-      const { storePath, bootCount } = directory;
-      const aside = await setForeignAside(storePath, bootCount, systemFileSync);
+      const aside = await platform.storeFiles.setForeignAside();
       logger.error({ path: aside }, "moved aside a store that belongs to another node");
       store = await this.#open(partitionCount);
       await admitStore(store, directory);
@@ -149,13 +127,12 @@ export class NodeStore {
    * data directory is an outdated copy.
    */
   async #openMemory(store: Store): Promise<void> {
-    const { directory, clock, notifyPeer, onFailure } = this.#options;
-    const { ask } = this.#questions;
+    const { directory, clock, notifyPeer, onFailure, platform } = this.#options;
     this.#memory = await PeerStoreTracker.open({
       store,
       generationRecord: directory,
       clock,
-      ask,
+      ask: platform.askStore,
       tell: notifyPeer,
       fail: onFailure,
     });
@@ -174,8 +151,8 @@ export class NodeStore {
     await this.#memory!.consult(news, CONSULT_MS);
   }
 
-  async #openReadable(partitionCount: number): Promise<RocksStore> {
-    const { directory, logger } = this.#options;
+  async #openReadable(partitionCount: number): Promise<OpenedStore> {
+    const { directory, logger, platform } = this.#options;
     try {
       return await this.#open(partitionCount);
     } catch (error) {
@@ -184,7 +161,7 @@ export class NodeStore {
       // Mark the store as distrusted before replacing it. Otherwise a crash in between would leave an empty store that
       // is still trusted.
       await directory.distrust(error.message);
-      await setAside(directory.storePath, systemFileSync);
+      await platform.storeFiles.setCorruptAside();
       return this.#open(partitionCount);
     }
   }
@@ -209,7 +186,6 @@ export class NodeStore {
     this.#cancel();
     await this.#checking;
     await this.#memory?.stop();
-    this.#questions.close();
   }
 
   async #check(): Promise<void> {
@@ -235,7 +211,7 @@ export class NodeStore {
     // Check again, and distrust the store if a replica was opened during `trust()`. That replica started without a
     // vote, and a restart on a trusted store would wrongly give it one.
     if (this.#missing.length > 0) return directory.distrust(reason);
-    await removeSetAside(directory.storePath);
+    await this.#options.platform.storeFiles.removeCorrupt();
     logger.info("all replicas rebuilt, store can vote again");
   }
 
@@ -252,20 +228,11 @@ export class NodeStore {
     return [...this.#replication!.replicas()].map(({ consensus }) => consensus);
   }
 
-  #open(partitionCount: number) {
-    const { directory, config, openFilesMax, clock, onFailure } = this.#options;
-    return openRocksStore({
-      directory: directory.storePath,
-      partitionCount,
-      clock,
-      durability: config.durability,
-      ballastBytes: config.ballastBytes,
-      openFilesMax,
-      onSync: (durationMs) => this.syncs.observeMs(durationMs),
-      onFailure: (cause) => {
-        this.#cache?.stop();
-        onFailure(cause);
-      },
+  #open(partitionCount: number): Promise<OpenedStore> {
+    const { platform, onFailure } = this.#options;
+    return platform.storeFiles.open(partitionCount, (cause) => {
+      this.#cache?.stop();
+      onFailure(cause);
     });
   }
 }

@@ -5,7 +5,7 @@ import type { NodeId, StoreId } from "../../core/ids.js";
 import { isLive, type Member } from "../../gossip/wire/member.js";
 import type { StorePeer } from "../../cluster/peer-store-tracker.js";
 import type { MemberDescription, Topology } from "../../ring/topology.js";
-import type { PeerTransport } from "../peer/peer-transport.js";
+import type { PeerNetwork } from "./platform.js";
 
 /** Maximum time that a removed node stays linked, so that it can learn of its removal. */
 const REMOVAL_GRACE_MS = 5_000;
@@ -17,7 +17,7 @@ interface Peer {
 
 interface PeerLinksOptions {
   readonly clock: Clock;
-  readonly transport: Pick<PeerTransport, "isLinked" | "links" | "setFencedStores" | "setPeers">;
+  readonly transport: Pick<PeerNetwork, "isLinked" | "links" | "setFencedStores" | "setPeers">;
   readonly members: () => readonly Member[];
   readonly topology: () => Topology | undefined;
   /** Makes gossip refuse these stores. */

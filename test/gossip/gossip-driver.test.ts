@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { createServer } from "node:net";
 import { afterEach, expect, test, vi } from "vitest";
+import { SYSTEM_NETWORK } from "../../gossip/sockets.js";
 import { SeededRandom } from "../../core/random.js";
 import { SystemClock } from "../../core/system.js";
 import { GossipDriver, type GossipOptions } from "../../gossip/gossip-driver.js";
@@ -36,6 +37,7 @@ async function startNode(
 ): Promise<GossipDriver> {
   const { events, ...rest } = options;
   const node = new GossipDriver({
+    network: SYSTEM_NETWORK,
     clock: new SystemClock(),
     random: new SeededRandom(number),
     bind: { host: "127.0.0.1", port: 0 },
@@ -175,7 +177,10 @@ test("a name with several addresses is tried at each of them", async () => {
   const first = await startNode(1);
   const resolve = (host: string): Promise<string[]> =>
     Promise.resolve(host === "seeds.example" ? ["127.0.0.9", "127.0.0.1"] : [host]);
-  const second = await startNode(2, { seeds: [`seeds.example:${first.self.port}`], resolve });
+  const second = await startNode(2, {
+    seeds: [`seeds.example:${first.self.port}`],
+    network: { ...SYSTEM_NETWORK, resolve },
+  });
   await until(() => expect(second.hasJoined).toBe(true));
 });
 
@@ -183,6 +188,7 @@ test("a taken port fails the start with an error that names it", async () => {
   const first = await startNode(1);
   const { port } = first.self;
   const second = new GossipDriver({
+    network: SYSTEM_NETWORK,
     clock: new SystemClock(),
     random: new SeededRandom(2),
     bind: { host: "127.0.0.1", port },
@@ -197,6 +203,7 @@ test("a taken port fails the start with an error that names it", async () => {
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const taken = (server.address() as { port: number }).port;
   const third = new GossipDriver({
+    network: SYSTEM_NETWORK,
     clock: new SystemClock(),
     random: new SeededRandom(3),
     bind: { host: "127.0.0.1", port: taken },

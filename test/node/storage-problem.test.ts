@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { newId } from "../../core/system.js";
 import { storageProblem } from "../../node/storage-problem.js";
-import { DATA_FORMAT, DataDirectory } from "../../storage/directory/data-directory.js";
+import { DataDirectory } from "../../storage/directory/data-directory.js";
+import { DATA_FORMAT } from "../../storage/directory/node-identity.js";
 
 let path: string;
 

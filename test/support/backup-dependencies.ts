@@ -1,3 +1,4 @@
+import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import { ChangeRows } from "../../database/replica/change-rows.js";
 import { LAZY_FORMATS } from "../../node/composition/lazy-formats.js";
@@ -20,6 +21,7 @@ export function backupDependencies(
     formats: { ...LAZY_FORMATS, within: (_limitMs, work) => work() },
     scratch: new MemoryScratch(),
     secrets: undefined,
+    randomBytes: kernelRandomBytes,
     membersWithout: () => Promise.resolve([]),
     changeRows: new ChangeRows(() => undefined),
     disk: { approximateBytes: () => Promise.resolve(0), backlogBytesMax: () => Promise.resolve(Infinity) },

@@ -10,7 +10,7 @@
 import { FINGERPRINT_BYTES } from "../../../access/secret/cluster-secret.js";
 import { sealerOf, type ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { Aead, deriveKey, NONCE_BYTES } from "../../../core/crypto/aead.js";
-import { kernelRandomBytes } from "../../../core/crypto/kernel-random.js";
+import type { RandomBytes } from "../../../core/random.js";
 import { DamagedObjectError } from "./backup-store.js";
 
 const FORMAT_VERSION = 1;
@@ -24,9 +24,11 @@ export const NO_SECRET = "00".repeat(FINGERPRINT_BYTES);
 export class ArchiveKeys {
   readonly #clusterId: string;
   readonly #bytes: Buffer;
+  readonly #randomBytes: RandomBytes;
   readonly #keys: { readonly header: Buffer; readonly aead: Aead }[] = [];
 
-  private constructor(clusterId: string, bytes: Uint8Array) {
+  private constructor(clusterId: string, bytes: Uint8Array, randomBytes: RandomBytes) {
+    this.#randomBytes = randomBytes;
     this.#clusterId = clusterId;
     this.#bytes = Buffer.from(bytes);
     for (let at = 0; at < bytes.length; at += KEY_BYTES) {
@@ -36,21 +38,26 @@ export class ArchiveKeys {
     }
   }
 
-  static generate(clusterId: string): ArchiveKeys {
-    return new ArchiveKeys(clusterId, kernelRandomBytes(KEY_BYTES));
+  static generate(clusterId: string, randomBytes: RandomBytes): ArchiveKeys {
+    return new ArchiveKeys(clusterId, randomBytes(KEY_BYTES), randomBytes);
   }
 
   /** Returns undefined if `wrapped` was altered, or needs a secret that is not among `secrets`. */
   static unwrap(
     clusterId: string,
     wrapped: Uint8Array,
-    secrets: ClusterSecrets | undefined,
+    {
+      secrets,
+      randomBytes,
+    }: { readonly secrets: ClusterSecrets | undefined; readonly randomBytes: RandomBytes },
   ): ArchiveKeys | undefined {
     const bytes =
       sealerOf(wrapped) !== NO_SECRET
         ? secrets?.open("wrap", wrapped, ownerOf(clusterId))
         : wrapped.subarray(FINGERPRINT_BYTES);
-    return bytes?.length && bytes.length % KEY_BYTES === 0 ? new ArchiveKeys(clusterId, bytes) : undefined;
+    return bytes?.length && bytes.length % KEY_BYTES === 0
+      ? new ArchiveKeys(clusterId, bytes, randomBytes)
+      : undefined;
   }
 
   /** Wraps the keys with the first secret. */
@@ -63,7 +70,8 @@ export class ArchiveKeys {
 
   /** Returns these keys and a new one, which seals from then on. */
   withNewKey(): ArchiveKeys {
-    return new ArchiveKeys(this.#clusterId, Buffer.concat([this.#bytes, kernelRandomBytes(KEY_BYTES)]));
+    const bytes = Buffer.concat([this.#bytes, this.#randomBytes(KEY_BYTES)]);
+    return new ArchiveKeys(this.#clusterId, bytes, this.#randomBytes);
   }
 
   /** The result opens only under the same name, in the same cluster's folder. */
@@ -72,7 +80,7 @@ export class ArchiveKeys {
     const sealed = aead.seal(
       plain,
       this.#binding(header, name),
-      kernelRandomBytes(NONCE_BYTES),
+      this.#randomBytes(NONCE_BYTES),
       HEADER_BYTES,
     );
     sealed.set(header);

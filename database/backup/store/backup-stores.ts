@@ -12,6 +12,7 @@ import { sealerOf, type ClusterSecrets, type WrappedKeys } from "../../../access
 import type { Clock } from "../../../core/clock.js";
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { ObjectStoreError, type Bucket, type ObjectStore } from "../../../core/object-store.js";
+import type { RandomBytes } from "../../../core/random.js";
 import { parseRecord, type SystemGroup } from "../../../replication/system-group/system-group.js";
 import { ArchiveKeys, NO_SECRET } from "./archive-keys.js";
 import { DamagedObjectError, type BackupStore, type Compression } from "./backup-store.js";
@@ -39,6 +40,7 @@ export interface BackupStoresOptions {
   readonly backupBucket: string;
   readonly compression: Compression;
   readonly secrets: ClusterSecrets | undefined;
+  readonly randomBytes: RandomBytes;
   readonly newUuid: () => string;
   /** Asks every live member for its `problemWith(storeId)`, and resolves to those that have one. Never rejects. */
   readonly membersWithout: (storeId: string) => Promise<readonly { name: string; problem: string }[]>;
@@ -194,7 +196,9 @@ export class BackupStores implements WrappedKeys {
     if (this.isUsed) return this.#record()!;
     await this.#bucket().prepare(signal);
     // An unsafe recovery may have lost the record. The keys in the store still open the older backups.
-    const keys = (await this.#storedKeys(clusterId, signal)) ?? ArchiveKeys.generate(clusterId);
+    const keys =
+      (await this.#storedKeys(clusterId, signal)) ??
+      ArchiveKeys.generate(clusterId, this.#options.randomBytes);
     const id = await this.#newId(signal);
     await this.#save({ id, wrapped: keys.wrap(secrets), version: 0 });
     await group.refresh();
@@ -278,7 +282,7 @@ export class BackupStores implements WrappedKeys {
     }
     const wrapped = await this.#bucket().get(`${clusterId}/keys/${fingerprint}`, signal);
     const isAsNamed = wrapped !== undefined && sealerOf(wrapped) === fingerprint;
-    const keys = isAsNamed ? ArchiveKeys.unwrap(clusterId, wrapped, secrets) : undefined;
+    const keys = isAsNamed ? ArchiveKeys.unwrap(clusterId, wrapped, this.#options) : undefined;
     if (keys === undefined) throw new DamagedObjectError(`keys/${fingerprint}`, "is damaged");
     return keys;
   }
@@ -292,8 +296,8 @@ export class BackupStores implements WrappedKeys {
   }
 
   #unwrap({ wrapped }: StoreRecord): ArchiveKeys {
-    const { clusterId, secrets } = this.#options;
-    const keys = ArchiveKeys.unwrap(clusterId, wrapped, secrets);
+    const { clusterId } = this.#options;
+    const keys = ArchiveKeys.unwrap(clusterId, wrapped, this.#options);
     if (keys === undefined) throw lacksSecret(clusterId, [sealerOf(wrapped)]);
     return keys;
   }

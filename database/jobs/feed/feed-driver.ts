@@ -23,6 +23,8 @@ const OUTBOX_BYTES_MAX = 64 * 1024 * 1024;
 export interface FeedDriverOptions extends JobContext {
   /** Maximum bytes of index rows per command; larger runs are split. Default: BATCH_BYTES_MAX. */
   readonly commandBytesMax?: number | undefined;
+  /** Limit on the pending bytes for one target. Default: TARGET_BYTES_MAX. */
+  readonly targetBytesMax?: number | undefined;
 }
 
 /** The outbox backlog of a partition that this node leads. */
@@ -121,11 +123,12 @@ export class FeedDriver implements Job, OutboxPressure {
   }
 
   fullness(itemToken: number, rowToken: number): number {
-    const { partitionCount } = this.#options.partitions;
+    const { partitions, targetBytesMax = TARGET_BYTES_MAX } = this.#options;
+    const { partitionCount } = partitions;
     const feeder = this.#sources.get(partitionOfToken(itemToken, partitionCount))?.feeder;
     if (feeder === undefined || feeder.waitingBytes === 0) return 0;
     const forTarget = feeder.waitingBytesFor(partitionOfToken(rowToken, partitionCount));
-    return Math.max(forTarget / TARGET_BYTES_MAX, feeder.waitingBytes / OUTBOX_BYTES_MAX);
+    return Math.max(forTarget / targetBytesMax, feeder.waitingBytes / OUTBOX_BYTES_MAX);
   }
 
   /**

@@ -5,6 +5,7 @@
 import { randomBytes } from "node:crypto";
 import sodium from "sodium-native";
 import { afterEach, expect, it, vi } from "vitest";
+import { kernelRandomBytes } from "../../../core/crypto/kernel-random.js";
 import { LookupKey } from "../../../access/sealing/lookup-key.js";
 import { ValueKey } from "../../../access/sealing/value-key.js";
 import { tampered } from "../../support/tampered.js";
@@ -34,7 +35,7 @@ it("a lookup key opens what it has sealed, and notices every change", () => {
 });
 
 it("a value key decrypts the test vector and detects any tampering", () => {
-  const key = new ValueKey(5, KEY);
+  const key = new ValueKey(5, KEY, kernelRandomBytes);
   const nonce = "000102030405060708090a0b0c0d0e0f1011121314151617";
   const sealed = Buffer.from(`00000005${nonce}246b60f7cf1fa16028657cd0e0379ef7e8fdf3f011bc9c`, "hex");
   expect(key.open(sealed, PLACE)).toEqual(VALUE);
@@ -43,7 +44,7 @@ it("a value key decrypts the test vector and detects any tampering", () => {
 });
 
 it("a value key asks the kernel for each nonce, so a restored snapshot holds none (E9)", () => {
-  const key = new ValueKey(5, KEY);
+  const key = new ValueKey(5, KEY, kernelRandomBytes);
   expect(key.seal(VALUE, PLACE, 0)).not.toEqual(key.seal(VALUE, PLACE, 0));
   vi.spyOn(sodium, "randombytes_buf").mockImplementation((bytes) => void bytes.fill(0xab));
   const sealed = key.seal(VALUE, PLACE, 0);

@@ -2,6 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { smallFile } from "../../../storage/directory/data-directory.js";
 import { newId, SystemClock } from "../../../core/system.js";
 import { BootstrapDriver } from "../../../cluster/bootstrap/bootstrap-driver.js";
 import type { Transport } from "../../../replication/transport.js";
@@ -23,7 +24,8 @@ function open(inCluster = false, clock = new SystemClock()): Promise<BootstrapDr
     newId,
     clock,
     transport: { send: () => undefined } as unknown as Transport,
-    directory,
+    file: smallFile(file),
+    resolve: async (host) => [host],
     inCluster,
     seeds: [],
     members: () => [],

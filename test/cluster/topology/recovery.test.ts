@@ -28,6 +28,7 @@ test("a survivor's bound on epochs covers a document that it has applied but not
   const recovery = new Recovery({
     ...parts,
     self: nodeId,
+    newUuid: () => "unused",
     transport,
     isDead: () => true,
     log: () => undefined,

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { beforeEach, describe, expect, it } from "vitest";
+import { kernelRandomBytes } from "../../../core/crypto/kernel-random.js";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { ClusterSecrets, sealerOf } from "../../../access/secret/cluster-secrets.js";
 import { OBJECT_BYTES_MAX } from "../../../core/object-store.js";
@@ -29,6 +30,7 @@ beforeEach(() => {
     compression: INLINE_COMPRESSION,
     secrets: new ClusterSecrets([OLD]),
     newUuid: randomUUID,
+    randomBytes: kernelRandomBytes,
     membersWithout: async () => [],
   };
 });
@@ -138,7 +140,7 @@ describe("archive keys", () => {
 });
 
 describe("someone who can write to the store", () => {
-  const planted = ArchiveKeys.generate("first");
+  const planted = ArchiveKeys.generate("first", kernelRandomBytes);
 
   it.each([NO_SECRET, OLD.fingerprint])(
     "cannot choose a cluster's keys by planting keys/%s",

@@ -6,7 +6,7 @@ import { decompress } from "../../../database/backup/formats/import-files.js";
 import { newLineParser, type LazyFormats } from "../../../database/backup/formats/import-lines.js";
 import { InvalidInput } from "../../../database/backup/formats/invalid-input.js";
 import { LAZY_FORMATS } from "../../../node/composition/lazy-formats.js";
-import { THREADED_COMPRESSION } from "../../../node/composition/node-backup.js";
+import { THREADED_COMPRESSION } from "../../../node/composition/system-platform.js";
 
 const TEXT = '{"Item":{"p":{"S":"a"}}}\n'.repeat(20_000);
 /** TEXT after `zstd -19`: several blocks, and a checksum. */

@@ -1,4 +1,5 @@
 /** Writes an archive from a history of changes, and computes by brute force what a reader must return. */
+import { kernelRandomBytes } from "../../../core/crypto/kernel-random.js";
 import { compareBytes } from "../../../core/bytes.js";
 import { BaseWriter, type BaseWriterState } from "../../../database/backup/objects/base-writer.js";
 import type { ItemChange } from "../../../database/backup/objects/lines.js";
@@ -39,7 +40,7 @@ export class TestArchive {
 
   constructor(writes: readonly Write[]) {
     this.#writes = writes.toSorted((a, b) => a.second - b.second);
-    const keys = ArchiveKeys.generate("cluster");
+    const keys = ArchiveKeys.generate("cluster", kernelRandomBytes);
     this.store = new SealedFolder({
       bucket: this.bucket.bucket("backups"),
       clusterId: "cluster",

@@ -2,7 +2,6 @@
  * Tests encryption at rest with rotated or missing keys and tampered rows. The operation tests cover the normal path.
  */
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import { randomTableKey } from "../../../access/sealing/table-keyring.js";
 import { keyIdOf } from "../../../access/sealing/value-key.js";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { sealerOf } from "../../../access/secret/cluster-secrets.js";
@@ -60,10 +59,7 @@ async function start(encryptAtRest = true, cacheBytes = ROOMY_CACHE_BYTES): Prom
   const { jobContext, secrets } = node;
   const runner = new TaskRunner("key-rotation", jobContext);
   runner.start();
-  rotation = new KeyRotation(
-    { ...jobContext, secrets, newKey: randomTableKey, membersBehind: () => behind },
-    runner,
-  );
+  rotation = new KeyRotation({ ...jobContext, secrets, membersBehind: () => behind }, runner);
   await createTable(node, TableName, "pk:S sk:S", {
     localIndexes: ["local n:N ALL"],
     globalIndexes: ["global color:S - ALL"],

@@ -14,12 +14,12 @@ it.each([
 ])(
   "a disk silent for $silentMs ms: stalled $stalled, hung $hung",
   ({ silentMs, stalled, hung, notReadyReason }) => {
-    const watch = new DiskWatch({ silentMs }, { diskStallMs: 3_000, diskHangMs: 60_000 });
+    const watch = new DiskWatch(() => silentMs, { diskStallMs: 3_000, diskHangMs: 60_000 });
     expect(watch).toMatchObject({ stalled, hung, notReadyReason });
   },
 );
 
 it("never calls a disk hung when that is switched off", () => {
-  const watch = new DiskWatch({ silentMs: 1e9 }, { diskStallMs: 3_000, diskHangMs: 0 });
+  const watch = new DiskWatch(() => 1e9, { diskStallMs: 3_000, diskHangMs: 0 });
   expect(watch).toMatchObject({ stalled: true, hung: false });
 });

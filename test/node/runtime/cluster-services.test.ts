@@ -8,11 +8,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pino } from "pino";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { kernelRandomBytes } from "../../../core/crypto/kernel-random.js";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { CACHED_KEYS } from "../../../database/records/cached-keys.js";
 import { ClusterServices, type ClusterServicesOptions } from "../../../node/runtime/cluster-services.js";
 import { settings, withDerivedSettings } from "../../../node/config/settings.js";
-import { SecretLoader } from "../../../node/security/secret-loader.js";
+import { SecretLoader, type SecretLoaderOptions } from "../../../node/security/secret-loader.js";
 import { initialTopology, type Topology } from "../../../ring/topology.js";
 import { CachedStore } from "../../../storage/cache/cached-store.js";
 import { startIdOf } from "../../simulator/identity.js";
@@ -51,12 +52,19 @@ async function start(nodeId: string, secrets: ClusterSecret[]) {
     clock,
     random: world.stream(nodeId),
     logger: pino({ enabled: false }),
+    platform: {
+      randomBytes: kernelRandomBytes,
+      newUuid: () => nodeId,
+      diskWatch: { stalled: false },
+      diskBytes: async () => Infinity,
+      openBackup: () => ({}),
+    },
     gossip: { members: () => [] },
     store: new CachedStore(new MemoryStore({ partitionCount: 1 }), { budgetBytes: 0, layout: CACHED_KEYS }),
     topology,
     onTopology: () => undefined,
     fail: (error: unknown) => world.fail(error),
-  } as unknown as ClusterServicesOptions;
+  } as unknown as ClusterServicesOptions & SecretLoaderOptions;
   const secretLoader = (await SecretLoader.open(options))!;
   const transport = network.attach(nodeId, clock, {
     onMessage: (from, message) => {
@@ -90,10 +98,8 @@ async function found(...ids: string[]): Promise<void> {
   const { services } = await start(ids[0]!, [OLD, NEW]);
   for (const id of ids.slice(1, -1)) await start(id, [OLD, NEW]);
   await pass(2_000);
-  await world.within(
-    10_000,
-    services.startDatabase().execute("CreateTable", tableRequest("things", "pk:S"), {}),
-  );
+  services.database.start();
+  await world.within(10_000, services.database.execute("CreateTable", tableRequest("things", "pk:S"), {}));
 }
 
 async function expectNeverReady(services: ClusterServices): Promise<void> {

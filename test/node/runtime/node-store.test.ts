@@ -3,9 +3,10 @@ import { cp, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import pino from "pino";
-import { newId, systemRandom } from "../../../core/system.js";
+import { newId } from "../../../core/system.js";
 import { acceptLoss } from "../../../cli/accept-loss.js";
 import { NodeStore } from "../../../node/runtime/node-store.js";
+import { RocksFiles } from "../../../node/composition/rocks-files.js";
 import { resolveConfig } from "../../../node/config/resolve.js";
 import { DataDirectory } from "../../../storage/directory/data-directory.js";
 import { makeDirectory, removeDirectory, stillClock } from "../../storage/rocks-directory.js";
@@ -64,12 +65,14 @@ it.each([false, true])(
 
 async function start(name: string, partitionCount: number) {
   const directory = await DataDirectory.open({ path: join(parent, name), durability: "fsync", newId });
+  const { config } = resolveConfig({
+    flags: { dataDirectory: "unused", ballastBytes: "0" },
+    environment: {},
+  });
+  const context = { directory, config, clock: stillClock };
   const nodeStore = new NodeStore({
-    directory,
-    config: resolveConfig({ flags: { dataDirectory: "unused", ballastBytes: "0" }, environment: {} }).config,
-    clock: stillClock,
-    random: systemRandom(),
-    openFilesMax: 256,
+    ...context,
+    platform: { storeFiles: new RocksFiles(context, 256), askStore: async () => "unreachable" },
     notifyPeer: () => undefined,
     logger: pino({ enabled: false }),
     onFailure: (cause) => {

@@ -159,7 +159,7 @@ export class DatabaseLayer implements NodeLayer {
       ...(this.#splits && { commandBytesMax: 1 }),
       // Every node claims to be the first replica, which tests that tasks are safe to run twice.
       isFirstReplica: () => true,
-      keys: { secrets, newKey: seededKeys(random), membersBehind },
+      keys: { secrets, membersBehind },
       logger: NO_LOG,
       lastRecovery,
       clock,

@@ -3,12 +3,9 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { NodeKey } from "../../../core/node-key.js";
 import { newId } from "../../../core/system.js";
-import {
-  DATA_FORMAT,
-  DataDirectory,
-  type DataDirectoryOptions,
-} from "../../../storage/directory/data-directory.js";
+import { DataDirectory, type DataDirectoryOptions } from "../../../storage/directory/data-directory.js";
 import { systemFileSync } from "../../../storage/directory/file-sync.js";
+import { DATA_FORMAT } from "../../../storage/directory/node-identity.js";
 import { needs } from "../../harness/requirements.js";
 import { makeDirectory, removeDirectory } from "../rocks-directory.js";
 

@@ -1,0 +1,442 @@
+/**
+ * A node without its ports. It joins gossip; resumes, joins or bootstraps a cluster; opens its store; and runs the
+ * cluster's services. A process (`../covey-node.ts`) and the simulator both run this class.
+ */
+import { BOOTSTRAP_TOPIC } from "../../cluster/bootstrap/bootstrap-driver.js";
+import { STORE_TOPIC, type StorePeer } from "../../cluster/peer-store-tracker.js";
+import { RECOVERY_TOPIC } from "../../cluster/topology/recovery-message.js";
+import { TOPOLOGY_TOPIC } from "../../cluster/topology/topology-message.js";
+import { readStoredTopology } from "../../cluster/topology/topology-record.js";
+import type { Clock } from "../../core/clock.js";
+import type { NodeId } from "../../core/ids.js";
+import { StartError, type StartProblem } from "../../core/start-error.js";
+import { CAPACITY_TOPIC } from "../../database/capacity/grant-exchange.js";
+import { OPERATIONS } from "../../database/operations/index.js";
+import type { GossipDriver } from "../../gossip/gossip-driver.js";
+import type { IdentityConflictEvent, MemberEvent, StoreFencedEvent } from "../../gossip/swim/gossip-event.js";
+import type { Member } from "../../gossip/wire/member.js";
+import { FailedAssertion } from "../../replication/consensus/assertion.js";
+import type { PeerMessage } from "../../replication/messages.js";
+import { hasHandedOver, memberOf, type Topology } from "../../ring/topology.js";
+import type { CachedStore } from "../../storage/cache/cached-store.js";
+import type { NodeIdentity } from "../../storage/directory/node-identity.js";
+import { isDiskFailure, StorageError, StoreFailedError } from "../../storage/errors.js";
+import type { NodeConfig } from "../config/settings.js";
+import type { Ports } from "../listener.js";
+import type { Logger } from "../logging.js";
+import { CLIENTS_TOPIC, ClusterServices, type ClusterServicesOptions } from "./cluster-services.js";
+import { ControlMessages, type ControlReceiver } from "./control-messages.js";
+import { Drain, DRAINING } from "./drain.js";
+import { EpochGossip } from "./epoch-gossip.js";
+import { GatedDatabase } from "./gated-database.js";
+import { Membership } from "./membership.js";
+import { createGossip } from "./node-gossip.js";
+import { NodeStore } from "./node-store.js";
+import { PeerLinks, storePeersOf } from "./peer-links.js";
+import type { PeerNetwork, RuntimeContext } from "./platform.js";
+
+/**
+ * How long a restarted member waits for its seeds to reply before it starts serving. A seed may report that the member
+ * was removed while it was down.
+ */
+const SEEDS_MS = 3_000;
+
+/** A name conflict expires if it is not reported again within this time. */
+const NAME_TAKEN_MS = 60_000;
+
+/** How the runtime reaches the parts that serve and watch it. */
+export interface RuntimeHooks extends Pick<ClusterServicesOptions, "meter" | "membersWithoutStore"> {
+  /** The receivers of control messages that the runtime does not handle itself, by topic. */
+  readonly receivers: Readonly<Record<string, ControlReceiver>>;
+  /** Starts gossip, and resolves when its sockets are bound. */
+  readonly startGossip: (gossip: GossipDriver) => Promise<void>;
+  /** Called when the services have started, before they get messages or requests. Resolves to a cleanup. */
+  readonly onServices: (services: ClusterServices) => Promise<() => void>;
+  /** Called when a member or the topology has changed. */
+  readonly onChange: () => void;
+  /** Stops accepting requests. Resolves when those in flight have finished, or `shouldAbandon` returns true. */
+  readonly finishRequests: (shouldAbandon: () => boolean) => Promise<void>;
+  /** Called after a failed sync or a broken invariant (R15). The process must exit without calling `stop`. */
+  readonly onFatal: (error: unknown) => void;
+}
+
+export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
+  /** Resolves when the node cannot continue, for example because it was removed. The caller must then stop it. */
+  readonly refused: Promise<StartError>;
+  readonly database = new GatedDatabase(new Set(OPERATIONS.map(({ name }) => name)), () => this.waitingFor());
+  readonly nodeStore: NodeStore;
+  readonly transport: T;
+  readonly drain: Drain;
+  #refuse: (why: StartError) => void = () => undefined;
+  readonly #context: RuntimeContext<T>;
+  readonly #hooks: RuntimeHooks;
+  readonly #config: NodeConfig;
+  readonly #logger: Logger;
+  readonly #directory: NodeIdentity;
+  readonly #clock: Clock;
+  readonly #membership: Membership;
+  readonly #links: PeerLinks;
+  readonly #control: ControlMessages;
+  readonly #epochs: EpochGossip;
+  #gossip: GossipDriver | undefined;
+  #store: CachedStore | undefined;
+  /** The newest topology that this node knows. */
+  #topology: Topology | undefined;
+  /** Node ids of the members of `#topology`. */
+  #memberIds: ReadonlySet<NodeId> = new Set();
+  /** Set once the replicas are loaded. */
+  #services: ClusterServices | undefined;
+  /** Cleanups for the started parts, in start order. */
+  readonly #cleanups: (() => Promise<void>)[] = [];
+  #serving: Promise<void> | undefined;
+  #ready = false;
+  /** True while a restarted member waits for its seeds to confirm that it still belongs to the cluster. */
+  #askingSeeds = false;
+  /** The latest name conflict reported by gossip, and its time. */
+  #nameTaken: { readonly what: string; readonly atMs: number } | undefined;
+  /** Why the node no longer takes part in the cluster, or "" if it still does. */
+  #endedBecause = "";
+  #stopping = false;
+
+  constructor(context: RuntimeContext<T>, hooks: RuntimeHooks) {
+    const { config, directory, clock, logger, platform } = context;
+    this.refused = new Promise((resolve) => (this.#refuse = resolve));
+    this.#context = context;
+    this.#hooks = hooks;
+    this.#config = config;
+    this.#logger = logger;
+    this.#directory = directory;
+    this.#clock = clock;
+    this.transport = platform.createTransport({
+      self: directory,
+      versions: () => ({
+        ...directory.build.supported,
+        ...(directory.version && { min: directory.version.current }),
+      }),
+      isOutdated: (start) => this.nodeStore.memory?.isOutdated(start) ?? false,
+      listener: {
+        onMessage: (from, message) => this.#onMessage(from, message),
+        onLink: (peer, up) => this.#onLink(peer, up),
+      },
+    });
+    this.nodeStore = new NodeStore({
+      ...context,
+      notifyPeer: ({ nodeId }) =>
+        this.transport.send(nodeId, { kind: "control", topic: STORE_TOPIC, bytes: new Uint8Array() }),
+      onFailure: (cause) => this.fail(cause instanceof StorageError ? cause : new StoreFailedError(cause)),
+    });
+    this.drain = new Drain(clock, () => this.#services);
+    this.#membership = new Membership({
+      ...context,
+      transport: this.transport,
+      members: () => this.members(),
+      onEnter: (topology) => this.#enter(topology),
+      fail: (error) => this.fail(error),
+    });
+    this.#links = new PeerLinks({
+      clock,
+      transport: this.transport,
+      members: () => this.members(),
+      topology: () => this.#topology,
+      fence: (stores) => this.#gossip!.setFencedStores(stores),
+    });
+    this.#epochs = new EpochGossip(clock, (epoch) => this.#gossip!.updateSelf({ status: { epoch } }));
+    this.#control = new ControlMessages(
+      { clock, logger, isMember: (nodeId) => this.#memberIds.has(nodeId) },
+      {
+        ...hooks.receivers,
+        [BOOTSTRAP_TOPIC]: (from, bytes) => this.#membership.onBootstrapMessage(from, bytes),
+        [STORE_TOPIC]: (from) => this.nodeStore.memory?.markChanged(from),
+        [CAPACITY_TOPIC]: (from, bytes) => {
+          if (this.#memberIds.has(from)) this.#services?.database.grants.receive(from, bytes);
+        },
+        [CLIENTS_TOPIC]: (from) => {
+          if (this.#memberIds.has(from)) this.#services?.background.clientsElsewhere();
+        },
+        [RECOVERY_TOPIC]: (from, bytes) => this.#services?.recovery.receive(from, bytes),
+        [TOPOLOGY_TOPIC]: (from, bytes) => {
+          if (this.#services !== undefined) this.#services.topology.receive(from, bytes);
+          else this.#membership.onTopologyMessage(from, bytes);
+        },
+      },
+    );
+  }
+
+  /** The newest topology that this node knows. Undefined until it belongs to a cluster. */
+  get topology(): Topology | undefined {
+    return this.#topology;
+  }
+
+  /** Undefined until the node belongs to a cluster and has loaded its replicas. */
+  get services(): ClusterServices | undefined {
+    return this.#services;
+  }
+
+  /** Resolves when gossip runs. The node then looks for its cluster in the background. `ports` are announced to peers. */
+  async start(ports: Ports): Promise<void> {
+    // Open the store before starting gossip, because opening it may raise the boot count.
+    const { cluster } = this.#directory;
+    if (cluster !== undefined) await this.#openStore(cluster.partitionCount);
+    await this.#startGossip(ports);
+    await this.#startMembership();
+  }
+
+  /** Hands over leadership and finishes requests in flight before stopping replication, the store and gossip. */
+  async stop(): Promise<void> {
+    this.#stopping = true;
+    this.#ready = false;
+    await this.#serving;
+    await this.drain.stop();
+    await this.#finishRequests();
+    for (const end of this.#cleanups.reverse()) await end();
+  }
+
+  /** Resolves when requests in flight have finished, or cannot finish because all other members are unreachable. */
+  #finishRequests(): Promise<void> {
+    const hasOthers = (this.#topology?.members.length ?? 1) > 1;
+    return this.#hooks.finishRequests(() => hasOthers && !this.transport.links().some(({ up }) => up));
+  }
+
+  /** All nodes that gossip knows. */
+  members(): readonly Member[] {
+    return this.#gossip?.members() ?? [];
+  }
+
+  /** The reason why the node is not ready, or "" if it is. */
+  waitingFor(): string {
+    if (this.#ready) {
+      const notReadyReason =
+        this.#context.platform.diskWatch.notReadyReason || this.#links.explain(this.nodeStore.notReadyReason);
+      return notReadyReason || (this.drain.isDraining ? DRAINING : this.#services!.startupNotReadyReason);
+    }
+    if (this.#stopping) return "the node is stopping";
+    if (this.#endedBecause !== "") return this.#endedBecause;
+    if (this.#askingSeeds) return "waiting for the seeds to reply";
+    if (this.#topology !== undefined) return "reading the store";
+    // Report a recent name conflict only while this node is alone. Once gossip has found peers, the conflict is
+    // resolved.
+    const isAlone = this.members().length <= 1;
+    const taken = this.#nameTaken;
+    if (isAlone && taken !== undefined && this.#clock.monotonicMs() - taken.atMs < NAME_TAKEN_MS)
+      return taken.what;
+    return this.#membership.waitingFor ?? "opening the store";
+  }
+
+  // Startup: joining gossip and entering the cluster.
+
+  async #startGossip(ports: Ports): Promise<void> {
+    const gossip = createGossip({
+      ...this.#context,
+      ports,
+      onMember: (event) => this.#onMember(event),
+      onFenced: (event) => this.#onFenced(event),
+      onNameTaken: ({ name, nodeId, address: { host, port } }) => {
+        const what = `the name ${name} belongs to node ${nodeId} at ${host}:${port}, which is alive: choose another name`;
+        this.#nameTaken = { what, atMs: this.#clock.monotonicMs() };
+      },
+      onCopied: (event) => this.#onCopied(event),
+    });
+    await this.#hooks.startGossip(gossip);
+    this.#gossip = gossip;
+    this.#cleanups.push(async () => {
+      await gossip.leave();
+      await gossip.stop();
+    });
+  }
+
+  #onMember({ kind, member }: MemberEvent): void {
+    if (this.#gossip === undefined) return;
+    this.#links.refresh();
+    this.#services?.topology.onPeerEpoch(member.nodeId, member.status.epoch);
+    this.#hooks.onChange();
+    if (kind === "joined" || kind === "returned") this.transport.peerAlive(member.nodeId);
+  }
+
+  /**
+   * Handles a report that this node's store is fenced (R16). Gossip also includes non-members, so only reports from
+   * seeds and members are trusted.
+   */
+  #onFenced({ name, nodeId, bySeed }: StoreFencedEvent): void {
+    if (!bySeed && !this.#memberIds.has(nodeId)) return;
+    this.#end(
+      "store-fenced",
+      `is refused by ${name}: it left the cluster, was replaced or was declared lost, and its store ${this.#directory.storeId} is permanently fenced`,
+    );
+  }
+
+  /**
+   * Stops the node because its data directory is a duplicate. The node running on the other copy may have made promises
+   * that this store has no record of (R16).
+   */
+  #onCopied({ bootCount, address }: IdentityConflictEvent): void {
+    const { name, dataDirectory } = this.#config;
+    this.#halt(
+      "directory-copied",
+      `${name} cannot continue: ${dataDirectory} (start ${this.#directory.bootCount}) is an older or second copy of the data directory that the node at ${address.host}:${address.port} runs on (start ${bootCount}); run the node on the original, and keep this copy until the original is known to be complete`,
+    );
+  }
+
+  /** Stops a node that no longer belongs to its cluster. */
+  #end(problem: "store-fenced" | "removed", why: string): void {
+    const { name, dataDirectory } = this.#config;
+    this.#halt(
+      problem,
+      `${name} ${why}; the cluster no longer uses ${dataDirectory}: to join again, start the node with an empty data directory (but keep the file cluster-secret and other nodes' core-N directories, if there are any)`,
+    );
+  }
+
+  /**
+   * Puts a decommissioned node into an idle state instead of exiting, because its supervisor would restart it. The data
+   * directory is emptied at the next start.
+   */
+  #retire(): void {
+    this.#ready = false;
+    this.#endedBecause = "decommissioned, waiting to be stopped";
+    this.#logger.info(this.#endedBecause);
+    Promise.all([this.#directory.retire(), this.#finishRequests()]).catch((error: unknown) =>
+      this.fail(error),
+    );
+  }
+
+  #halt(problem: StartProblem, message: string): void {
+    // Handle only the first reason to stop. More reports can follow, because peers refuse a node that has left.
+    if (this.#endedBecause !== "") return;
+    this.#ready = false;
+    this.#endedBecause = "the node cannot continue, see its log";
+    this.#logger.error(message);
+    this.#refuse(new StartError(problem, message));
+  }
+
+  /** Resumes the stored cluster if there is one. Otherwise bootstraps a cluster or joins an existing one. */
+  async #startMembership(): Promise<void> {
+    const stored = this.#store && (await readStoredTopology(this.#store));
+    this.#cleanups.push(() => this.#membership.stop());
+    if (stored === undefined) return this.#membership.start(stored);
+    // The node may have been removed while it was down. Ask the reachable seeds before serving any request.
+    this.#askingSeeds = true;
+    const cancel = this.#clock.after(SEEDS_MS, () => this.#startAgain(stored));
+    void this.#gossip!.seedsTried.then(() => {
+      cancel();
+      this.#startAgain(stored);
+    });
+  }
+
+  #startAgain(stored: Topology): void {
+    if (!this.#askingSeeds) return;
+    this.#askingSeeds = false;
+    if (this.#stopping || this.#endedBecause !== "") return;
+    this.#membership.start(stored).catch((error: unknown) => {
+      if (error instanceof StartError) this.#halt(error.problem, error.message);
+      else this.fail(error);
+    });
+  }
+
+  #enter(topology: Topology): void {
+    if (this.#serving !== undefined || this.#stopping) return;
+    this.#serving = this.#serve(topology).catch((error: unknown) => this.fail(error));
+  }
+
+  #setTopology(topology: Topology): void {
+    this.#topology = topology;
+    this.#memberIds = new Set(topology.members.map(({ nodeId }) => nodeId));
+  }
+
+  async #openStore(partitionCount: number): Promise<CachedStore> {
+    const store = await this.nodeStore.open(partitionCount);
+    this.#cleanups.push(async () => {
+      await this.nodeStore.stop();
+      await store.close();
+    });
+    return (this.#store = store);
+  }
+
+  /** Opens this node's replicas and starts serving. Called once the node belongs to a cluster. */
+  async #serve(topology: Topology): Promise<void> {
+    const { clusterId, clusterVersion, partitionCount } = topology;
+    this.#setTopology(topology);
+    if (memberOf(topology, this.#directory.nodeId) === undefined)
+      return this.#end("store-fenced", `was removed from cluster ${clusterId} at epoch ${topology.epoch}`);
+    await this.#directory.joinCluster(topology);
+    this.#logger.info(
+      { clusterId, clusterVersion, members: topology.members.length, partitionCount },
+      "cluster topology loaded",
+    );
+    this.#gossip!.setClusterId(clusterId);
+    this.#links.refresh();
+    const store = this.#store ?? (await this.#openStore(partitionCount));
+    // Check the store against the peers again, because gossip may have found members or addresses that were not saved
+    // on disk.
+    await this.nodeStore.consult(this.#storePeers());
+    const services = new ClusterServices({
+      ...this.#context,
+      transport: this.transport,
+      gossip: this.#gossip!,
+      store,
+      topology,
+      distrusted: () => this.nodeStore.distrusted,
+      meter: this.#hooks.meter,
+      endpoint: this.#gossip!.self.httpAddress,
+      membersWithoutStore: this.#hooks.membersWithoutStore,
+      onTopology: (newer, before) => this.#onTopology(newer, before),
+      fail: (error) => this.fail(error),
+    });
+    this.#cleanups.push(() => services.stop());
+    await services.start();
+    const stopWatching = await this.#hooks.onServices(services);
+    this.#cleanups.push(
+      async () => stopWatching(),
+      async () => this.#epochs.stop(),
+    );
+    this.#services = services;
+    this.#gossip!.updateSelf({ status: { formatted: true, epoch: services.topology.topology.epoch } });
+    // Setting the cluster id enables peer links. Do it only after the services have started, because peers send their
+    // initial messages only once.
+    this.transport.setClusterId(clusterId);
+    this.nodeStore.watch(services.replication, () => this.#storePeers());
+    services.database.start();
+    this.database.open(services.database);
+    this.#ready = true;
+    this.#logger.info("ready");
+  }
+
+  // Normal operation as a cluster member.
+
+  #storePeers(): StorePeer[] {
+    return storePeersOf(this.#directory.nodeId, this.members(), this.#topology!);
+  }
+
+  #onTopology(topology: Topology, before: Topology): void {
+    this.#setTopology(topology);
+    this.#hooks.onChange();
+    this.#epochs.announce(topology.epoch);
+    const { nodeId } = this.#directory;
+    if (this.#config.whenRemoved === "wait" && hasHandedOver(nodeId, before, topology)) this.#retire();
+    else if (memberOf(topology, nodeId) === undefined)
+      this.#end("removed", `was removed from cluster ${topology.clusterId} at epoch ${topology.epoch}`);
+    this.#links.dismiss(before.members.filter(({ nodeId }) => memberOf(topology, nodeId) === undefined));
+  }
+
+  #onMessage(from: NodeId, message: PeerMessage): void {
+    if (message.kind === "control") this.#control.receive(from, message);
+    // Drop replication messages from non-members, which are linked only so that they can ask to join.
+    else if (this.#memberIds.has(from)) this.#services?.replication.onMessage(from, message);
+  }
+
+  #onLink(peer: NodeId, up: boolean): void {
+    const peerName = this.members().find(({ nodeId }) => nodeId === peer)?.name;
+    this.#logger.info({ peer, peerName }, up ? "peer connected" : "peer disconnected");
+    this.#services?.replication.onLink(peer, up);
+    this.nodeStore.memory?.markChanged(peer);
+    if (!up) this.#links.linkEnded(peer);
+  }
+
+  /** Ends the process after a fatal error (R15). Acknowledged writes are already on disk, here or on other nodes. */
+  fail(error: unknown): void {
+    if (this.#stopping && !(error instanceof FailedAssertion)) {
+      this.#logger.error({ err: error }, "unhandled error during shutdown");
+      return;
+    }
+    const isDisk = !(error instanceof StorageError) && isDiskFailure(error);
+    this.#hooks.onFatal(isDisk ? new StoreFailedError(error) : error);
+  }
+}
