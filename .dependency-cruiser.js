@@ -114,7 +114,7 @@ export default {
       name: "no-cycles",
       severity: "error",
       // A simulated cluster and its nodes refer to each other.
-      from: { pathNot: "^test/simulator/(cluster|node|store-check)[.]ts$" },
+      from: { pathNot: "^test/simulator/log/(replica-cluster|replica-node|store-check)[.]ts$" },
       to: { circular: true },
     },
     {

@@ -10,7 +10,7 @@
  * Sources: Wing and Gong, "Testing and Verifying Concurrent Objects"; Lowe, "Testing for Linearizability" (memoizing
  * refuted configurations).
  */
-import type { RegisterCommand, RegisterResult } from "../simulator/world/register-machine.js";
+import type { RegisterCommand, RegisterResult } from "../simulator/log/register-machine.js";
 
 export type RegisterOperation =
   | {

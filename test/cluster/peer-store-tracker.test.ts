@@ -7,7 +7,7 @@ import type { Clock } from "../../core/clock.js";
 import { PeerStoreTracker, type AskStore, type StorePeer } from "../../cluster/peer-store-tracker.js";
 import { admitStore } from "../../storage/directory/store-admission.js";
 import { MemoryStore } from "../support/memory-store.js";
-import { SimulatedIdentity } from "../simulator/identity.js";
+import { SimulatedIdentity } from "../simulator/log/identity.js";
 
 test("a copy that is older than what a peer remembers has no vote, and counts as a later start", async () => {
   const [a, b] = [new Node("a"), new Node("b")];

@@ -9,9 +9,9 @@ import { ReplicaLog } from "../../replication/consensus/replica-log.js";
 import type { Replica } from "../../replication/consensus/replica.js";
 import { PartitionReplica } from "../../replication/partition/partition-replica.js";
 import { CachedStore } from "../../storage/cache/cached-store.js";
-import { SimulatedCluster } from "../simulator/cluster.js";
+import { ReplicaCluster } from "../simulator/log/replica-cluster.js";
 import { runSeed } from "../simulator/seeds/seed-run.js";
-import { encodeCommand } from "../simulator/world/register-machine.js";
+import { encodeCommand } from "../simulator/log/register-machine.js";
 import { World } from "../simulator/world/world.js";
 import { ReplicaGroup } from "./consensus/replica-group.js";
 
@@ -52,7 +52,7 @@ test("a replica that crashed at the end of a transfer promises the ballot of its
 describe("a node", () => {
   async function started() {
     const world = new World(1);
-    const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
+    const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
     await cluster.start();
     await world.within(2_000, cluster.nodes[0]!.driver.write(0, PUT, {}));
     await world.run(world.nowMs + 200);

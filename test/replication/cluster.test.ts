@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { decodeRead, decodeResult, encodeCommand, encodeRead } from "../simulator/world/register-machine.js";
-import { SimulatedCluster } from "../simulator/cluster.js";
+import { decodeRead, decodeResult, encodeCommand, encodeRead } from "../simulator/log/register-machine.js";
+import { ReplicaCluster } from "../simulator/log/replica-cluster.js";
 import { World } from "../simulator/world/world.js";
 
-async function threeNodes(seed: number): Promise<{ world: World; cluster: SimulatedCluster }> {
+async function threeNodes(seed: number): Promise<{ world: World; cluster: ReplicaCluster }> {
   const world = new World(seed);
-  const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 4, replicationFactor: 3 });
+  const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 4, replicationFactor: 3 });
   await cluster.start();
   await world.run(world.nowMs + 200);
   return { world, cluster };
@@ -65,7 +65,7 @@ describe("a partition on three nodes", () => {
   test("a node that has resigned and goes on is given no ballot, until it resumes", async () => {
     const world = new World(5);
     const leaving = new Set<string>();
-    const cluster = new SimulatedCluster(world, {
+    const cluster = new ReplicaCluster(world, {
       nodeCount: 3,
       partitionCount: 4,
       replicationFactor: 3,

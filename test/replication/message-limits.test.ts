@@ -13,8 +13,8 @@ import { MEBIBYTE, PAYLOAD_BYTES_MAX } from "../../replication/message-limits.js
 import type { PeerMessage } from "../../replication/messages.js";
 import { DEFAULT_REPLICATION_SETTINGS, type ReplicationSettings } from "../../replication/settings.js";
 import { TOPOLOGY_LIMITS, type Topology } from "../../ring/topology.js";
-import { SimulatedCluster } from "../simulator/cluster.js";
-import type { SimulatedNode } from "../simulator/node.js";
+import { ReplicaCluster } from "../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../simulator/log/replica-node.js";
 import { World } from "../simulator/world/world.js";
 import { replaceRow } from "./scrub/flip-bit.js";
 
@@ -60,7 +60,7 @@ function fits(message: PeerMessage): boolean {
 async function start(settings: Partial<ReplicationSettings> = {}, nodeCount = 3) {
   const world = new World(1);
   const onCommandBug = vi.fn();
-  const cluster = new SimulatedCluster(world, {
+  const cluster = new ReplicaCluster(world, {
     nodeCount,
     partitionCount: 1,
     replicationFactor: 3,
@@ -78,10 +78,10 @@ async function start(settings: Partial<ReplicationSettings> = {}, nodeCount = 3)
   };
   await cluster.start();
   await world.run(world.nowMs + 200);
-  const [a, b, c] = cluster.nodes as [SimulatedNode, SimulatedNode, SimulatedNode];
-  const write = (node: SimulatedNode, sizes: Sizes, operationId?: string): Promise<Uint8Array> =>
+  const [a, b, c] = cluster.nodes as [ReplicaNode, ReplicaNode, ReplicaNode];
+  const write = (node: ReplicaNode, sizes: Sizes, operationId?: string): Promise<Uint8Array> =>
     world.within(8_000, node.driver.write(0, commandOf(sizes), { operationId }));
-  const caughtUp = async (node: SimulatedNode, to: SimulatedNode): Promise<void> => {
+  const caughtUp = async (node: ReplicaNode, to: ReplicaNode): Promise<void> => {
     const index = to.driver.replicaOf(0)!.appliedIndex;
     await cluster.startNode(node);
     await world.run(world.nowMs + 20_000, () => node.driver.replicaOf(0)!.visibleIndex >= index);

@@ -5,20 +5,20 @@
  */
 import { beforeEach, expect, test } from "vitest";
 import type { PeerMessage } from "../../replication/messages.js";
-import { SimulatedCluster } from "../simulator/cluster.js";
-import type { SimulatedNode } from "../simulator/node.js";
-import { decodeRead, encodeCommand, encodeRead } from "../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../simulator/log/replica-node.js";
+import { decodeRead, encodeCommand, encodeRead } from "../simulator/log/register-machine.js";
 import { World } from "../simulator/world/world.js";
 
 let world: World;
-let cluster: SimulatedCluster;
-let n1: SimulatedNode, n2: SimulatedNode, n3: SimulatedNode;
+let cluster: ReplicaCluster;
+let n1: ReplicaNode, n2: ReplicaNode, n3: ReplicaNode;
 let sent: { readonly from: string; readonly to: string; readonly message: PeerMessage }[];
 
 beforeEach(async () => {
   world = new World(1);
   const settings = { chunkBytesMax: 5, scrubIntervalMs: 0 };
-  cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3, settings });
+  cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3, settings });
   await cluster.start();
   [n1, n2, n3] = [cluster.nodeOf("n1"), cluster.nodeOf("n2"), cluster.nodeOf("n3")];
   sent = [];
@@ -27,15 +27,15 @@ beforeEach(async () => {
 });
 
 const pass = (ms: number) => world.run(world.nowMs + ms);
-const replicaOf = (node: SimulatedNode) => node.driver.replicaOf(0)!;
-const put = (node: SimulatedNode, key: string, value: number) =>
+const replicaOf = (node: ReplicaNode) => node.driver.replicaOf(0)!;
+const put = (node: ReplicaNode, key: string, value: number) =>
   world.within(8_000, node.driver.write(0, encodeCommand({ kind: "put", key, value }), {}));
 
-async function get(node: SimulatedNode, key: string, consistency: "strong" | "eventual") {
+async function get(node: ReplicaNode, key: string, consistency: "strong" | "eventual") {
   return decodeRead(await world.within(12_000, node.driver.read(0, encodeRead([key]), { consistency })))[0];
 }
 
-async function restart(node: SimulatedNode, { distrusted = false } = {}): Promise<void> {
+async function restart(node: ReplicaNode, { distrusted = false } = {}): Promise<void> {
   node.crash({ powerCut: false });
   node.identity.bootCount = 0;
   node.distrusted = distrusted;

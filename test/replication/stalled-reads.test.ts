@@ -5,14 +5,9 @@
 import { beforeEach, expect, test } from "vitest";
 import { DEFAULT_REPLICA_SETTINGS } from "../../replication/consensus/replica-settings.js";
 import { SystemGroupFollower } from "../../replication/system-group/follower.js";
-import { SimulatedCluster } from "../simulator/cluster.js";
-import type { SimulatedNode } from "../simulator/node.js";
-import {
-  decodeRead,
-  encodeCommand,
-  encodeRead,
-  RegisterMachine,
-} from "../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../simulator/log/replica-node.js";
+import { decodeRead, encodeCommand, encodeRead, RegisterMachine } from "../simulator/log/register-machine.js";
 import { World } from "../simulator/world/world.js";
 import { replaceRow, rowsOf } from "./scrub/flip-bit.js";
 
@@ -29,9 +24,9 @@ const SETTINGS = {
 };
 
 let world: World;
-let cluster: SimulatedCluster;
-let n1: SimulatedNode, n2: SimulatedNode, n3: SimulatedNode;
-let groups: Map<SimulatedNode, SystemGroupFollower>;
+let cluster: ReplicaCluster;
+let n1: ReplicaNode, n2: ReplicaNode, n3: ReplicaNode;
+let groups: Map<ReplicaNode, SystemGroupFollower>;
 /** n1's store waits for these before it reads any rows or resolves a write. */
 let stalls: { reads?: Promise<void>; scans?: Promise<void>; writes?: Promise<void> };
 
@@ -39,7 +34,7 @@ beforeEach(async () => {
   world = new World(1);
   groups = new Map();
   stalls = {};
-  cluster = new SimulatedCluster(world, {
+  cluster = new ReplicaCluster(world, {
     nodeCount: 3,
     partitionCount: 1,
     replicationFactor: 3,
@@ -65,11 +60,11 @@ beforeEach(async () => {
 });
 
 const pass = (ms: number) => world.run(world.nowMs + ms);
-const put = ({ driver }: SimulatedNode, key: string, value: number) =>
+const put = ({ driver }: ReplicaNode, key: string, value: number) =>
   world.within(8_000, driver.write(0, encodeCommand({ kind: "put", key, value }), {}));
 const readX = () => n1.driver.read(0, encodeRead(["x"]), { consistency: "strong" }).then(decodeRead);
 
-function makeStallable({ disk }: SimulatedNode): void {
+function makeStallable({ disk }: ReplicaNode): void {
   const open = disk.open.bind(disk);
   disk.open = (clock) => {
     const [store, real] = [open(clock), open(clock)];
@@ -97,7 +92,7 @@ async function until(isTrue: () => boolean): Promise<void> {
 const untilCleared = (partition: number) =>
   until(() => n1.driver.replicaOf(partition)!.catchUp.transferredBytes > 0);
 
-function moveTo({ driver }: SimulatedNode, voters: readonly string[]): Promise<void> {
+function moveTo({ driver }: ReplicaNode, voters: readonly string[]): Promise<void> {
   const configurations = [{ epoch: 4, voters: [voters], learners: [] }, cluster.configurations[SYSTEM]!];
   return world.within(8_000, driver.reconfigure(configurations));
 }

@@ -4,7 +4,7 @@
  */
 import { faultsOf as backupFaults } from "./backups/scenario.js";
 import { faultsOf as derivedDataFaults } from "./derived-data/derived-data-chaos.js";
-import { faultsOf as logFaults } from "./chaos.js";
+import { faultsOf as logFaults } from "./log/log-chaos.js";
 import { describeFault, type Fault } from "./faults/faults.js";
 import { parseSeedArguments, replayCommand } from "./seeds/seed-arguments.js";
 import { SeedPool } from "./seeds/seed-pool.js";

@@ -6,8 +6,8 @@ import { checkHintsDrained, type KeptHints } from "../checkers/hints.js";
 import { checkProgress, type Probe } from "../checkers/progress.js";
 import { InvariantViolation } from "../checkers/violation.js";
 import { nextInteger, type Random } from "../../core/random.js";
-import type { SimulatedCluster } from "./cluster.js";
-import type { SimulatedNode } from "./node.js";
+import type { ReplicaCluster } from "./log/replica-cluster.js";
+import type { ReplicaNode } from "./log/replica-node.js";
 import { flippedOn } from "./replayed-state.js";
 import type { World } from "./world/world.js";
 
@@ -36,18 +36,18 @@ export interface Clients {
   /**
    * `probeWrite` sends a write to a partition, and `probeRead` sends a strong read. Both resolve to true on success.
    */
-  probeWrite(random: Random, node: SimulatedNode, partition: number): Promise<boolean>;
-  probeRead(node: SimulatedNode, partition: number): Promise<boolean>;
+  probeWrite(random: Random, node: ReplicaNode, partition: number): Promise<boolean>;
+  probeRead(node: ReplicaNode, partition: number): Promise<boolean>;
   /** Reads the partition's final state. */
-  readEverything(node: SimulatedNode, partition: number): Promise<unknown>;
+  readEverything(node: ReplicaNode, partition: number): Promise<unknown>;
 }
 
 export class Recovery {
   readonly #world: World;
-  readonly #cluster: SimulatedCluster;
+  readonly #cluster: ReplicaCluster;
   readonly #clients: Clients;
 
-  constructor(cluster: SimulatedCluster, clients: Clients) {
+  constructor(cluster: ReplicaCluster, clients: Clients) {
     this.#world = cluster.world;
     this.#cluster = cluster;
     this.#clients = clients;
@@ -180,7 +180,7 @@ export class Recovery {
 }
 
 /** Returns true if all replicas of each partition have committed and applied the same entries. */
-function hasAgreed({ partitions, options }: SimulatedCluster): boolean {
+function hasAgreed({ partitions, options }: ReplicaCluster): boolean {
   return partitions.every(({ replicas }) => {
     const commitIndex = replicas[0]?.replica.consensus.commitIndex;
     return (
@@ -197,7 +197,7 @@ function hasAgreed({ partitions, options }: SimulatedCluster): boolean {
 }
 
 /** Returns true if `hasAgreed` holds and no replica has uncommitted entries. */
-export function hasConverged(cluster: SimulatedCluster): boolean {
+export function hasConverged(cluster: ReplicaCluster): boolean {
   const replicas = cluster.partitions.flatMap((partition) => partition.replicas);
   return (
     hasAgreed(cluster) &&

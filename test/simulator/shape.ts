@@ -4,7 +4,7 @@
  */
 import { nextInteger, type Random } from "../../core/random.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../replication/consensus/replica-settings.js";
-import type { ClusterOptions } from "./cluster.js";
+import type { ClusterOptions } from "./log/replica-cluster.js";
 
 export interface Shape extends Pick<
   ClusterOptions,

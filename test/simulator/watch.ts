@@ -7,9 +7,9 @@ import type { Corruption } from "../../replication/context/integrity.js";
 import { hintOf, HINTS_START, INSTALLING_KEY } from "../../replication/log/records.js";
 import type { Mutation } from "../../storage/store.js";
 import { AppliedWatch } from "./applied-watch.js";
-import type { ClusterObserver } from "./cluster.js";
+import type { ClusterObserver } from "./log/replica-cluster.js";
 import type { SimulatedDisk } from "./world/disk.js";
-import type { SimulatedNode } from "./node.js";
+import type { ReplicaNode } from "./log/replica-node.js";
 import { replay, stateWrittenOn } from "./replayed-state.js";
 import type { World } from "./world/world.js";
 
@@ -19,10 +19,10 @@ export class Watch implements ClusterObserver {
   readonly #world: World;
   readonly #agreement: LogAgreement;
   readonly #partitionCount: number;
-  readonly #onStopped: (node: SimulatedNode) => void;
-  readonly #onTransferBegun: ((node: SimulatedNode) => void) | undefined;
+  readonly #onStopped: (node: ReplicaNode) => void;
+  readonly #onTransferBegun: ((node: ReplicaNode) => void) | undefined;
   readonly #corruptible: ReadonlySet<NodeId>;
-  readonly #applied: AppliedWatch<SimulatedNode>;
+  readonly #applied: AppliedWatch<ReplicaNode>;
   /** Number of completed transfers. */
   transfers = 0;
 
@@ -30,8 +30,8 @@ export class Watch implements ClusterObserver {
     readonly world: World;
     readonly agreement: LogAgreement;
     readonly partitionCount: number;
-    readonly onStopped: (node: SimulatedNode) => void;
-    readonly onTransferBegun?: (node: SimulatedNode) => void;
+    readonly onStopped: (node: ReplicaNode) => void;
+    readonly onTransferBegun?: (node: ReplicaNode) => void;
     /** The nodes whose disks may be corrupted. */
     readonly corruptible: readonly NodeId[];
   }) {
@@ -53,12 +53,12 @@ export class Watch implements ClusterObserver {
     });
   }
 
-  started(node: SimulatedNode): void {
+  started(node: ReplicaNode): void {
     this.#applied.started(node, node.disk);
   }
 
   /** Checks that each voting replica starts with exactly the state that the log produces up to its applied index. */
-  ready(node: SimulatedNode): void {
+  ready(node: ReplicaNode): void {
     this.guard(() => {
       for (const { partition, consensus, appliedIndex } of node.driver.replicas()) {
         if (!consensus.canVote || partition >= this.#partitionCount) continue;
@@ -76,7 +76,7 @@ export class Watch implements ClusterObserver {
     });
   }
 
-  written(node: SimulatedNode, disk: SimulatedDisk, mutations: readonly Mutation[]): void {
+  written(node: ReplicaNode, disk: SimulatedDisk, mutations: readonly Mutation[]): void {
     this.guard(() => this.#applied.written(node, disk, mutations));
     for (const { family, key, value } of mutations) {
       if (key === INSTALLING_KEY && value !== undefined) this.#onTransferBegun?.(node);
@@ -88,7 +88,7 @@ export class Watch implements ClusterObserver {
     }
   }
 
-  messageHandled(node: SimulatedNode): void {
+  messageHandled(node: ReplicaNode): void {
     if (!node.isUp) return;
     this.guard(() => {
       for (const { partition, consensus } of node.driver.replicas())
@@ -96,12 +96,12 @@ export class Watch implements ClusterObserver {
     });
   }
 
-  stopped(node: SimulatedNode): void {
+  stopped(node: ReplicaNode): void {
     this.#onStopped(node);
   }
 
   /** Checks that corruption is reported only on corruptible disks, so scrubs raise no false alarms (I6). */
-  corrupted({ nodeId }: SimulatedNode, found: Corruption): void {
+  corrupted({ nodeId }: ReplicaNode, found: Corruption): void {
     const accused = found.kind === "quarantined" ? [nodeId] : found.wrong;
     this.guard(() => {
       // If no disk is corruptible, any report is a failure. The loop below would miss a report that names no node,

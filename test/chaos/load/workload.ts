@@ -9,7 +9,7 @@ import { nextInteger, SeededRandom } from "../../../core/random.js";
 import { textOfItem } from "../../checkers/item-text.js";
 import type { RegisterOperation } from "../../checkers/linearizability.js";
 import { SEED } from "../../harness/mode.js";
-import type { RegisterResult } from "../../simulator/world/register-machine.js";
+import type { RegisterResult } from "../../simulator/log/register-machine.js";
 import type { Client, RequestOutcome } from "./clients.js";
 import type { LoadRecord } from "./record.js";
 import { colorOf, itemOf, TABLE, valueOf } from "./table.js";

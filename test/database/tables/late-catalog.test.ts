@@ -13,8 +13,8 @@ import { createMachine } from "../../../database/machine.js";
 import { TableCatalog } from "../../../database/tables/table-catalog.js";
 import { SystemGroupFollower } from "../../../replication/system-group/follower.js";
 import { rowsOf } from "../../replication/scrub/flip-bit.js";
-import { SimulatedCluster, type NodeLayer } from "../../simulator/cluster.js";
-import type { SimulatedNode } from "../../simulator/node.js";
+import { ReplicaCluster, type NodeLayer } from "../../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../../simulator/log/replica-node.js";
 import { World } from "../../simulator/world/world.js";
 import { NO_LOG } from "../../support/no-log.js";
 import { backupDependencies } from "../../support/backup-dependencies.js";
@@ -31,8 +31,8 @@ const TABLE = {
 };
 
 let world: World;
-let n1: SimulatedNode, n2: SimulatedNode;
-let parts: Map<SimulatedNode, { database: Database; tables: TableCatalog; identities: IdentityCatalog }>;
+let n1: ReplicaNode, n2: ReplicaNode;
+let parts: Map<ReplicaNode, { database: Database; tables: TableCatalog; identities: IdentityCatalog }>;
 let isTransferHeld: boolean;
 /** The changes that n1 has applied, but that its copy has not been told of. */
 let stalled: (() => void)[] | undefined;
@@ -42,7 +42,7 @@ beforeEach(async () => {
   parts = new Map();
   isTransferHeld = false;
   stalled = undefined;
-  const cluster = new SimulatedCluster(world, {
+  const cluster = new ReplicaCluster(world, {
     nodeCount: 3,
     partitionCount: 1,
     replicationFactor: 3,
@@ -55,7 +55,7 @@ beforeEach(async () => {
   await pass(1_000);
 });
 
-function layerOf(node: SimulatedNode): NodeLayer {
+function layerOf(node: ReplicaNode): NodeLayer {
   const { clock, nodeId, identity, life } = node;
   let group: SystemGroupFollower;
   let tables: TableCatalog;
@@ -109,7 +109,7 @@ async function until(isTrue: () => boolean): Promise<void> {
 }
 
 /** Resolves to the response or the error code. */
-function send(node: SimulatedNode, operation: string, input: object): Promise<unknown> {
+function send(node: ReplicaNode, operation: string, input: object): Promise<unknown> {
   return parts
     .get(node)!
     .database.execute(operation, input, {})
@@ -120,7 +120,7 @@ function send(node: SimulatedNode, operation: string, input: object): Promise<un
 }
 
 const run = (...what: Parameters<typeof send>) => world.within(30_000, send(...what));
-const getItem = (node: SimulatedNode) => run(node, "GetItem", { TableName, Key, ConsistentRead: true });
+const getItem = (node: ReplicaNode) => run(node, "GetItem", { TableName, Key, ConsistentRead: true });
 const untilForgotten = () => until(() => parts.get(n2)!.tables.byName(TableName) === undefined);
 
 /** Stalls n1's copy of the system group. Returns a function that ends the stall. */
@@ -205,7 +205,7 @@ test("UntagResource removes a tag that its node has not heard of yet", async () 
 });
 
 describe("a node that cannot read its copy in time", () => {
-  const protect = (node: SimulatedNode, DeletionProtectionEnabled: boolean) => {
+  const protect = (node: ReplicaNode, DeletionProtectionEnabled: boolean) => {
     const { database } = parts.get(node)!;
     const response = database.execute("UpdateTable", { TableName, DeletionProtectionEnabled }, {});
     return world.within(

@@ -16,7 +16,7 @@ import { settings, withDerivedSettings } from "../../../node/config/settings.js"
 import { SecretLoader, type SecretLoaderOptions } from "../../../node/security/secret-loader.js";
 import { initialTopology, type Topology } from "../../../ring/topology.js";
 import { CachedStore } from "../../../storage/cache/cached-store.js";
-import { startIdOf } from "../../simulator/identity.js";
+import { startIdOf } from "../../simulator/log/identity.js";
 import { SimulatedClock, Skew } from "../../simulator/world/clock.js";
 import { Network } from "../../simulator/world/network.js";
 import { World } from "../../simulator/world/world.js";

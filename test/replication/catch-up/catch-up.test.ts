@@ -10,14 +10,14 @@ import {
 } from "../../../replication/log/records.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../../replication/consensus/replica-settings.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import type { SimulatedNode } from "../../simulator/node.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../../simulator/log/replica-node.js";
 import {
   decodeRead,
   encodeCommand,
   encodeRead,
   type RegisterCommand,
-} from "../../simulator/world/register-machine.js";
+} from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 /** Settings that keep so little log that even a short outage requires a snapshot, sent in many chunks. */
@@ -31,18 +31,18 @@ const SHORT_LOG: Partial<ReplicationSettings> = {
 /** Three nodes, by default with one partition. The third node goes down and comes back. */
 class Scene {
   readonly world = new World(1);
-  readonly cluster: SimulatedCluster;
+  readonly cluster: ReplicaCluster;
 
   constructor(settings: Partial<ReplicationSettings>, backgroundPercent?: number, partitionCount = 1) {
     const options = { nodeCount: 3, partitionCount, replicationFactor: 3, settings, backgroundPercent };
-    this.cluster = new SimulatedCluster(this.world, options);
+    this.cluster = new ReplicaCluster(this.world, options);
   }
 
-  get leader(): SimulatedNode {
+  get leader(): ReplicaNode {
     return this.cluster.nodes[0]!;
   }
 
-  get away(): SimulatedNode {
+  get away(): ReplicaNode {
     return this.cluster.nodes[2]!;
   }
 
@@ -100,7 +100,7 @@ class Scene {
   }
 
   get isCaughtUp(): boolean {
-    const index = (node: SimulatedNode): number => node.driver.replicaOf(0)!.visibleIndex;
+    const index = (node: ReplicaNode): number => node.driver.replicaOf(0)!.visibleIndex;
     return index(this.away) === index(this.leader);
   }
 
@@ -161,7 +161,7 @@ describe("a replica that was away", () => {
     scene.away.crash({ powerCut: false });
     await scene.put(40, 100);
     await scene.cluster.startNode(scene.away);
-    const commitIndexOf = (node: SimulatedNode) => node.driver.replicaOf(0)!.consensus.commitIndex;
+    const commitIndexOf = (node: ReplicaNode) => node.driver.replicaOf(0)!.consensus.commitIndex;
     for (let round = 0; round < 300; round++) {
       await scene.put(2);
       await scene.pass(100);
@@ -179,7 +179,7 @@ describe("a replica that was away", () => {
     await scene.cluster.startNode(scene.away);
     await scene.pass(6_000);
     expect(await scene.read("k0", "k19")).toEqual([100, 119]);
-    const stepsOf = (node: SimulatedNode) => node.background.stats.get("transfer")?.steps ?? 0;
+    const stepsOf = (node: ReplicaNode) => node.background.stats.get("transfer")?.steps ?? 0;
     const chunks = isYielding ? scene.delivered["transferChunk"]! : 0;
     expect(stepsOf(scene.leader) + stepsOf(scene.cluster.nodes[1]!)).toBe(chunks);
     if (isYielding) expect(stepsOf(scene.away)).toBeGreaterThanOrEqual(chunks);
@@ -460,7 +460,7 @@ describe("a replica without a vote that had promised itself more than its peers 
    * Quarantines the replica as if it had accepted entries under its own ballot. To regain its vote, it then needs a
    * snapshot with a higher ballot.
    */
-  function loseVote(node: SimulatedNode, round: number): void {
+  function loseVote(node: ReplicaNode, round: number): void {
     const replica = node.driver.replicaOf(0)!;
     const ballot: Ballot = { round, nodeId: node.nodeId, boot: 1 };
     replica.catchUp.needTransfer({ index: replica.consensus.lastIndex, ballot });
@@ -468,7 +468,7 @@ describe("a replica without a vote that had promised itself more than its peers 
   }
 
   /** Hides all progress reports except those of the leader, n1, so that replicas request snapshots from n1. */
-  function onlyFirstTells(cluster: SimulatedCluster): void {
+  function onlyFirstTells(cluster: ReplicaCluster): void {
     cluster.network.tap = (from, _to, message): void => {
       if (message.kind === "digest" && from !== "n1")
         (message as { partitions: Digest["partitions"] }).partitions = [];
@@ -538,7 +538,7 @@ describe("a replica without a vote that had promised itself more than its peers 
 
   it("gets its copy although another of its peers has no vote either", async () => {
     const world = new World(1);
-    const cluster = new SimulatedCluster(world, { nodeCount: 5, partitionCount: 1, replicationFactor: 5 });
+    const cluster = new ReplicaCluster(world, { nodeCount: 5, partitionCount: 1, replicationFactor: 5 });
     await cluster.start();
     await world.run(world.nowMs + 200);
     const [n1, n2, n3] = cluster.nodes;

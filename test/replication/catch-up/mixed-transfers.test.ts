@@ -6,9 +6,9 @@
 import { beforeEach, expect, test } from "vitest";
 import { SCRUBBED_RANGES } from "../../../replication/log/records.js";
 import type { PeerMessage } from "../../../replication/messages.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import type { SimulatedNode } from "../../simulator/node.js";
-import { encodeCommand } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../../simulator/log/replica-node.js";
+import { encodeCommand } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 interface Envelope {
@@ -18,14 +18,14 @@ interface Envelope {
 }
 
 let world: World;
-let cluster: SimulatedCluster;
-let n1: SimulatedNode, n3: SimulatedNode;
+let cluster: ReplicaCluster;
+let n1: ReplicaNode, n3: ReplicaNode;
 
 beforeEach(async () => {
   world = new World(1);
   const settings = { chunkBytesMax: 5, scrubIntervalMs: 0 };
   const shape = { nodeCount: 3, partitionCount: 1, replicationFactor: 3 };
-  cluster = new SimulatedCluster(world, { ...shape, settings, syncMs: [1, 1] });
+  cluster = new ReplicaCluster(world, { ...shape, settings, syncMs: [1, 1] });
   await cluster.start();
   [n1, n3] = [cluster.nodeOf("n1"), cluster.nodeOf("n3")];
   await pass(200);
@@ -39,7 +39,7 @@ const replica = () => n3.driver.replicaOf(0)!;
 const isRequest = ({ kind }: PeerMessage) => kind === "transferRequest";
 const isChunk = ({ kind }: PeerMessage) => kind === "transferChunk";
 const isLastChunk = (message: PeerMessage) => message.kind === "transferChunk" && message.last;
-const rowsOf = ({ disk }: SimulatedNode) =>
+const rowsOf = ({ disk }: ReplicaNode) =>
   SCRUBBED_RANGES.flatMap((range) => disk.rowsNow(0, { ...range, limit: Infinity }));
 
 function putAll(value: number): Promise<unknown> {

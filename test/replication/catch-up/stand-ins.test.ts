@@ -4,9 +4,9 @@ import type { HintsReply, PartitionMessage } from "../../../replication/messages
 import { hintOf, HINTS_END, HINTS_START } from "../../../replication/log/records.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../../replication/consensus/replica-settings.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import type { SimulatedNode } from "../../simulator/node.js";
-import { decodeRead, encodeCommand, encodeRead } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../../simulator/log/replica-node.js";
+import { decodeRead, encodeCommand, encodeRead } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 const SETTINGS: Partial<ReplicationSettings> = {
@@ -16,18 +16,18 @@ const SETTINGS: Partial<ReplicationSettings> = {
 
 class Scene {
   readonly world = new World(1);
-  readonly cluster: SimulatedCluster;
+  readonly cluster: ReplicaCluster;
 
   constructor(settings: Partial<ReplicationSettings> = {}) {
     const options = { nodeCount: 4, partitionCount: 1, replicationFactor: 3 };
-    this.cluster = new SimulatedCluster(this.world, { ...options, settings: { ...SETTINGS, ...settings } });
+    this.cluster = new ReplicaCluster(this.world, { ...options, settings: { ...SETTINGS, ...settings } });
   }
 
-  get nodes(): readonly [SimulatedNode, SimulatedNode, SimulatedNode, SimulatedNode] {
+  get nodes(): readonly [ReplicaNode, ReplicaNode, ReplicaNode, ReplicaNode] {
     return this.cluster.nodes as unknown as Scene["nodes"];
   }
 
-  get standIn(): SimulatedNode {
+  get standIn(): ReplicaNode {
     return this.nodes[3];
   }
 
@@ -64,7 +64,7 @@ class Scene {
     await this.pass(5_000);
   }
 
-  async read(node: SimulatedNode, key: string): Promise<number | null> {
+  async read(node: ReplicaNode, key: string): Promise<number | null> {
     const read = node.driver.read(0, encodeRead([key]), { consistency: "eventual" });
     return decodeRead(await this.world.within(2_000, read))[0]!;
   }

@@ -3,17 +3,17 @@
  * silent, and then a third receiver requests a snapshot.
  */
 import { beforeEach, expect, test } from "vitest";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import { encodeCommand } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import { encodeCommand } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 let world: World;
-let cluster: SimulatedCluster;
+let cluster: ReplicaCluster;
 
 beforeEach(async () => {
   world = new World(1);
   const settings = { chunkBytesMax: 5, scrubIntervalMs: 0 };
-  cluster = new SimulatedCluster(world, { nodeCount: 4, partitionCount: 1, replicationFactor: 3, settings });
+  cluster = new ReplicaCluster(world, { nodeCount: 4, partitionCount: 1, replicationFactor: 3, settings });
   await cluster.start();
   await world.run(world.nowMs + 200);
   const command = encodeCommand({ kind: "putAll", keys: ["a", "b", "c"], value: 1 });

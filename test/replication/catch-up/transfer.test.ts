@@ -11,27 +11,27 @@ import type { ReplicationSettings } from "../../../replication/settings.js";
 import { compareBytes } from "../../../core/bytes.js";
 import { bootIdOf, firstIdOf } from "../../../core/ids.js";
 import { CALM } from "../../simulator/world/network.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import type { SimulatedNode } from "../../simulator/node.js";
-import { decodeRead, encodeCommand, encodeRead } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../../simulator/log/replica-node.js";
+import { decodeRead, encodeCommand, encodeRead } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 interface Scene {
   readonly world: World;
-  readonly cluster: SimulatedCluster;
-  readonly nodes: readonly [SimulatedNode, SimulatedNode, SimulatedNode];
+  readonly cluster: ReplicaCluster;
+  readonly nodes: readonly [ReplicaNode, ReplicaNode, ReplicaNode];
 }
 
 async function threeNodes(settings: Partial<ReplicationSettings>): Promise<Scene> {
   const world = new World(1);
   const options = { nodeCount: 3, partitionCount: 1, replicationFactor: 3, settings };
-  const cluster = new SimulatedCluster(world, options);
+  const cluster = new ReplicaCluster(world, options);
   await cluster.start();
   await world.run(world.nowMs + 200);
   return { world, cluster, nodes: cluster.nodes as unknown as Scene["nodes"] };
 }
 
-async function put(world: World, node: SimulatedNode, value: number, operationId: string): Promise<void> {
+async function put(world: World, node: ReplicaNode, value: number, operationId: string): Promise<void> {
   const command = encodeCommand({ kind: "put", key: "x", value });
   await world.within(8_000, node.driver.write(0, command, { operationId }));
 }

@@ -15,8 +15,8 @@ import {
 } from "../../../replication/log/records.js";
 import type { KnownOperation } from "../../../replication/log/recent-operations.js";
 import type { TransferChunk, TransferRequest } from "../../../replication/messages.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import { encodeCommand } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import { encodeCommand } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 const COUNT = 12;
@@ -25,7 +25,7 @@ const COUNT = 12;
 async function startTransfer(chunkBytesMax: number) {
   const world = new World(1);
   const settings = { chunkBytesMax, scrubIntervalMs: 0 };
-  const cluster = new SimulatedCluster(world, {
+  const cluster = new ReplicaCluster(world, {
     nodeCount: 3,
     partitionCount: 1,
     replicationFactor: 3,

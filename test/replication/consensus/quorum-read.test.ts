@@ -3,9 +3,9 @@ import type { QuorumReadReply } from "../../../replication/messages.js";
 import { QuorumRead, type QuorumReadOutcome } from "../../../replication/consensus/quorum-read.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
 import type { Configuration } from "../../../ring/configuration.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import type { SimulatedNode } from "../../simulator/node.js";
-import { decodeRead, encodeCommand, encodeRead } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../../simulator/log/replica-node.js";
+import { decodeRead, encodeCommand, encodeRead } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 const THREE: Configuration = { epoch: 1, voters: [["a", "b", "c"]], learners: ["d"] };
@@ -79,14 +79,14 @@ describe("a quorum read (R8)", () => {
 
 class Scene {
   readonly world = new World(1);
-  readonly cluster: SimulatedCluster;
+  readonly cluster: ReplicaCluster;
 
   constructor(settings: Partial<ReplicationSettings> = {}) {
     const options = { nodeCount: 4, partitionCount: 1, replicationFactor: 3, settings };
-    this.cluster = new SimulatedCluster(this.world, options);
+    this.cluster = new ReplicaCluster(this.world, options);
   }
 
-  get nodes(): readonly [SimulatedNode, SimulatedNode, SimulatedNode, SimulatedNode] {
+  get nodes(): readonly [ReplicaNode, ReplicaNode, ReplicaNode, ReplicaNode] {
     return this.cluster.nodes as unknown as Scene["nodes"];
   }
 
@@ -102,12 +102,12 @@ class Scene {
     await this.world.run(this.world.nowMs + ms);
   }
 
-  async write(node: SimulatedNode, value: number): Promise<void> {
+  async write(node: ReplicaNode, value: number): Promise<void> {
     const command = encodeCommand({ kind: "put", key: "x", value });
     await this.world.within(8_000, node.driver.write(0, command, {}));
   }
 
-  async read(node: SimulatedNode): Promise<{ readonly value: number | null; readonly tookMs: number }> {
+  async read(node: ReplicaNode): Promise<{ readonly value: number | null; readonly tookMs: number }> {
     const sentMs = this.world.nowMs;
     const read = node.driver.read(0, encodeRead(["x"]), { consistency: "strong" });
     const [value] = decodeRead(await this.world.within(9_000, read));

@@ -19,27 +19,22 @@ import {
 import { DEFAULT_REPLICA_SETTINGS } from "../../../replication/consensus/replica-settings.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
 import { MemoryStore } from "../../support/memory-store.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import type { SimulatedNode } from "../../simulator/node.js";
-import {
-  decodeRead,
-  decodeResult,
-  encodeCommand,
-  encodeRead,
-} from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../../simulator/log/replica-node.js";
+import { decodeRead, decodeResult, encodeCommand, encodeRead } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 import { writeRequest } from "../partition/write-request.js";
 
 class Scene {
   readonly world = new World(1);
-  readonly cluster: SimulatedCluster;
+  readonly cluster: ReplicaCluster;
 
   constructor(nodeCount: number, settings: Partial<ReplicationSettings>) {
     const options = { nodeCount, partitionCount: 1, replicationFactor: nodeCount, settings };
-    this.cluster = new SimulatedCluster(this.world, options);
+    this.cluster = new ReplicaCluster(this.world, options);
   }
 
-  get node(): SimulatedNode {
+  get node(): ReplicaNode {
     return this.cluster.nodes[0]!;
   }
 

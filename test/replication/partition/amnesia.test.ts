@@ -9,24 +9,24 @@ import { VoterStateQuery, type VoterState } from "../../../replication/partition
 import { logKey, type Applied } from "../../../replication/log/records.js";
 import type { PeerMessage } from "../../../replication/messages.js";
 import type { Configuration } from "../../../ring/configuration.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import type { SimulatedNode } from "../../simulator/node.js";
-import { decodeRead, encodeCommand, encodeRead } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../../simulator/log/replica-node.js";
+import { decodeRead, encodeCommand, encodeRead } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 import { replaceRow } from "../scrub/flip-bit.js";
 import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
 
 const WRITES = 20;
-const replicaOf = (node: SimulatedNode) => node.driver.replicaOf(0)!.consensus;
+const replicaOf = (node: ReplicaNode) => node.driver.replicaOf(0)!.consensus;
 
 /** n1 and n3 commit a write that n2 never sees. Then both stop, and n3's disk loses the write. */
 async function forgottenWrite(seed: number, options: { readonly distrusted: boolean }) {
   const world = new World(seed);
-  const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 2, replicationFactor: 3 });
+  const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 2, replicationFactor: 3 });
   await cluster.start();
   await world.run(world.nowMs + 200);
-  const [n1, n2, n3] = cluster.nodes as unknown as readonly [SimulatedNode, SimulatedNode, SimulatedNode];
-  const put = (through: SimulatedNode, value: number): Promise<Uint8Array> =>
+  const [n1, n2, n3] = cluster.nodes as unknown as readonly [ReplicaNode, ReplicaNode, ReplicaNode];
+  const put = (through: ReplicaNode, value: number): Promise<Uint8Array> =>
     through.driver.write(0, encodeCommand({ kind: "put", key: "k", value }), {});
   for (let i = 0; i < WRITES; i++) await world.within(8_000, put(n1, i));
   await world.run(world.nowMs + 3_000);
@@ -39,7 +39,7 @@ async function forgottenWrite(seed: number, options: { readonly distrusted: bool
   await replaceRow(world, n3, { family: 0, key: logKey(lastIndex) });
   n3.distrusted = options.distrusted;
   await cluster.startNode(n3);
-  const read = async (from: SimulatedNode): Promise<number | null> =>
+  const read = async (from: ReplicaNode): Promise<number | null> =>
     decodeRead(
       await world.within(12_000, from.driver.read(0, encodeRead(["k"]), { consistency: "strong" })),
     )[0]!;
@@ -87,11 +87,11 @@ describe("a replica that forgot a write which was committed with its help", () =
 
 test("a leader that has forgotten something gives way, though its links are up, and is copied anew", async () => {
   const world = new World(3);
-  const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 2, replicationFactor: 3 });
+  const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 2, replicationFactor: 3 });
   await cluster.start();
   await world.run(world.nowMs + 200);
-  const [n1, n2] = cluster.nodes as unknown as readonly [SimulatedNode, SimulatedNode];
-  const put = (through: SimulatedNode, value: number): Promise<Uint8Array> =>
+  const [n1, n2] = cluster.nodes as unknown as readonly [ReplicaNode, ReplicaNode];
+  const put = (through: ReplicaNode, value: number): Promise<Uint8Array> =>
     through.driver.write(0, encodeCommand({ kind: "put", key: "k", value }), {});
   for (let i = 0; i < WRITES; i++) await world.within(8_000, put(n1, i));
   // The other nodes accept one more entry, but n1 never gets their replies. The entry is only committed once one of
@@ -111,7 +111,7 @@ test("a leader that has forgotten something gives way, though its links are up, 
 
 test("two replicas of five that have forgotten what they promised do not wait for each other", async () => {
   const world = new World(1);
-  const cluster = new SimulatedCluster(world, { nodeCount: 5, partitionCount: 1, replicationFactor: 5 });
+  const cluster = new ReplicaCluster(world, { nodeCount: 5, partitionCount: 1, replicationFactor: 5 });
   await cluster.start();
   await world.run(world.nowMs + 200);
   const [n1, n2, , n4] = cluster.nodes;

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import type { SimulatedNode } from "../../simulator/node.js";
-import { decodeRead, encodeCommand, readCached } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../../simulator/log/replica-node.js";
+import { decodeRead, encodeCommand, readCached } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 import { ROOMY_CACHE_BYTES } from "../../support/cache-budgets.js";
 
 /** Starts three replicas with x = 1 on disk and in memory. */
 async function threeNodes() {
   const world = new World(1);
-  const cluster = new SimulatedCluster(world, {
+  const cluster = new ReplicaCluster(world, {
     nodeCount: 3,
     partitionCount: 1,
     replicationFactor: 3,
@@ -26,7 +26,7 @@ async function threeNodes() {
   return { world, follower, put };
 }
 
-function cachedX({ driver }: SimulatedNode): number | null | undefined {
+function cachedX({ driver }: ReplicaNode): number | null | undefined {
   const result = readCached(["x"], driver.cachedView(0, { consistency: "eventual" }));
   return result && decodeRead(result)[0];
 }

@@ -2,9 +2,9 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import type { PeerMessage } from "../../../replication/messages.js";
 import type { Session } from "../../../replication/partitions.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import type { SimulatedNode } from "../../simulator/node.js";
-import { decodeRead, encodeCommand, encodeRead } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../../simulator/log/replica-node.js";
+import { decodeRead, encodeCommand, encodeRead } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 /** Delays commit notices and digests for so long that a replica can only learn of a commit in time by asking for it. */
@@ -12,13 +12,13 @@ const settings: Partial<ReplicationSettings> = { tellCommitMs: 5_000, digestMs: 
 
 describe("an eventual read (R37)", () => {
   let world: World;
-  let cluster: SimulatedCluster;
-  let nodes: readonly SimulatedNode[];
+  let cluster: ReplicaCluster;
+  let nodes: readonly ReplicaNode[];
   let sent: PeerMessage["kind"][];
 
   beforeEach(async () => {
     world = new World(1);
-    cluster = new SimulatedCluster(world, {
+    cluster = new ReplicaCluster(world, {
       nodeCount: 4,
       partitionCount: 1,
       replicationFactor: 3,

@@ -4,9 +4,9 @@
  * and n3 loses those writes.
  */
 import { describe, expect, test } from "vitest";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import type { SimulatedNode } from "../../simulator/node.js";
-import { decodeRead, encodeCommand, encodeRead } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../../simulator/log/replica-node.js";
+import { decodeRead, encodeCommand, encodeRead } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 const [OLD, ACKNOWLEDGED, LATER] = [1, 2, 3];
@@ -17,12 +17,12 @@ const [OLD, ACKNOWLEDGED, LATER] = [1, 2, 3];
  */
 async function lostOnN3(writes: number, elections = 0) {
   const world = new World(1);
-  const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
-  const [n1, n2, n3] = cluster.nodes as unknown as readonly [SimulatedNode, SimulatedNode, SimulatedNode];
+  const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
+  const [n1, n2, n3] = cluster.nodes as unknown as readonly [ReplicaNode, ReplicaNode, ReplicaNode];
   const pass = (ms: number) => world.run(world.nowMs + ms);
-  const put = (through: SimulatedNode, value: number) =>
+  const put = (through: ReplicaNode, value: number) =>
     world.within(12_000, through.driver.write(0, encodeCommand({ kind: "put", key: "k", value }), {}));
-  const read = async (from: SimulatedNode, consistency: "strong" | "eventual" = "strong") =>
+  const read = async (from: ReplicaNode, consistency: "strong" | "eventual" = "strong") =>
     decodeRead(await world.within(12_000, from.driver.read(0, encodeRead(["k"]), { consistency })))[0];
   await cluster.start();
   await pass(200);
@@ -41,7 +41,7 @@ async function lostOnN3(writes: number, elections = 0) {
   await pass(200);
   for (const node of [n1, n3]) node.crash({ powerCut: false });
   n3.disk.replaceFamily(0, before);
-  const start = async (...nodes: SimulatedNode[]): Promise<void> => {
+  const start = async (...nodes: ReplicaNode[]): Promise<void> => {
     for (const node of nodes) await cluster.startNode(node);
     await pass(5_000);
   };

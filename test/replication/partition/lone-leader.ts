@@ -17,7 +17,7 @@ import {
   encodeCommand,
   RegisterMachine,
   type RegisterCommand,
-} from "../../simulator/world/register-machine.js";
+} from "../../simulator/log/register-machine.js";
 import { writeRequest } from "./write-request.js";
 import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
 

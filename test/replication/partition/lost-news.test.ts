@@ -8,14 +8,14 @@ import {
 } from "../../../replication/log/records.js";
 import { BALLOT_NONE } from "../../../core/ballot.js";
 import { SimulatedClock } from "../../simulator/world/clock.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
 import { CALM } from "../../simulator/world/network.js";
-import { encodeCommand } from "../../simulator/world/register-machine.js";
+import { encodeCommand } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
-async function threeNodes(seed: number): Promise<{ world: World; cluster: SimulatedCluster }> {
+async function threeNodes(seed: number): Promise<{ world: World; cluster: ReplicaCluster }> {
   const world = new World(seed);
-  const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 4, replicationFactor: 3 });
+  const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 4, replicationFactor: 3 });
   await cluster.start();
   await world.run(world.nowMs + 200);
   return { world, cluster };

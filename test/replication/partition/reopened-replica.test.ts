@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import type { Configuration } from "../../../ring/configuration.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import { RegisterMachine } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import { RegisterMachine } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 test("a replica that comes back says that its outbox may have rows", async () => {
   const world = new World(1);
   const noticed: number[] = [];
-  const cluster = new SimulatedCluster(world, {
+  const cluster = new ReplicaCluster(world, {
     nodeCount: 3,
     partitionCount: 1,
     replicationFactor: 3,

@@ -1,7 +1,7 @@
 /** Tests operations that reach, or may have reached, the leader more than once (R11). */
 import { crc32 } from "node:zlib";
 import { beforeEach, describe, expect, it } from "vitest";
-import { decodeResult, encodeCommand, type RegisterCommand } from "../../simulator/world/register-machine.js";
+import { decodeResult, encodeCommand, type RegisterCommand } from "../../simulator/log/register-machine.js";
 import { done, Leader, results } from "./lone-leader.js";
 
 describe("a repeated operation (R11)", () => {

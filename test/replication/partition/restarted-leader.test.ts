@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import { encodeCommand } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import { encodeCommand } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 /** Enough simulated time for two maintenance rounds and an election. */
@@ -13,7 +13,7 @@ test.each(CASES)(
   async ({ seed, powerCut }) => {
     const world = new World(seed);
     const settings = { scrubIntervalMs: 0 };
-    const cluster = new SimulatedCluster(world, {
+    const cluster = new ReplicaCluster(world, {
       nodeCount: 3,
       partitionCount: 1,
       replicationFactor: 3,

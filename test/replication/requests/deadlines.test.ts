@@ -4,8 +4,8 @@
  */
 import { beforeEach, describe, expect, it } from "vitest";
 import type { ReplicationDriver } from "../../../replication/replication-driver.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import { encodeCommand, encodeRead } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import { encodeCommand, encodeRead } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 const put = (value: number): Uint8Array => encodeCommand({ kind: "put", key: "x", value });
@@ -14,12 +14,12 @@ const failing = encodeCommand({ kind: "compareAndSet", key: "x", expected: -1, v
 
 describe("a request at the leader", () => {
   let world: World;
-  let cluster: SimulatedCluster;
+  let cluster: ReplicaCluster;
   let n1: ReplicationDriver;
 
   beforeEach(async () => {
     world = new World(1);
-    cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
+    cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
     await cluster.start();
     await world.run(world.nowMs + 200);
     n1 = cluster.nodes[0]!.driver;

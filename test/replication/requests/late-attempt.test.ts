@@ -1,18 +1,13 @@
 import { expect, test } from "vitest";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import {
-  decodeRead,
-  decodeResult,
-  encodeCommand,
-  encodeRead,
-} from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import { decodeRead, decodeResult, encodeCommand, encodeRead } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 const put = (value: number): Uint8Array => encodeCommand({ kind: "put", key: "x", value });
 
 test("a delayed attempt does not write after its operation has returned a negative result", async () => {
   const world = new World(1);
-  const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
+  const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
   await cluster.start();
   await world.run(world.nowMs + 200);
   const [n1, n2, n3] = cluster.nodes as [
@@ -48,7 +43,7 @@ test("a delayed attempt does not write after its operation has returned a negati
 
 test("only a write with an operation id can be a retry", async () => {
   const world = new World(1);
-  const cluster = new SimulatedCluster(world, { nodeCount: 1, partitionCount: 1, replicationFactor: 1 });
+  const cluster = new ReplicaCluster(world, { nodeCount: 1, partitionCount: 1, replicationFactor: 1 });
   await cluster.start();
   const { driver } = cluster.nodes[0]!;
   await world.within(2_000, driver.write(0, put(1), {}));
@@ -63,7 +58,7 @@ test("only a write with an operation id can be a retry", async () => {
 
 test("a write that was held while its machine was suspended is refused, although its deadline has not passed", async () => {
   const world = new World(1);
-  const cluster = new SimulatedCluster(world, { nodeCount: 1, partitionCount: 1, replicationFactor: 1 });
+  const cluster = new ReplicaCluster(world, { nodeCount: 1, partitionCount: 1, replicationFactor: 1 });
   await cluster.start();
   await world.run(world.nowMs + 2_000);
   const { driver, clock, skew } = cluster.nodes[0]!;

@@ -4,8 +4,8 @@ import { CoveyError } from "../../../core/errors.js";
 import type { WriteOptions } from "../../../replication/partitions.js";
 import type { ReplicationDriver } from "../../../replication/replication-driver.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import { encodeCommand, RegisterMachine } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import { encodeCommand, RegisterMachine } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 const put = (value: number): Uint8Array => encodeCommand({ kind: "put", key: "x", value });
@@ -17,7 +17,7 @@ const NAMELESS: WriteOptions = { retry: true };
 async function clusterOf(nodeCount: number, settings: Partial<ReplicationSettings> = {}) {
   const world = new World(1);
   const replicationFactor = nodeCount;
-  const cluster = new SimulatedCluster(world, { nodeCount, partitionCount: 1, replicationFactor, settings });
+  const cluster = new ReplicaCluster(world, { nodeCount, partitionCount: 1, replicationFactor, settings });
   await cluster.start();
   await world.run(world.nowMs + 200);
   await world.within(2_000, cluster.nodes[0]!.driver.write(0, put(1), {}));
@@ -104,7 +104,7 @@ test("a retry that the state machine transiently refuses gets its reply immediat
   const decodeWrite = machine.decodeWrite.bind(machine);
   const world = new World(1);
   const options = { nodeCount: 3, partitionCount: 1, replicationFactor: 3, machine: () => machine };
-  const cluster = new SimulatedCluster(world, options);
+  const cluster = new ReplicaCluster(world, options);
   await cluster.start();
   await world.run(world.nowMs + 200);
   const { driver } = cluster.nodes[1]!;

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import { encodeCommand } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import { encodeCommand } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
 test("an idle partition is scrubbed after its leader, which is not its first voter, has restarted", async () => {
   const world = new World(1);
   const settings = { scrubIntervalMs: 1_000 };
-  const cluster = new SimulatedCluster(world, {
+  const cluster = new ReplicaCluster(world, {
     nodeCount: 3,
     partitionCount: 1,
     replicationFactor: 3,

@@ -16,23 +16,23 @@ import {
 } from "../../../replication/log/records.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
 import type { Store } from "../../../storage/store.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import type { SimulatedNode } from "../../simulator/node.js";
-import { decodeRead, encodeCommand, encodeRead } from "../../simulator/world/register-machine.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../../simulator/log/replica-node.js";
+import { decodeRead, encodeCommand, encodeRead } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 import { flipBit } from "./flip-bit.js";
 
 interface Fixture {
   readonly world: World;
-  readonly cluster: SimulatedCluster;
-  readonly nodes: readonly [SimulatedNode, SimulatedNode, SimulatedNode];
+  readonly cluster: ReplicaCluster;
+  readonly nodes: readonly [ReplicaNode, ReplicaNode, ReplicaNode];
 }
 
 const COUNT = 30;
 
 async function threeNodes(seed: number, settings: Partial<ReplicationSettings> = {}): Promise<Fixture> {
   const world = new World(seed);
-  const cluster = new SimulatedCluster(world, {
+  const cluster = new ReplicaCluster(world, {
     nodeCount: 3,
     partitionCount: 2,
     replicationFactor: 3,
@@ -51,14 +51,14 @@ function put({ world, nodes }: Fixture, name: number, value: number, through = 0
   return world.within(8_000, nodes[through]!.driver.write(0, command, {}));
 }
 
-async function readAll({ world }: Fixture, node: SimulatedNode): Promise<(number | null)[]> {
+async function readAll({ world }: Fixture, node: ReplicaNode): Promise<(number | null)[]> {
   const names = Array.from({ length: COUNT }, (_, i) => `k${i}`);
   const read = node.driver.read(0, encodeRead(names), { consistency: "eventual" });
   return decodeRead(await world.within(2_000, read));
 }
 
 const expected = Array.from({ length: COUNT }, (_, i) => i);
-const replicaOf = (node: SimulatedNode) => node.driver.replicaOf(0)!.consensus;
+const replicaOf = (node: ReplicaNode) => node.driver.replicaOf(0)!.consensus;
 
 describe("a corrupt record, found when its node starts", () => {
   for (const [what, key] of [

@@ -6,14 +6,14 @@ import { describe, expect, test, vi } from "vitest";
 import { LOG_START } from "../../../replication/log/records.js";
 import type { ScrubReport } from "../../../replication/scrub/scrub.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
-import { SimulatedCluster } from "../../simulator/cluster.js";
-import type { SimulatedNode } from "../../simulator/node.js";
+import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
+import type { ReplicaNode } from "../../simulator/log/replica-node.js";
 import {
   decodeRead,
   encodeCommand,
   encodeRead,
   type RegisterCommand,
-} from "../../simulator/world/register-machine.js";
+} from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 import { flipBit, replaceRow, rowsOf } from "./flip-bit.js";
 
@@ -22,8 +22,8 @@ const STATE = { gte: Uint8Array.of(0), lt: LOG_START };
 
 interface Fixture {
   readonly world: World;
-  readonly cluster: SimulatedCluster;
-  readonly nodes: readonly [SimulatedNode, SimulatedNode, SimulatedNode];
+  readonly cluster: ReplicaCluster;
+  readonly nodes: readonly [ReplicaNode, ReplicaNode, ReplicaNode];
 }
 
 async function threeNodes(
@@ -32,7 +32,7 @@ async function threeNodes(
   backgroundPercent?: number,
 ): Promise<Fixture> {
   const world = new World(seed);
-  const cluster = new SimulatedCluster(world, {
+  const cluster = new ReplicaCluster(world, {
     nodeCount: 3,
     partitionCount: 2,
     replicationFactor: 3,
@@ -53,12 +53,12 @@ async function fill(fixture: Fixture, count: number): Promise<void> {
   await fixture.world.run(fixture.world.nowMs + 3_000);
 }
 
-function scrub({ world }: Fixture, node: SimulatedNode): Promise<ScrubReport | undefined> {
+function scrub({ world }: Fixture, node: ReplicaNode): Promise<ScrubReport | undefined> {
   return world.within(60_000, node.driver.scrub(0));
 }
 
 /** Returns a node's rows of partition 0 as text. */
-function stateOf(node: SimulatedNode): string[] {
+function stateOf(node: ReplicaNode): string[] {
   return rowsOf(node, 0, STATE).map(({ key, value }) =>
     [key, value].map((bytes) => Buffer.from(bytes).toString("hex")).join("="),
   );
@@ -131,7 +131,7 @@ describe("a scrub of healthy replicas", () => {
   test("reaches every partition when a round takes longer than the interval", async () => {
     const world = new World(3);
     const settings = { scrubIntervalMs: 500 };
-    const cluster = new SimulatedCluster(world, {
+    const cluster = new ReplicaCluster(world, {
       nodeCount: 3,
       partitionCount: 12,
       replicationFactor: 3,
@@ -173,7 +173,7 @@ test("what was committed during a pause is applied after it, however soon the ne
 });
 
 describe("a row that one replica holds wrong", () => {
-  const damages: Record<string, (fixture: Fixture, node: SimulatedNode) => Promise<void>> = {
+  const damages: Record<string, (fixture: Fixture, node: ReplicaNode) => Promise<void>> = {
     "a flipped bit in its value": ({ world }, node) =>
       flipBit(world, node, { family: 0, key: keyOf("k7"), bit: 50 }),
     "a flipped bit in its version": ({ world }, node) =>

@@ -16,7 +16,7 @@ import type { DerivedDataOptions } from "../derived-data/derived-data-chaos.js";
 import { UnsafeRecoveries } from "../derived-data/unsafe-recoveries.js";
 import { describeFault } from "../faults/faults.js";
 import { Nemesis } from "../faults/nemesis.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 import type { SeedReport } from "../seeds/tally.js";
 import { drawShape } from "../shape.js";
 import { lockCount } from "../transactions/post-fault-checks.js";
@@ -358,7 +358,7 @@ class BackupsChaos {
   }
 }
 
-function bytesIn({ disk }: SimulatedNode, partition: number, range: KeyRange): number {
+function bytesIn({ disk }: ReplicaNode, partition: number, range: KeyRange): number {
   const rows = disk.rowsNow(partition, { ...range, limit: Infinity });
   return rows.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
 }

@@ -13,7 +13,7 @@ import { faultsOf, type DerivedDataOptions } from "../derived-data/derived-data-
 import { DatabaseCluster } from "../derived-data/database-cluster.js";
 import { describeFault } from "../faults/faults.js";
 import { Nemesis } from "../faults/nemesis.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 import type { SeedReport } from "../seeds/tally.js";
 import { drawShape } from "../shape.js";
 import { Watch } from "../watch.js";
@@ -83,7 +83,7 @@ class RecreatingWorkload {
   readonly #history = new TableHistory();
   readonly #clients: TableClients;
   /** The node that misses the current change. */
-  #absent: SimulatedNode | undefined;
+  #absent: ReplicaNode | undefined;
   #createdWhileDeleting = 0;
 
   constructor(cluster: DatabaseCluster, nemesis: Nemesis, log: (line: string) => void) {
@@ -136,7 +136,7 @@ class RecreatingWorkload {
   }
 
   /** Makes the node miss the next change. Returns the approximate time at which it will be back. */
-  #takeOffline(node: SimulatedNode): number {
+  #takeOffline(node: ReplicaNode): number {
     const kind = this.#pick(ABSENCES);
     const durationMs = nextBetween(this.#random, ...AWAY_MS);
     this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${node.nodeId} misses the next table (${kind})`);
@@ -165,7 +165,7 @@ class RecreatingWorkload {
    * Delivers a delayed first attempt at a DeleteTable whose table has been replaced. Like every request on a real node,
    * it has a deadline. This one is late, at the end of the time for which the operation is remembered (R11).
    */
-  async #deleteLate(node: SimulatedNode, operationId: string, sentMs: number): Promise<void> {
+  async #deleteLate(node: ReplicaNode, operationId: string, sentMs: number): Promise<void> {
     const leftMs = sentMs + this.#cluster.options.settings!.operationWindowMs! - this.#world.nowMs;
     const response = await this.#clients.send(
       node,
@@ -220,7 +220,7 @@ class RecreatingWorkload {
     );
   }
 
-  #presentNode(): SimulatedNode {
+  #presentNode(): ReplicaNode {
     return this.#pick(this.#cluster.nodes.filter((one) => one !== this.#absent));
   }
 

@@ -4,7 +4,7 @@ import { CoveyError } from "../../../core/errors.js";
 import type { RequestContext } from "../../../database/database.js";
 import { globalIndex, tableRequest } from "../../support/tables.js";
 import { DatabaseCluster } from "../derived-data/database-cluster.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 import { World } from "../world/world.js";
 
 const TableName = "Things";
@@ -13,13 +13,13 @@ const QUICK_MS = 100;
 
 let world: World;
 let cluster: DatabaseCluster;
-let n1: SimulatedNode, n2: SimulatedNode, n3: SimulatedNode;
+let n1: ReplicaNode, n2: ReplicaNode, n3: ReplicaNode;
 /** Duration of the last request. */
 let tookMs: number;
 
 /** Resolves to the response, or to the error's code. */
 async function send(
-  node: SimulatedNode,
+  node: ReplicaNode,
   operation: string,
   input: object,
   context: RequestContext = {},
@@ -65,7 +65,7 @@ beforeEach(async () => {
   });
   await cluster.start();
   await world.run(world.nowMs + 1_000);
-  [n1, n2, n3] = cluster.nodes as [SimulatedNode, SimulatedNode, SimulatedNode];
+  [n1, n2, n3] = cluster.nodes as [ReplicaNode, ReplicaNode, ReplicaNode];
 });
 
 describe("in a healthy cluster, the next request through another node", () => {

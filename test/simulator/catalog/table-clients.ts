@@ -5,7 +5,7 @@ import type { RequestContext } from "../../../database/database.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import type { DatabaseCluster } from "../derived-data/database-cluster.js";
 import { keyIn } from "../derived-data/simulated-table.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 import type { Incarnation, TableHistory } from "./table-history.js";
 
 export const TABLE_NAME = "Recreated";
@@ -32,7 +32,7 @@ export class TableClients {
   readonly fixedKeys: readonly string[];
   readonly #cluster: DatabaseCluster;
   readonly #history: TableHistory;
-  readonly #mayBeCutOff = new Set<SimulatedNode>();
+  readonly #mayBeCutOff = new Set<ReplicaNode>();
   #writes = 0;
 
   constructor(cluster: DatabaseCluster, history: TableHistory) {
@@ -44,7 +44,7 @@ export class TableClients {
 
   /** Sends a request with no timeout. Resolves to undefined if the node is down or crashes. */
   send(
-    node: SimulatedNode,
+    node: ReplicaNode,
     operation: string,
     input: object,
     context: RequestContext = {},
@@ -64,7 +64,7 @@ export class TableClients {
   }
 
   /** Returns one function per kind of request. Each rejects with InvariantViolation if the response is invalid. */
-  requests(node: SimulatedNode, table: Incarnation): readonly (() => Promise<void>)[] {
+  requests(node: ReplicaNode, table: Incarnation): readonly (() => Promise<void>)[] {
     const pk = this.fixedKeys[this.counts.operations % this.fixedKeys.length]!;
     const Key = { [table.keyName]: { S: pk } };
     const Statement = `SELECT * FROM "${TableName}" WHERE "${table.keyName}" = '${pk}'`;
@@ -110,7 +110,7 @@ export class TableClients {
   }
 
   async #read(
-    node: SimulatedNode,
+    node: ReplicaNode,
     table: Incarnation,
     { operation, input }: { readonly operation: string; readonly input: object },
     numbersOf: (response: Response) => readonly (number | undefined)[],
@@ -123,7 +123,7 @@ export class TableClients {
     this.#history.checkRead({ what, calledMs, returnedMs: world.nowMs }, numbersOf(response));
   }
 
-  async #describe(node: SimulatedNode, table: Incarnation): Promise<void> {
+  async #describe(node: ReplicaNode, table: Incarnation): Promise<void> {
     const cancel = this.#cluster.world.after(CUT_OFF_MS, () => this.#mayBeCutOff.add(node));
     await this.#read(node, table, { operation: "DescribeTable", input: { TableName } }, ({ Table }) =>
       this.#mayBeCutOff.has(node) ? [] : [Table!.ProvisionedThroughput.ReadCapacityUnits],
@@ -133,7 +133,7 @@ export class TableClients {
 
   /** Writes a new item and reads it back. Every other write is marked as a retry. */
   async #write(
-    node: SimulatedNode,
+    node: ReplicaNode,
     table: Incarnation,
     operation: string,
     inputOf: (item: Item, id: string) => object,
@@ -154,7 +154,7 @@ export class TableClients {
 
   /** Sends a request. Returns undefined if it failed in a way that the history allows. */
   async #checked(
-    node: SimulatedNode,
+    node: ReplicaNode,
     table: Incarnation,
     request: { readonly operation: string; readonly input: object; readonly context?: RequestContext },
   ): Promise<Response | undefined> {

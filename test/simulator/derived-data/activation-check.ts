@@ -8,8 +8,8 @@ import { plainPartitionKey } from "../../../database/tables/partition-key.js";
 import { derivedDataOf, FIRST_DERIVED_ID, type GlobalIndex } from "../../../database/tables/derived-data.js";
 import type { TableDefinition } from "../../../database/tables/table-definition.js";
 import { InvariantViolation } from "../../checkers/violation.js";
-import type { SimulatedNode } from "../node.js";
-import { request } from "../request.js";
+import type { ReplicaNode } from "../log/replica-node.js";
+import { request } from "../log/request.js";
 import type { DatabaseCluster } from "./database-cluster.js";
 import { INDEX_KINDS, QUIET_KEYS, SIMULATED_TABLE } from "./simulated-table.js";
 
@@ -38,7 +38,7 @@ export class ActivationCheck {
     }
   }
 
-  async #check(node: SimulatedNode, seen: TableDefinition, { id, name, sort }: GlobalIndex): Promise<void> {
+  async #check(node: ReplicaNode, seen: TableDefinition, { id, name, sort }: GlobalIndex): Promise<void> {
     const found = new Set<string>();
     const range = rangeOfDerived(RecordKind.globalIndex, seen.id, id);
     const keys = encodeReadRequest({ kind: "keys", ...range, limit: 1_000 });

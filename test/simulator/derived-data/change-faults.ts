@@ -5,7 +5,7 @@
  * - The node that backfills the index has a slow disk.
  */
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 import type { DatabaseCluster } from "./database-cluster.js";
 import type { ItemClients } from "./item-clients.js";
 
@@ -35,7 +35,7 @@ export class ChangeFaults {
   }
 
   /** Injects the faults that precede an index change. Await this before asking `node` to make the change. */
-  async before(node: SimulatedNode): Promise<void> {
+  async before(node: ReplicaNode): Promise<void> {
     if (this.#isHealed) return;
     const { world, nodesUp } = this.#cluster;
     const random = this.#random;
@@ -70,9 +70,9 @@ export class ChangeFaults {
   }
 
   /** After a delay, makes `to` the partition's leader. Later hands leadership back to the previous leader. */
-  #handOver(partition: number, to: SimulatedNode): void {
+  #handOver(partition: number, to: ReplicaNode): void {
     const { world } = this.#cluster;
-    const turn = (next: SimulatedNode): SimulatedNode | undefined => {
+    const turn = (next: ReplicaNode): ReplicaNode | undefined => {
       const now = this.#isHealed ? undefined : this.#cluster.leaderOf(partition);
       if (now !== undefined) now.driver.replicaOf(partition)!.handOver(next.nodeId);
       return now;

@@ -8,10 +8,10 @@ import type { FeedCommand } from "../../../database/commands/feed-command.js";
 import type { RequestContext } from "../../../database/database.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import { LOG_END, LOG_START, OPERATIONS_END, PROMISE_KEY } from "../../../replication/log/records.js";
-import { SimulatedCluster, type ClusterOptions } from "../cluster.js";
+import { ReplicaCluster, type ClusterOptions } from "../log/replica-cluster.js";
 import type { FlipPlace } from "../world/flipped-bits.js";
-import type { SimulatedNode } from "../node.js";
-import { request } from "../request.js";
+import type { ReplicaNode } from "../log/replica-node.js";
+import { request } from "../log/request.js";
 import type { World } from "../world/world.js";
 import { DatabaseLayer, type DatabaseLayerOptions, type RunningDatabase } from "./database-layer.js";
 
@@ -48,22 +48,22 @@ export type Outcome =
       readonly error?: CoveyError | undefined;
     };
 
-export class DatabaseCluster extends SimulatedCluster {
+export class DatabaseCluster extends ReplicaCluster {
   /** Called for every batch of index changes that a node sends to a target partition. */
   onFeed: ((target: number, run: FeedCommand) => void) | undefined;
   /** Undefined if nothing is encrypted. */
   readonly secrets: ClusterSecrets | undefined;
-  readonly #layers: Map<SimulatedNode, DatabaseLayer>;
+  readonly #layers: Map<ReplicaNode, DatabaseLayer>;
 
   constructor(
     world: World,
     options: Omit<ClusterOptions, "layer" | "machine"> &
       Partial<Pick<DatabaseLayerOptions, "disturb" | "catalogLagMs">> & {
         /** Called at every start of a node. */
-        readonly backupOf?: (node: SimulatedNode) => DatabaseLayerOptions["backup"];
+        readonly backupOf?: (node: ReplicaNode) => DatabaseLayerOptions["backup"];
       },
   ) {
-    const layers = new Map<SimulatedNode, DatabaseLayer>();
+    const layers = new Map<ReplicaNode, DatabaseLayer>();
     const secrets = world.seed % 2 === 0 ? new ClusterSecrets([new ClusterSecret()]) : undefined;
     super(world, {
       ...options,
@@ -109,18 +109,18 @@ export class DatabaseCluster extends SimulatedCluster {
   }
 
   /** Returns the node's database. The node must be up. */
-  databaseOf(node: SimulatedNode): RunningDatabase {
+  databaseOf(node: ReplicaNode): RunningDatabase {
     return this.#layers.get(node)!.running!;
   }
 
   /** Returns the partition's leader, or undefined if it has none. */
-  leaderOf(partition: number): SimulatedNode | undefined {
+  leaderOf(partition: number): ReplicaNode | undefined {
     const { replicas } = this.partitions[partition]!;
     return replicas.find(({ replica }) => replica.consensus.isOpen)?.node;
   }
 
   /** Hides catalog changes from a running node for `lateMs`. */
-  learnsLate(node: SimulatedNode, lateMs: number): void {
+  learnsLate(node: ReplicaNode, lateMs: number): void {
     this.#layers.get(node)!.learnLate(lateMs);
   }
 
@@ -134,7 +134,7 @@ export class DatabaseCluster extends SimulatedCluster {
 
   /** Sends an operation to a node that is up. */
   async execute(
-    node: SimulatedNode,
+    node: ReplicaNode,
     operation: string,
     input: object,
     context: RequestContext = {},
@@ -158,7 +158,7 @@ export class DatabaseCluster extends SimulatedCluster {
     return { end: "ok", response: JSON.parse(Buffer.from(outcome.result).toString()) as ApiResponse };
   }
 
-  anyNode(random: Random): SimulatedNode | undefined {
+  anyNode(random: Random): ReplicaNode | undefined {
     const up = this.nodesUp;
     return up[nextInteger(random, Math.max(1, up.length))];
   }

@@ -25,7 +25,7 @@ import type { RowCache } from "../../../storage/cache/row-cache.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import { NO_LOG } from "../../support/no-log.js";
 import { seededKeys } from "../../support/seeded-keys.js";
-import type { NodeLayer } from "../cluster.js";
+import type { NodeLayer } from "../log/replica-cluster.js";
 import { LateCopies } from "./late-copies.js";
 import { SIMULATED_TABLE } from "./simulated-table.js";
 import type { SimulatedClock } from "../world/clock.js";

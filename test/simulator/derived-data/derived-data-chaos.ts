@@ -13,7 +13,7 @@ import { nextBetween } from "../../../core/random.js";
 import { derivedDataOf } from "../../../database/tables/derived-data.js";
 import { describeFault, drawFaults, type Fault } from "../faults/faults.js";
 import { Nemesis } from "../faults/nemesis.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 import { hasConverged, Recovery } from "../recovery.js";
 import { replay, stateOn } from "../replayed-state.js";
 import type { SeedReport } from "../seeds/tally.js";
@@ -213,7 +213,7 @@ class DerivedDataChaos {
     await this.#cluster.startNode(leader);
   }
 
-  async #handOver(partition: number, to: SimulatedNode): Promise<void> {
+  async #handOver(partition: number, to: ReplicaNode): Promise<void> {
     this.#cluster.leaderOf(partition)?.driver.replicaOf(partition)!.handOver(to.nodeId);
     await this.#world.run(this.#world.nowMs + HANDED_OVER_MS, () => this.#cluster.leaderOf(partition) === to);
   }

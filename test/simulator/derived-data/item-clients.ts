@@ -7,7 +7,7 @@ import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import type { RequestContext } from "../../../database/database.js";
 import { textOfItem, textOfKey } from "../../checkers/item-text.js";
 import type { WrittenValue } from "../../checkers/stream-chain.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 import type { Clients } from "../recovery.js";
 import type { DatabaseCluster, Outcome } from "./database-cluster.js";
 import { anyKey, anyItem, keyIn, nowSecond, QUIET_KEYS, SIMULATED_TABLE } from "./simulated-table.js";
@@ -33,7 +33,7 @@ export class ItemClients implements Clients {
   }
 
   /** Writes the `QUIET_KEYS` items, each of which appears in every index. */
-  async putQuietItems(node: SimulatedNode): Promise<void> {
+  async putQuietItems(node: ReplicaNode): Promise<void> {
     for (const pk of QUIET_KEYS) {
       const Item = { pk: { S: pk }, color: { S: "blue" }, size: { N: "1" } };
       // Retry until the write succeeds, which can take a while if the partition has no leader.
@@ -42,19 +42,19 @@ export class ItemClients implements Clients {
   }
 
   /** Puts an item that appears in every index and is never written again. Resolves to true if the write succeeded. */
-  async putPermanentItem(node: SimulatedNode): Promise<boolean> {
+  async putPermanentItem(node: ReplicaNode): Promise<boolean> {
     const Item = { pk: { S: `lasting${++this.#lasting}` }, color: { S: "blue" }, size: { N: "1" } };
     return (await this.#send(node, "PutItem", { Item })).end === "ok";
   }
 
   /** Puts a temporary item that appears in every index until it is deleted. */
-  async putShortLivedItem(node: SimulatedNode, partition: number): Promise<void> {
+  async putShortLivedItem(node: ReplicaNode, partition: number): Promise<void> {
     const pk = { S: keyIn(partition, this.#cluster.options.partitionCount) };
     const Item = { pk, color: { S: "blue" }, size: { N: "1" }, v: { N: String(++this.#version) } };
     while ((await this.#send(node, "PutItem", { Item })).end !== "ok");
   }
 
-  async deleteShortLivedItem(node: SimulatedNode, partition: number): Promise<void> {
+  async deleteShortLivedItem(node: ReplicaNode, partition: number): Promise<void> {
     const Key = { pk: { S: keyIn(partition, this.#cluster.options.partitionCount) } };
     while ((await this.#send(node, "DeleteItem", { Key })).end !== "ok");
   }
@@ -74,7 +74,7 @@ export class ItemClients implements Clients {
    * Writes an item to `partition`, retrying for up to `PROBED_MS` because a lagging index can throttle writes for a
    * while. Resolves to true if the write succeeded.
    */
-  async probeWrite(random: Random, node: SimulatedNode, partition: number): Promise<boolean> {
+  async probeWrite(random: Random, node: ReplicaNode, partition: number): Promise<boolean> {
     const { world, options } = this.#cluster;
     const deadlineMs = world.nowMs + PROBED_MS;
     while (!(await this.#put(random, node, keyIn(partition, options.partitionCount)))) {
@@ -84,7 +84,7 @@ export class ItemClients implements Clients {
     return true;
   }
 
-  async probeRead(node: SimulatedNode, partition: number): Promise<boolean> {
+  async probeRead(node: ReplicaNode, partition: number): Promise<boolean> {
     const Key = { pk: { S: keyIn(partition, this.#cluster.options.partitionCount) } };
     const { end } = await this.#send(node, "GetItem", { Key, ConsistentRead: true });
     return end === "ok";
@@ -105,7 +105,7 @@ export class ItemClients implements Clients {
     this.active--;
   }
 
-  async #operate(random: Random, node: SimulatedNode, pk: string): Promise<void> {
+  async #operate(random: Random, node: ReplicaNode, pk: string): Promise<void> {
     const dice = random.next();
     const Key = { pk: { S: pk } };
     if (dice < 0.55) await this.#put(random, node, pk);
@@ -121,7 +121,7 @@ export class ItemClients implements Clients {
     }
   }
 
-  async #put(random: Random, node: SimulatedNode, pk: string): Promise<boolean> {
+  async #put(random: Random, node: ReplicaNode, pk: string): Promise<boolean> {
     const item = anyItem(random, pk, ++this.#version, nowSecond(this.#cluster.world));
     const outcome = await this.#write(random, node, "PutItem", { Item: item });
     this.#written(item, outcome.end);
@@ -132,7 +132,7 @@ export class ItemClients implements Clients {
    * Rewrites an item with its attributes in reverse order, so that the bytes differ but the value does not. This is a
    * no-op unless another client changed the item in between.
    */
-  async #putAgain(random: Random, node: SimulatedNode, pk: string): Promise<void> {
+  async #putAgain(random: Random, node: ReplicaNode, pk: string): Promise<void> {
     const read = await this.#send(node, "GetItem", { Key: { pk: { S: pk } } });
     const item = read.end === "ok" ? (read.response["Item"] as Item | undefined) : undefined;
     if (item === undefined) return;
@@ -142,7 +142,7 @@ export class ItemClients implements Clients {
 
   async #update(
     random: Random,
-    node: SimulatedNode,
+    node: ReplicaNode,
     { values, ...input }: { readonly Key: Item; readonly UpdateExpression: string; readonly values: Item },
   ): Promise<void> {
     const v = { N: String(++this.#version) };
@@ -160,7 +160,7 @@ export class ItemClients implements Clients {
   }
 
   async #send(
-    node: SimulatedNode,
+    node: ReplicaNode,
     operation: string,
     input: object,
     context?: RequestContext,
@@ -172,7 +172,7 @@ export class ItemClients implements Clients {
    * Sends a write, and may retry it while its outcome is unknown. If a retry definitely fails, then none of the
    * attempts took effect (R11).
    */
-  async #write(random: Random, node: SimulatedNode, operation: string, input: object): Promise<Outcome> {
+  async #write(random: Random, node: ReplicaNode, operation: string, input: object): Promise<Outcome> {
     const operationId = `op.${++this.#operation}`;
     let outcome = await this.#send(node, operation, input, { operationId });
     for (let i = 0; i < RETRIES_MAX && outcome.end === "unknown" && random.next() < 0.7; i++) {

@@ -7,7 +7,7 @@ import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import { textOfItem } from "../../checkers/item-text.js";
 import type { SeenRecord, StreamChain } from "../../checkers/stream-chain.js";
 import { InvariantViolation } from "../../checkers/violation.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 import type { World } from "../world/world.js";
 import type { DatabaseCluster } from "./database-cluster.js";
 import { nowSecond, SIMULATED_TABLE } from "./simulated-table.js";
@@ -107,7 +107,7 @@ export class StreamReader {
     }
   }
 
-  async #readShard(random: Random, node: SimulatedNode, shard: string): Promise<void> {
+  async #readShard(random: Random, node: ReplicaNode, shard: string): Promise<void> {
     const places = this.#places.get(shard)!;
     const isReset = random.next() < 0.1;
     if (isReset) places.length = nextInteger(random, places.length + 1);
@@ -123,7 +123,7 @@ export class StreamReader {
     }
   }
 
-  async #begin(node: SimulatedNode, ShardId: string, after: string | undefined): Promise<Place | undefined> {
+  async #begin(node: ReplicaNode, ShardId: string, after: string | undefined): Promise<Place | undefined> {
     const from =
       after === undefined
         ? { ShardIteratorType: "TRIM_HORIZON" }
@@ -135,7 +135,7 @@ export class StreamReader {
   }
 
   async #read(
-    node: SimulatedNode,
+    node: ReplicaNode,
     shard: string,
     { iterator, after }: Place,
     Limit: number,

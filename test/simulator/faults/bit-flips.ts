@@ -12,15 +12,15 @@ import {
   OPERATIONS_START,
   PROMISE_KEY,
 } from "../../../replication/log/records.js";
-import type { SimulatedCluster } from "../cluster.js";
+import type { ReplicaCluster } from "../log/replica-cluster.js";
 import type { FlipPlace } from "../world/flipped-bits.js";
-import { unreadKeyPrefix } from "../workload.js";
+import { unreadKeyPrefix } from "../log/register-clients.js";
 
 export class BitFlips {
-  readonly #cluster: SimulatedCluster;
+  readonly #cluster: ReplicaCluster;
   readonly #corruptible: readonly number[];
 
-  constructor(cluster: SimulatedCluster, corruptible: readonly number[]) {
+  constructor(cluster: ReplicaCluster, corruptible: readonly number[]) {
     this.#cluster = cluster;
     this.#corruptible = corruptible;
   }

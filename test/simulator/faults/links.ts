@@ -1,10 +1,10 @@
 /** Helpers for listing directed links between simulated nodes. */
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 
 /** One direction of a link. */
-export type Direction = readonly [from: SimulatedNode, to: SimulatedNode];
+export type Direction = readonly [from: ReplicaNode, to: ReplicaNode];
 
-export function both(a: SimulatedNode, b: SimulatedNode): Direction[] {
+export function both(a: ReplicaNode, b: ReplicaNode): Direction[] {
   return [
     [a, b],
     [b, a],
@@ -12,6 +12,6 @@ export function both(a: SimulatedNode, b: SimulatedNode): Direction[] {
 }
 
 /** Returns all links between two groups of nodes, in both directions. */
-export function between(ones: readonly SimulatedNode[], others: readonly SimulatedNode[]): Direction[] {
+export function between(ones: readonly ReplicaNode[], others: readonly ReplicaNode[]): Direction[] {
   return ones.flatMap((a) => others.filter((b) => b !== a).flatMap((b) => both(a, b)));
 }

@@ -5,10 +5,10 @@
  */
 import { nextInteger, type Random } from "../../../core/random.js";
 import type { FaultActions } from "./ambushes.js";
-import type { SimulatedCluster } from "../cluster.js";
+import type { ReplicaCluster } from "../log/replica-cluster.js";
 import type { Fault, Loss } from "./faults.js";
 import { between } from "./links.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 import type { JournalDamage } from "../world/journal-damage.js";
 
 /**
@@ -25,13 +25,13 @@ const JOURNAL_DAMAGE: Partial<Record<Loss, JournalDamage>> = {
 };
 
 export class LostStores {
-  readonly #cluster: SimulatedCluster;
+  readonly #cluster: ReplicaCluster;
   readonly #corruptible: readonly number[];
   readonly #random: Random;
   readonly #blows: FaultActions;
 
   constructor(
-    cluster: SimulatedCluster,
+    cluster: ReplicaCluster,
     options: {
       readonly corruptible: readonly number[];
       readonly random: Random;
@@ -73,7 +73,7 @@ export class LostStores {
     return true;
   }
 
-  #lose(kind: Loss, node: SimulatedNode): void {
+  #lose(kind: Loss, node: ReplicaNode): void {
     const { copies, disk } = node;
     const copy = copies[nextInteger(this.#random, copies.length)]!;
     if (kind === "lostStore") disk.clear();
@@ -89,9 +89,9 @@ export class LostStores {
    * Returns true if every peer remembers a store generation later than `generation`. Otherwise, the peers might not
    * detect a rollback to that generation.
    */
-  #isRemembered({ nodeId, identity }: SimulatedNode, generation: number): boolean {
+  #isRemembered({ nodeId, identity }: ReplicaNode, generation: number): boolean {
     const others = this.#cluster.nodes.filter((other) => other.nodeId !== nodeId);
-    const remembered = (other: SimulatedNode): number =>
+    const remembered = (other: ReplicaNode): number =>
       other.isUp ? (other.stores.report(identity.storeId).yours?.generation ?? 0) : 0;
     return others.every((other) => remembered(other) > generation);
   }

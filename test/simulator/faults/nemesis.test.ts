@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { SimulatedCluster } from "../cluster.js";
+import { ReplicaCluster } from "../log/replica-cluster.js";
 import { World } from "../world/world.js";
 import { describeFault } from "./faults.js";
 import { Nemesis } from "./nemesis.js";
 
 test("a crash that was healed early does not restart a node that is killed later", async () => {
   const world = new World(1);
-  const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
+  const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
   await cluster.start();
   const node = cluster.nodes[0]!;
   const nemesis = new Nemesis(cluster, [], () => undefined);

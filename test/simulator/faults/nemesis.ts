@@ -2,13 +2,13 @@
 import { nextBetween, type Random } from "../../../core/random.js";
 import { Ambushes, type FaultActions } from "./ambushes.js";
 import { BitFlips } from "./bit-flips.js";
-import type { SimulatedCluster } from "../cluster.js";
+import type { ReplicaCluster } from "../log/replica-cluster.js";
 import type { Fault, FaultKind } from "./faults.js";
 import { between, both, type Direction } from "./links.js";
 import { LostStores } from "./lost-stores.js";
 import type { JournalDamage } from "../world/journal-damage.js";
 import { CALM } from "../world/network.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 import { OldSource } from "./old-source.js";
 import type { World } from "../world/world.js";
 
@@ -25,7 +25,7 @@ type CountedFault = FaultKind | "stoppedItself" | "crashInTransfer";
 
 export class Nemesis {
   readonly #world: World;
-  readonly #cluster: SimulatedCluster;
+  readonly #cluster: ReplicaCluster;
   readonly #random: Random;
   readonly #corruptible: readonly number[];
   readonly #flips: BitFlips;
@@ -39,7 +39,7 @@ export class Nemesis {
   #over = false;
 
   /** `corruptible` lists the numbers of the nodes whose disks may be corrupted. */
-  constructor(cluster: SimulatedCluster, corruptible: readonly number[], log: (line: string) => void) {
+  constructor(cluster: ReplicaCluster, corruptible: readonly number[], log: (line: string) => void) {
     this.#world = cluster.world;
     this.#cluster = cluster;
     this.#corruptible = corruptible;
@@ -69,7 +69,7 @@ export class Nemesis {
   }
 
   /** Restarts a node that exited on its own, as a supervisor would. */
-  nodeStopped(node: SimulatedNode): void {
+  nodeStopped(node: ReplicaNode): void {
     this.#count("stoppedItself");
     this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${node.nodeId} ended itself`);
     this.#restart(node, nextBetween(this.#random, ...RESTART_MS));
@@ -79,7 +79,7 @@ export class Nemesis {
    * May crash a node that has begun to install a transfer. Installing takes only milliseconds, so randomly timed faults
    * rarely hit it.
    */
-  transferBegun(node: SimulatedNode): void {
+  transferBegun(node: ReplicaNode): void {
     const random = this.#random;
     const { share, afterMs, awayMs } = TRANSFER_CRASH;
     if (random.next() >= share) return;
@@ -113,7 +113,7 @@ export class Nemesis {
   #inject(fault: Fault): boolean {
     const { nodes: all, network } = this.#cluster;
     const nodes = fault.nodes.map((number) => all[number]!);
-    const [node, other] = nodes as [SimulatedNode, SimulatedNode];
+    const [node, other] = nodes as [ReplicaNode, ReplicaNode];
     const { durationMs, strength } = fault;
     const later = (run: () => void): void => void this.#world.after(durationMs, run);
     switch (fault.kind) {
@@ -217,21 +217,21 @@ export class Nemesis {
     }
   }
 
-  #crash(node: SimulatedNode, powerCut: boolean, awayMs: number, damage?: JournalDamage): boolean {
+  #crash(node: ReplicaNode, powerCut: boolean, awayMs: number, damage?: JournalDamage): boolean {
     const wasUp = node.isUp;
     node.crash({ powerCut, damage });
     this.#restart(node, awayMs);
     return wasUp;
   }
 
-  #restart(node: SimulatedNode, afterMs: number): void {
+  #restart(node: ReplicaNode, afterMs: number): void {
     const cancel = this.#world.after(afterMs, () => {
       if (!node.isUp) this.#start(node);
     });
     this.#cancelRestarts.push(cancel);
   }
 
-  #start(node: SimulatedNode): void {
+  #start(node: ReplicaNode): void {
     node.start().catch((error: unknown) => this.#world.fail(error));
   }
 

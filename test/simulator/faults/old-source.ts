@@ -10,10 +10,10 @@
  */
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import type { FaultActions } from "./ambushes.js";
-import type { SimulatedCluster } from "../cluster.js";
+import type { ReplicaCluster } from "../log/replica-cluster.js";
 import { both } from "./links.js";
 import type { Network } from "../world/network.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 
 const MISSES_MS = [20, 250] as const;
 const APART_MS = [100, 400] as const;
@@ -28,17 +28,17 @@ const WITHIN_MS = 2;
 const REPLICAS = 3;
 
 interface Roles {
-  readonly old: SimulatedNode;
-  readonly successor: SimulatedNode;
-  readonly late: SimulatedNode;
+  readonly old: ReplicaNode;
+  readonly successor: ReplicaNode;
+  readonly late: ReplicaNode;
 }
 
 export class OldSource {
-  readonly #cluster: SimulatedCluster;
+  readonly #cluster: ReplicaCluster;
   readonly #random: Random;
   readonly #blows: FaultActions;
 
-  constructor(cluster: SimulatedCluster, random: Random, blows: FaultActions) {
+  constructor(cluster: ReplicaCluster, random: Random, blows: FaultActions) {
     this.#cluster = cluster;
     this.#random = random;
     this.#blows = blows;
@@ -52,7 +52,7 @@ export class OldSource {
     const { world, network } = this.#cluster;
     const missesMs = nextBetween(this.#random, ...MISSES_MS);
     const awayMs = missesMs + nextBetween(this.#random, ...APART_MS);
-    const apart = (a: SimulatedNode, b: SimulatedNode): (() => void) => this.#blows.cut(both(a, b), WAIT_MS);
+    const apart = (a: ReplicaNode, b: ReplicaNode): (() => void) => this.#blows.cut(both(a, b), WAIT_MS);
     this.#blows.crash(late, { powerCut: false, awayMs });
     const oldIsBack = apart(late, old);
     world.after(missesMs, () => {
@@ -81,7 +81,7 @@ export class OldSource {
   }
 
   #onSending(
-    node: SimulatedNode,
+    node: ReplicaNode,
     on: Parameters<Network["ambush"]>[1],
     strike: Parameters<Network["ambush"]>[2],
   ): void {
@@ -94,7 +94,7 @@ export class OldSource {
       const old = replicas.find(({ replica }) => replica.consensus.isOpen)?.node;
       const followers = replicas.map(({ node }) => node).filter((node) => node !== old);
       if (old === undefined || replicas.length !== REPLICAS) return [];
-      const [one, other] = followers as [SimulatedNode, SimulatedNode];
+      const [one, other] = followers as [ReplicaNode, ReplicaNode];
       return [
         { old, successor: one, late: other },
         { old, successor: other, late: one },

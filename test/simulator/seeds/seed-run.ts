@@ -5,7 +5,7 @@ import { runDerivedDataChaos } from "../derived-data/derived-data-chaos.js";
 import { runCacheChaos } from "../cache/cache-chaos.js";
 import { runCapacityChaos } from "../capacity/capacity-chaos.js";
 import { runCatalogChaos } from "../catalog/catalog-chaos.js";
-import { runChaos } from "../chaos.js";
+import { runChaos } from "../log/log-chaos.js";
 import { runSynchronousChaos } from "../synchronous-indexes/synchronous-chaos.js";
 import { runBootstrapChaos } from "../topology/bootstrap-chaos.js";
 import { runMoveFault } from "../topology/move-faults.js";

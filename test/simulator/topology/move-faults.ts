@@ -7,7 +7,7 @@ import { InvariantViolation } from "../../checkers/violation.js";
 import type { NodeId } from "../../../core/ids.js";
 import { CoveyError } from "../../../core/errors.js";
 import { sameNodes } from "../../../ring/topology.js";
-import { decodeRead, encodeCommand, encodeRead } from "../world/register-machine.js";
+import { decodeRead, encodeCommand, encodeRead } from "../log/register-machine.js";
 import type { SeedReport } from "../seeds/tally.js";
 import { TopologyCluster, type TopologyNode } from "./topology-cluster.js";
 import { TopologyWatch } from "./topology-watch.js";

@@ -28,7 +28,7 @@ import {
   encodeCommand,
   encodeRead,
   type RegisterCommand,
-} from "../world/register-machine.js";
+} from "../log/register-machine.js";
 import type { SeedReport } from "../seeds/tally.js";
 import { misplacement } from "./final-placement.js";
 import { TopologyCluster, type TopologyNode } from "./topology-cluster.js";

@@ -3,7 +3,7 @@ import { sourceFor } from "../../../ring/configuration.js";
 import type { MembershipChange } from "../../../cluster/changes/membership-change.js";
 import { commitChangesOf, planMoves } from "../../../cluster/changes/move-plan.js";
 import type { Topology } from "../../../ring/topology.js";
-import { decodeRead, encodeCommand, encodeRead } from "../world/register-machine.js";
+import { decodeRead, encodeCommand, encodeRead } from "../log/register-machine.js";
 import { TopologyCluster, type TopologyNode } from "./topology-cluster.js";
 import { World } from "../world/world.js";
 

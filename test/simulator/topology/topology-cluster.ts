@@ -27,10 +27,10 @@ import type { Mutation } from "../../../storage/store.js";
 import { cacheBytesOf } from "../../support/cache-budgets.js";
 import { backgroundOf } from "../world/background.js";
 import { SimulatedClock, Skew } from "../world/clock.js";
-import { startIdOf } from "../identity.js";
+import { startIdOf } from "../log/identity.js";
 import { SimulatedDisk } from "../world/disk.js";
 import { Network } from "../world/network.js";
-import { RegisterMachine } from "../world/register-machine.js";
+import { RegisterMachine } from "../log/register-machine.js";
 import type { World } from "../world/world.js";
 
 export interface TopologyClusterOptions {

@@ -10,7 +10,7 @@ import { TransactionSweeper } from "../../../database/jobs/transaction-sweeper.j
 import { NO_LOG } from "../../support/no-log.js";
 import type { Call, Reply } from "../../support/transaction-clients.js";
 import type { DatabaseCluster } from "../derived-data/database-cluster.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 
 const UNKNOWN: Reply = { end: "unknown" };
 /** Fraction of calls for which the client retries while the first attempt is still running (T12). */
@@ -45,7 +45,7 @@ export class Coordinators {
   }
 
   /** Sends a call to `node`. Resolves when the node responds or crashes. */
-  async sendTo(node: SimulatedNode, call: Call): Promise<Reply> {
+  async sendTo(node: ReplicaNode, call: Call): Promise<Reply> {
     const { database } = this.#cluster.databaseOf(node);
     const { operation, input, ...context } = call;
     this.#running.add(call);

@@ -4,9 +4,9 @@
  */
 import { sameBallot } from "../../../core/ballot.js";
 import { InvariantViolation } from "../../checkers/violation.js";
-import { request } from "../request.js";
-import { READ_FORWARD_MS } from "../workload.js";
-import { decodeRead, decodeResult, encodeCommand, encodeRead } from "../world/register-machine.js";
+import { request } from "../log/request.js";
+import { READ_FORWARD_MS } from "../log/register-clients.js";
+import { decodeRead, decodeResult, encodeCommand, encodeRead } from "../log/register-machine.js";
 import { PARTITION, replicaOn, type RunContext } from "./run-context.js";
 
 /**

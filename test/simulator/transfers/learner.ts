@@ -2,7 +2,7 @@
  * Repeatedly starts and cancels a move, so that the learner's replica is closed and reopened without a node restart.
  */
 import type { ReplicationDriver } from "../../../replication/replication-driver.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 import { FALSE_ALARM } from "./copy-watch.js";
 import { PARTITION, replicaOn, type RunContext } from "./run-context.js";
 
@@ -10,7 +10,7 @@ import { PARTITION, replicaOn, type RunContext } from "./run-context.js";
 const FOLLOW_MS = 50;
 
 export class Learner {
-  readonly node: SimulatedNode;
+  readonly node: ReplicaNode;
   /**
    * If false, one move lasts for the whole run. The epoch then stays the same, so old messages are not rejected as
    * stale (R31).
@@ -19,7 +19,7 @@ export class Learner {
   readonly #context: RunContext;
   readonly #reconfiguring = new WeakSet<ReplicationDriver>();
 
-  constructor(context: RunContext, node: SimulatedNode) {
+  constructor(context: RunContext, node: ReplicaNode) {
     this.#context = context;
     this.node = node;
     this.cancelsMoves = context.random.next() < 0.3;

@@ -1,8 +1,8 @@
 /** State shared by all parts of a run: the cluster, the random generator and the fault counts. */
 import { nextBetween, type Random } from "../../../core/random.js";
 import type { PartitionReplica } from "../../../replication/partition/partition-replica.js";
-import type { SimulatedCluster } from "../cluster.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaCluster } from "../log/replica-cluster.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 
 /** The run has a single partition, so that all clients and faults hit the same one. */
 export const PARTITION = 0;
@@ -10,12 +10,12 @@ export const PARTITION = 0;
 export const FAULT_MS_MAX = 8_000;
 
 /** Returns the node's replica, or undefined if the node is down or has none. */
-export function replicaOn(node: SimulatedNode): PartitionReplica | undefined {
+export function replicaOn(node: ReplicaNode): PartitionReplica | undefined {
   return node.isUp ? node.driver.replicaOf(PARTITION) : undefined;
 }
 
 export class RunContext {
-  readonly cluster: SimulatedCluster;
+  readonly cluster: ReplicaCluster;
   readonly random: Random;
   /** Number of faults injected, by kind. */
   readonly faultCounts: Record<string, number> = {};
@@ -24,7 +24,7 @@ export class RunContext {
   readonly #log: (line: string) => void;
   readonly #weights = new Map<string, number>();
 
-  constructor(cluster: SimulatedCluster, log: (line: string) => void) {
+  constructor(cluster: ReplicaCluster, log: (line: string) => void) {
     this.cluster = cluster;
     this.random = cluster.world.stream("stage");
     this.#log = log;

@@ -3,7 +3,7 @@ import { nextBetween, nextInteger } from "../../../core/random.js";
 import type { TransferChunk, TransferRequest } from "../../../replication/messages.js";
 import type { FaultKind } from "../faults/faults.js";
 import type { Nemesis } from "../faults/nemesis.js";
-import type { SimulatedNode } from "../node.js";
+import type { ReplicaNode } from "../log/replica-node.js";
 import type { Envelope } from "../world/network.js";
 import { FALSE_ALARM } from "./copy-watch.js";
 import type { Learner } from "./learner.js";
@@ -32,17 +32,17 @@ export class TransferFaults {
   readonly #context: RunContext;
   readonly #nemesis: Nemesis;
   readonly #learner: Learner;
-  readonly #victim: SimulatedNode | undefined;
+  readonly #victim: ReplicaNode | undefined;
   /** The id of the transfer that most recently sent a chunk to each node. */
-  readonly #receiving = new Map<SimulatedNode, number>();
+  readonly #receiving = new Map<ReplicaNode, number>();
   /**
    * True while the victim is about to lose its store. Its Prepares are withheld so that no peer learns of its last
    * ballot.
    */
   #isWipePending = false;
   /** Messages to `#deaf` and from `#silent` are dropped. */
-  #deaf: SimulatedNode | undefined;
-  #silent: SimulatedNode | undefined;
+  #deaf: ReplicaNode | undefined;
+  #silent: ReplicaNode | undefined;
 
   constructor({ context, nemesis, learner, corruptible }: Options) {
     this.#context = context;
@@ -76,7 +76,7 @@ export class TransferFaults {
     return campaigns && sender === this.#victim && this.#forgetsBallot(sender);
   }
 
-  #requested(source: SimulatedNode, receiver: SimulatedNode, { afterKey }: TransferRequest): void {
+  #requested(source: ReplicaNode, receiver: ReplicaNode, { afterKey }: TransferRequest): void {
     const context = this.#context;
     if (context.shouldInject("snapshotStall", afterKey === undefined ? 0.1 : 0.005, source.nodeId))
       this.#stall(source, "lateMs");
@@ -88,7 +88,7 @@ export class TransferFaults {
     }
   }
 
-  #served(source: SimulatedNode, receiver: SimulatedNode, { transferId, last }: TransferChunk): void {
+  #served(source: ReplicaNode, receiver: ReplicaNode, { transferId, last }: TransferChunk): void {
     const context = this.#context;
     // Inject faults mostly on a transfer's first and last chunks, because those are the ones that get synced.
     const weight = last || this.#receiving.get(receiver) !== transferId ? 1 : 0.03;
@@ -105,7 +105,7 @@ export class TransferFaults {
    * Randomly decides whether to withhold a Prepare and wipe its sender's disk. Returns true to withhold it. After
    * restarting, the node may reuse the same round while the old Prepare is replayed (see `late-messages.ts`).
    */
-  #forgetsBallot(node: SimulatedNode): boolean {
+  #forgetsBallot(node: ReplicaNode): boolean {
     if (this.#isWipePending) return true;
     if (!this.#context.shouldInject("forgottenBallot", 0.4, node.nodeId)) return false;
     this.#isWipePending = true;
@@ -121,7 +121,7 @@ export class TransferFaults {
    * witness's messages. The witness's links stay up, so replies that it sent before the victim restarted can still
    * arrive (R16, R38).
    */
-  async #silenceWitness(victim: SimulatedNode, voters: readonly SimulatedNode[]): Promise<void> {
+  async #silenceWitness(victim: ReplicaNode, voters: readonly ReplicaNode[]): Promise<void> {
     const { world } = this.#context.cluster;
     const others = voters.filter((node) => node !== victim);
     const witness = others.find((node) => replicaOn(node)?.isProposing) ?? others[0];
@@ -133,7 +133,7 @@ export class TransferFaults {
     this.#silent = undefined;
   }
 
-  #wipe(node: SimulatedNode): void {
+  #wipe(node: ReplicaNode): void {
     if (this.#context.isOver) return;
     node.crash({ powerCut: true });
     node.disk.clear();
@@ -141,7 +141,7 @@ export class TransferFaults {
   }
 
   #stall(
-    { disk }: SimulatedNode,
+    { disk }: ReplicaNode,
     what: "slowness" | "writeMs" | "readMs" | "lateMs",
     stallMs = nextBetween(this.#context.random, 3_000, FAULT_MS_MAX),
   ): void {
@@ -150,13 +150,13 @@ export class TransferFaults {
     this.#context.cluster.world.after(STALL_WINDOW_MS, () => (disk[what] = sound));
   }
 
-  #crash(node: SimulatedNode): void {
+  #crash(node: ReplicaNode): void {
     const { random } = this.#context;
     this.#injectSoon(random.next() < 0.5 ? "crash" : "powerCut", node, nextBetween(random, 5, 500));
   }
 
   /** Injects a fault within the next few milliseconds. */
-  #injectSoon(kind: FaultKind, node: SimulatedNode, durationMs: number): void {
+  #injectSoon(kind: FaultKind, node: ReplicaNode, durationMs: number): void {
     const { cluster, random } = this.#context;
     const nodes = [...new Set([cluster.nodes.indexOf(node), ...cluster.nodes.keys()])];
     const fault = { number: 0, kind, atMs: nextBetween(random, 0, 5), durationMs, nodes, strength: 0 };

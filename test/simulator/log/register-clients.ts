@@ -3,15 +3,15 @@
  * retry with the same operation id when they get no response, sometimes on another node. They also occasionally repeat
  * an operation that has already succeeded.
  */
-import { checkAtomicRead } from "../checkers/atomic-batches.js";
-import { checkRepetition } from "../checkers/exactly-once.js";
-import type { MonotonicReads } from "../checkers/monotonic-reads.js";
-import { OwnWrites } from "../checkers/own-writes.js";
-import { nextBetween, nextInteger, type Random } from "../../core/random.js";
-import { isVoter } from "../../replication/consensus/quorum.js";
-import type { SimulatedCluster } from "./cluster.js";
-import type { History } from "./history.js";
-import type { SimulatedNode } from "./node.js";
+import { checkAtomicRead } from "../../checkers/atomic-batches.js";
+import { checkRepetition } from "../../checkers/exactly-once.js";
+import type { MonotonicReads } from "../../checkers/monotonic-reads.js";
+import { OwnWrites } from "../../checkers/own-writes.js";
+import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
+import { isVoter } from "../../../replication/consensus/quorum.js";
+import type { ReplicaCluster } from "./replica-cluster.js";
+import type { History } from "../history.js";
+import type { ReplicaNode } from "./replica-node.js";
 import {
   decodeRead,
   decodeResult,
@@ -19,10 +19,10 @@ import {
   encodeRead,
   readCached,
   type RegisterCommand,
-} from "./world/register-machine.js";
+} from "./register-machine.js";
 import { request, type RequestOutcome } from "./request.js";
-import type { Clients } from "./recovery.js";
-import type { World } from "./world/world.js";
+import type { Clients } from "../recovery.js";
+import type { World } from "../world/world.js";
 
 const REGISTERS = 3;
 const BATCH_KEYS = 3;
@@ -48,9 +48,9 @@ export const unreadKeyPrefix = (partition: number): string => `p${partition}s`;
 export const batchKeys = (partition: number): string[] =>
   Array.from({ length: BATCH_KEYS }, (_, i) => `p${partition}b${i}`);
 
-export class Workload implements Clients {
+export class RegisterClients implements Clients {
   readonly #world: World;
-  readonly #cluster: SimulatedCluster;
+  readonly #cluster: ReplicaCluster;
   readonly #history: History;
   readonly #monotonic: MonotonicReads;
   readonly #ownWrites = new OwnWrites();
@@ -60,7 +60,7 @@ export class Workload implements Clients {
   #running = false;
 
   constructor(options: {
-    readonly cluster: SimulatedCluster;
+    readonly cluster: ReplicaCluster;
     readonly history: History;
     readonly monotonic: MonotonicReads;
   }) {
@@ -87,17 +87,17 @@ export class Workload implements Clients {
     this.#running = false;
   }
 
-  async probeWrite(random: Random, node: SimulatedNode, partition: number): Promise<boolean> {
+  async probeWrite(random: Random, node: ReplicaNode, partition: number): Promise<boolean> {
     const command = { kind: "putAll", keys: batchKeys(partition), value: 0 } as const;
     return await this.#succeeds(() => this.#write(random, node, partition, command));
   }
 
-  async probeRead(node: SimulatedNode, partition: number): Promise<boolean> {
+  async probeRead(node: ReplicaNode, partition: number): Promise<boolean> {
     return await this.#succeeds(() => this.#readStrong(node, partition, counterKey(partition)));
   }
 
   /** Reads the partition's final state, so that each key's history ends with a read. */
-  async readEverything(node: SimulatedNode, partition: number): Promise<void> {
+  async readEverything(node: ReplicaNode, partition: number): Promise<void> {
     const keys = [...registerKeys(partition), counterKey(partition)];
     const reads = keys.map((key) => this.#readStrong(node, partition, key));
     await Promise.all([...reads, this.#readBatch(node, partition, "strong")]);
@@ -123,12 +123,12 @@ export class Workload implements Clients {
     this.#active--;
   }
 
-  #anyNode(random: Random): SimulatedNode | undefined {
+  #anyNode(random: Random): ReplicaNode | undefined {
     const up = this.#cluster.nodesUp;
     return up.length === 0 ? undefined : up[nextInteger(random, up.length)];
   }
 
-  async #operate(random: Random, node: SimulatedNode, partition: number): Promise<void> {
+  async #operate(random: Random, node: ReplicaNode, partition: number): Promise<void> {
     const registers = registerKeys(partition);
     const key = registers[nextInteger(random, registers.length)]!;
     const counter = counterKey(partition);
@@ -159,14 +159,14 @@ export class Workload implements Clients {
 
   async #write(
     random: Random,
-    node: SimulatedNode,
+    node: ReplicaNode,
     partition: number,
     command: RegisterCommand,
   ): Promise<void> {
     const calledMs = this.#world.nowMs;
     const operationId = `op.${++this.#nextOperation}`;
     let attempts = 0;
-    const send = async (to: SimulatedNode, sent: RegisterCommand): Promise<RequestOutcome> => {
+    const send = async (to: ReplicaNode, sent: RegisterCommand): Promise<RequestOutcome> => {
       const retry = ++attempts > 1;
       const server = `${to.nodeId}, life ${to.life}`;
       const end = await request(this.#world, to, (partitions) =>
@@ -213,7 +213,7 @@ export class Workload implements Clients {
     operationId: string,
     command: RegisterCommand,
     first: Uint8Array,
-    send: (to: SimulatedNode, sent: RegisterCommand) => Promise<RequestOutcome>,
+    send: (to: ReplicaNode, sent: RegisterCommand) => Promise<RequestOutcome>,
   ): Promise<void> {
     const samePayload = random.next() < 0.7;
     const node = this.#anyNode(random);
@@ -232,7 +232,7 @@ export class Workload implements Clients {
     });
   }
 
-  async #readStrong(node: SimulatedNode, partition: number, key: string): Promise<void> {
+  async #readStrong(node: ReplicaNode, partition: number, key: string): Promise<void> {
     const calledMs = this.#world.nowMs;
     const end = await this.#read(node, partition, [key], "strong");
     if (end === undefined) return;
@@ -251,17 +251,13 @@ export class Workload implements Clients {
    * Checks that a batch is read atomically. This holds for eventual reads too, because one replica serves the read from
    * a single view.
    */
-  async #readBatch(
-    node: SimulatedNode,
-    partition: number,
-    consistency: "strong" | "eventual",
-  ): Promise<void> {
+  async #readBatch(node: ReplicaNode, partition: number, consistency: "strong" | "eventual"): Promise<void> {
     const keys = batchKeys(partition);
     const values = await this.#read(node, partition, keys, consistency);
     if (values !== undefined) checkAtomicRead(keys, values);
   }
 
-  async #readEventual(node: SimulatedNode, partition: number, key: string): Promise<void> {
+  async #readEventual(node: ReplicaNode, partition: number, key: string): Promise<void> {
     // Check monotonicity only if this node serves the read itself. A non-voter, or a replica that has lost its data,
     // may forward each read to a different replica.
     const servesLocally = (): boolean =>
@@ -281,7 +277,7 @@ export class Workload implements Clients {
   }
 
   async #read(
-    node: SimulatedNode,
+    node: ReplicaNode,
     partition: number,
     keys: readonly string[],
     consistency: "strong" | "eventual",

@@ -1,6 +1,6 @@
 /** The state that a node keeps outside its store, simulating `covey.json`. Every change is durable immediately. */
-import type { NodeId } from "../../core/ids.js";
-import type { GenerationRecord } from "../../storage/directory/store-admission.js";
+import type { NodeId } from "../../../core/ids.js";
+import type { GenerationRecord } from "../../../storage/directory/store-admission.js";
 
 /**
  * Returns the id of a node's nth start. The ids are unique and short enough to read, but deliberately not monotonic.

@@ -1,36 +1,36 @@
 /** A simulated cluster of real replication drivers, with in-memory disks, a simulated network and virtual time. */
-import { nextBetween } from "../../core/random.js";
-import type { NodeId } from "../../core/ids.js";
-import type { Corruption } from "../../replication/context/integrity.js";
-import type { PartitionMachine } from "../../replication/machine.js";
-import type { ReplicationDriver, ReplicationOptions } from "../../replication/replication-driver.js";
-import type { PartitionReplica } from "../../replication/partition/partition-replica.js";
-import type { ReplicationSettings } from "../../replication/settings.js";
-import type { Transport } from "../../replication/transport.js";
-import type { Configuration } from "../../ring/configuration.js";
-import type { RowCache } from "../../storage/cache/row-cache.js";
-import type { Mutation } from "../../storage/store.js";
-import { Skew, type SimulatedClock } from "./world/clock.js";
-import type { SimulatedDisk } from "./world/disk.js";
-import { FlippedBits, type FlipPlace } from "./world/flipped-bits.js";
-import { IntegrityTotal } from "./integrity-total.js";
-import { Network } from "./world/network.js";
-import { SimulatedNode } from "./node.js";
-import type { World } from "./world/world.js";
+import { nextBetween } from "../../../core/random.js";
+import type { NodeId } from "../../../core/ids.js";
+import type { Corruption } from "../../../replication/context/integrity.js";
+import type { PartitionMachine } from "../../../replication/machine.js";
+import type { ReplicationDriver, ReplicationOptions } from "../../../replication/replication-driver.js";
+import type { PartitionReplica } from "../../../replication/partition/partition-replica.js";
+import type { ReplicationSettings } from "../../../replication/settings.js";
+import type { Transport } from "../../../replication/transport.js";
+import type { Configuration } from "../../../ring/configuration.js";
+import type { RowCache } from "../../../storage/cache/row-cache.js";
+import type { Mutation } from "../../../storage/store.js";
+import { Skew, type SimulatedClock } from "../world/clock.js";
+import type { SimulatedDisk } from "../world/disk.js";
+import { FlippedBits, type FlipPlace } from "../world/flipped-bits.js";
+import { IntegrityTotal } from "../integrity-total.js";
+import { Network } from "../world/network.js";
+import { ReplicaNode } from "./replica-node.js";
+import type { World } from "../world/world.js";
 
 /** Callbacks for observing nodes during a run. */
 export interface ClusterObserver {
   /** The node's process has started, and its disk can be read. */
-  started(node: SimulatedNode): void;
+  started(node: ReplicaNode): void;
   /** The node has loaded its disk but has not done anything else yet. */
-  ready(node: SimulatedNode): void;
-  written(node: SimulatedNode, disk: SimulatedDisk, mutations: readonly Mutation[]): void;
+  ready(node: ReplicaNode): void;
+  written(node: ReplicaNode, disk: SimulatedDisk, mutations: readonly Mutation[]): void;
   /** The node has handled a message. */
-  messageHandled(node: SimulatedNode): void;
+  messageHandled(node: ReplicaNode): void;
   /** The node exited because its store failed. */
-  stopped(node: SimulatedNode): void;
+  stopped(node: ReplicaNode): void;
   /** The node found corruption, either in its own replica or while comparing it with another node's replica. */
-  corrupted(node: SimulatedNode, found: Corruption): void;
+  corrupted(node: ReplicaNode, found: Corruption): void;
 }
 
 /** The layer that a node runs on top of replication. Each restart creates a new one. */
@@ -53,7 +53,7 @@ export interface ClusterOptions {
   readonly cacheBytes?: number;
   readonly machine?: () => PartitionMachine;
   /** Creates the layer above replication. If set, the layer's state machine is used instead of `machine`. */
-  readonly layer?: (node: SimulatedNode, life: { clock: SimulatedClock; transport: Transport }) => NodeLayer;
+  readonly layer?: (node: ReplicaNode, life: { clock: SimulatedClock; transport: Transport }) => NodeLayer;
   /** Whether peers consider a node to be shutting down. Defaults to false for all nodes. */
   readonly isLeaving?: (nodeId: NodeId) => boolean;
   /** Key ranges in which bits may flip. Defaults to the ranges of the register workload. */
@@ -70,10 +70,10 @@ export interface ClusterOptions {
 /** The running replicas of one partition. */
 export interface PartitionReplicas {
   readonly partition: number;
-  readonly replicas: readonly { readonly node: SimulatedNode; readonly replica: PartitionReplica }[];
+  readonly replicas: readonly { readonly node: ReplicaNode; readonly replica: PartitionReplica }[];
 }
 
-export class SimulatedCluster {
+export class ReplicaCluster {
   readonly world: World;
   readonly network: Network;
   readonly flips = new FlippedBits();
@@ -82,7 +82,7 @@ export class SimulatedCluster {
   readonly options: ClusterOptions;
   /** Indexed by partition. The last entry is for the system group. */
   configurations: readonly Configuration[];
-  readonly nodes: readonly SimulatedNode[];
+  readonly nodes: readonly ReplicaNode[];
 
   constructor(world: World, options: ClusterOptions) {
     this.world = world;
@@ -100,7 +100,7 @@ export class SimulatedCluster {
         wallOffsetMs: nextBetween(random, -2_000, 2_000),
         rate: nextBetween(random, 0.99, 1.01),
       });
-      return new SimulatedNode(this, nodeId, skew);
+      return new ReplicaNode(this, nodeId, skew);
     });
   }
 
@@ -119,11 +119,11 @@ export class SimulatedCluster {
     return this.nodes.map((_, i) => this.nodes[(partition + i) % this.nodes.length]!.nodeId);
   }
 
-  nodeOf(nodeId: NodeId): SimulatedNode {
+  nodeOf(nodeId: NodeId): ReplicaNode {
     return this.nodes.find((node) => node.nodeId === nodeId)!;
   }
 
-  get nodesUp(): SimulatedNode[] {
+  get nodesUp(): ReplicaNode[] {
     return this.nodes.filter((node) => node.isUp);
   }
 
@@ -132,7 +132,7 @@ export class SimulatedCluster {
   }
 
   /** Starts a node and advances the simulation until it is up. */
-  startNode(node: SimulatedNode): Promise<void> {
+  startNode(node: ReplicaNode): Promise<void> {
     return this.world.within(5_000, node.start());
   }
 }

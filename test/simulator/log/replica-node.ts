@@ -2,25 +2,25 @@
  * A simulated node that can be crashed and restarted. It runs a real replication driver on a disk that survives
  * restarts.
  */
-import type { Background } from "../../core/background.js";
-import type { NodeId } from "../../core/ids.js";
-import { nextInteger, SeededRandom, type Random } from "../../core/random.js";
-import { CACHED_KEYS } from "../../database/records/cached-keys.js";
-import { ReplicationDriver } from "../../replication/replication-driver.js";
-import { DEFAULT_REPLICATION_SETTINGS, type ReplicationSettings } from "../../replication/settings.js";
-import { SystemMachine } from "../../replication/system-group/system-machine.js";
-import type { PeerStoreTracker } from "../../cluster/peer-store-tracker.js";
-import { CachedStore } from "../../storage/cache/cached-store.js";
-import { StorageError, StoreOutdatedError } from "../../storage/errors.js";
-import { cacheBytesOf } from "../support/cache-budgets.js";
-import type { MemoryStore } from "../support/memory-store.js";
-import { backgroundOf } from "./world/background.js";
-import { SimulatedClock, type Skew } from "./world/clock.js";
-import type { SimulatedCluster } from "./cluster.js";
-import { SimulatedDisk } from "./world/disk.js";
+import type { Background } from "../../../core/background.js";
+import type { NodeId } from "../../../core/ids.js";
+import { nextInteger, SeededRandom, type Random } from "../../../core/random.js";
+import { CACHED_KEYS } from "../../../database/records/cached-keys.js";
+import { ReplicationDriver } from "../../../replication/replication-driver.js";
+import { DEFAULT_REPLICATION_SETTINGS, type ReplicationSettings } from "../../../replication/settings.js";
+import { SystemMachine } from "../../../replication/system-group/system-machine.js";
+import type { PeerStoreTracker } from "../../../cluster/peer-store-tracker.js";
+import { CachedStore } from "../../../storage/cache/cached-store.js";
+import { StorageError, StoreOutdatedError } from "../../../storage/errors.js";
+import { cacheBytesOf } from "../../support/cache-budgets.js";
+import type { MemoryStore } from "../../support/memory-store.js";
+import { backgroundOf } from "../world/background.js";
+import { SimulatedClock, type Skew } from "../world/clock.js";
+import type { ReplicaCluster } from "./replica-cluster.js";
+import { SimulatedDisk } from "../world/disk.js";
 import { SimulatedIdentity } from "./identity.js";
-import type { JournalDamage } from "./world/journal-damage.js";
-import { RegisterMachine } from "./world/register-machine.js";
+import type { JournalDamage } from "../world/journal-damage.js";
+import { RegisterMachine } from "./register-machine.js";
 import { generationOn, openStores, storePeersOf } from "./store-check.js";
 
 /** How often a node that may have lost data checks whether its replicas have recovered. */
@@ -34,14 +34,14 @@ export interface DirectoryCopy {
   readonly restoreIdentity: () => void;
 }
 
-export class SimulatedNode {
+export class ReplicaNode {
   readonly nodeId: NodeId;
   readonly skew: Skew;
   readonly disk: SimulatedDisk;
   readonly identity: SimulatedIdentity;
   /** Snapshots of the data directory from the most recent starts, oldest first. */
   readonly copies: DirectoryCopy[] = [];
-  readonly #cluster: SimulatedCluster;
+  readonly #cluster: ReplicaCluster;
   readonly #random: Random;
   #life = 0;
   #clock: SimulatedClock | undefined;
@@ -49,7 +49,7 @@ export class SimulatedNode {
   #driver: ReplicationDriver | undefined;
   #stores: PeerStoreTracker | undefined;
 
-  constructor(cluster: SimulatedCluster, nodeId: NodeId, skew: Skew) {
+  constructor(cluster: ReplicaCluster, nodeId: NodeId, skew: Skew) {
     const { world, options } = cluster;
     this.#cluster = cluster;
     this.nodeId = nodeId;

@@ -3,21 +3,21 @@
  * cluster must converge, and the history is checked. The seed determines everything, and individual faults can be
  * skipped.
  */
-import { LogAgreement } from "../checkers/log-agreement.js";
-import { MonotonicReads } from "../checkers/monotonic-reads.js";
-import { InvariantViolation } from "../checkers/violation.js";
-import type { PartitionMachine } from "../../replication/machine.js";
-import { SimulatedCluster } from "./cluster.js";
-import { describeFault, drawFaults, type Fault } from "./faults/faults.js";
+import { LogAgreement } from "../../checkers/log-agreement.js";
+import { MonotonicReads } from "../../checkers/monotonic-reads.js";
+import { InvariantViolation } from "../../checkers/violation.js";
+import type { PartitionMachine } from "../../../replication/machine.js";
+import { ReplicaCluster } from "./replica-cluster.js";
+import { describeFault, drawFaults, type Fault } from "../faults/faults.js";
 import { checkRun, type Findings } from "./final-checks.js";
-import { History } from "./history.js";
-import { Nemesis } from "./faults/nemesis.js";
-import { Recovery } from "./recovery.js";
-import type { SeedReport } from "./seeds/tally.js";
-import { drawShape } from "./shape.js";
-import { Watch } from "./watch.js";
-import { Workload } from "./workload.js";
-import { World } from "./world/world.js";
+import { History } from "../history.js";
+import { Nemesis } from "../faults/nemesis.js";
+import { Recovery } from "../recovery.js";
+import type { SeedReport } from "../seeds/tally.js";
+import { drawShape } from "../shape.js";
+import { Watch } from "../watch.js";
+import { RegisterClients } from "./register-clients.js";
+import { World } from "../world/world.js";
 
 export interface ChaosOptions {
   readonly seed: number;
@@ -53,9 +53,9 @@ export async function runChaos(options: ChaosOptions): Promise<SeedReport> {
     corruptible,
   });
   const machine = options.machine === undefined ? {} : { machine: options.machine };
-  const cluster = new SimulatedCluster(world, { ...shape, ...machine, observer: watch });
+  const cluster = new ReplicaCluster(world, { ...shape, ...machine, observer: watch });
   const history = new History();
-  const workload = new Workload({ cluster, history, monotonic: new MonotonicReads() });
+  const workload = new RegisterClients({ cluster, history, monotonic: new MonotonicReads() });
   const nemesis = new Nemesis(cluster, shape.corruptible, log);
 
   await cluster.start();
@@ -82,7 +82,7 @@ export async function runChaos(options: ChaosOptions): Promise<SeedReport> {
 
 /** Collects the counts for a run's report. */
 export function countsOf(
-  { network, nodesUp, integrity }: SimulatedCluster,
+  { network, nodesUp, integrity }: ReplicaCluster,
   history: History,
   { entries, undecided, transfers }: Findings & { readonly transfers: number },
 ): Record<string, number> {

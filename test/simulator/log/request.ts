@@ -2,11 +2,11 @@
  * Sends one client request to one node. The outcome is unknown if the node crashes or does not respond in time. The
  * client waits slightly longer than the node's own timeout.
  */
-import { CoveyError } from "../../core/errors.js";
-import type { CachedPartitions } from "../../replication/local-partitions.js";
-import type { Partitions } from "../../replication/partitions.js";
-import type { SimulatedNode } from "./node.js";
-import type { World } from "./world/world.js";
+import { CoveyError } from "../../../core/errors.js";
+import type { CachedPartitions } from "../../../replication/local-partitions.js";
+import type { Partitions } from "../../../replication/partitions.js";
+import type { ReplicaNode } from "./replica-node.js";
+import type { World } from "../world/world.js";
 
 const PATIENCE_MS = 500;
 
@@ -20,7 +20,7 @@ export type RequestOutcome =
 
 export function request(
   world: World,
-  node: SimulatedNode,
+  node: ReplicaNode,
   call: (partitions: Partitions & CachedPartitions) => Promise<Uint8Array>,
 ): Promise<RequestOutcome> {
   const { clock, requestTimeoutMs } = node;

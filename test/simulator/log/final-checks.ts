@@ -1,18 +1,18 @@
 /** The checks that run at the end, after the cluster has converged. */
-import { checkAcknowledgedWrites } from "../checkers/acknowledged-writes.js";
-import { checkCounters, checkLoggedOnce, type CounterTotal } from "../checkers/exactly-once.js";
-import { checkFailedWrites } from "../checkers/failed-writes.js";
-import { checkLinearizable } from "../checkers/linearizability.js";
-import type { LogAgreement } from "../checkers/log-agreement.js";
-import type { LoggedOperation } from "../checkers/operations.js";
-import { checkReplicaStates } from "../checkers/replica-states.js";
-import { InvariantViolation } from "../checkers/violation.js";
-import { operationOf } from "../../replication/consensus/entry.js";
-import type { LogEntry } from "../../replication/messages.js";
-import { decodeLogEntry, logKey } from "../../replication/log/records.js";
-import type { SimulatedCluster } from "./cluster.js";
-import { printHistory, type History } from "./history.js";
-import { replay, stateOn } from "./replayed-state.js";
+import { checkAcknowledgedWrites } from "../../checkers/acknowledged-writes.js";
+import { checkCounters, checkLoggedOnce, type CounterTotal } from "../../checkers/exactly-once.js";
+import { checkFailedWrites } from "../../checkers/failed-writes.js";
+import { checkLinearizable } from "../../checkers/linearizability.js";
+import type { LogAgreement } from "../../checkers/log-agreement.js";
+import type { LoggedOperation } from "../../checkers/operations.js";
+import { checkReplicaStates } from "../../checkers/replica-states.js";
+import { InvariantViolation } from "../../checkers/violation.js";
+import { operationOf } from "../../../replication/consensus/entry.js";
+import type { LogEntry } from "../../../replication/messages.js";
+import { decodeLogEntry, logKey } from "../../../replication/log/records.js";
+import type { ReplicaCluster } from "./replica-cluster.js";
+import { printHistory, type History } from "../history.js";
+import { replay, stateOn } from "../replayed-state.js";
 
 /** A run with fewer successful operations than this proves nothing. */
 const USEFUL_OPERATIONS = 10;
@@ -25,7 +25,7 @@ export interface Findings {
 }
 
 /** Runs all final checks. Throws InvariantViolation. */
-export function checkRun(cluster: SimulatedCluster, history: History, agreement: LogAgreement): Findings {
+export function checkRun(cluster: ReplicaCluster, history: History, agreement: LogAgreement): Findings {
   if (history.counts.ok < USEFUL_OPERATIONS)
     throw new InvariantViolation("usefulness", `only ${history.counts.ok} operations succeeded`);
   const logs = cluster.partitions.map(({ partition }) =>
@@ -74,7 +74,7 @@ function operationsOf(log: readonly LogEntry[], partition: number): LoggedOperat
   });
 }
 
-function appliedEverywhere(cluster: SimulatedCluster): Map<number, number> {
+function appliedEverywhere(cluster: ReplicaCluster): Map<number, number> {
   return new Map(
     cluster.partitions.map(({ partition, replicas }) => [
       partition,

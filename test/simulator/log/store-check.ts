@@ -1,11 +1,11 @@
 /** Runs a real node's check for a missing or outdated store, with a simplified network. */
-import { PeerStoreTracker, type AskStore, type StorePeer } from "../../cluster/peer-store-tracker.js";
-import { admitStore } from "../../storage/directory/store-admission.js";
-import { decodeGeneration, GENERATION_KEY } from "../../storage/directory/store-generation.js";
-import type { Store } from "../../storage/store.js";
-import type { SimulatedCluster } from "./cluster.js";
-import type { SimulatedDisk } from "./world/disk.js";
-import type { SimulatedNode } from "./node.js";
+import { PeerStoreTracker, type AskStore, type StorePeer } from "../../../cluster/peer-store-tracker.js";
+import { admitStore } from "../../../storage/directory/store-admission.js";
+import { decodeGeneration, GENERATION_KEY } from "../../../storage/directory/store-generation.js";
+import type { Store } from "../../../storage/store.js";
+import type { ReplicaCluster } from "./replica-cluster.js";
+import type { SimulatedDisk } from "../world/disk.js";
+import type { ReplicaNode } from "./replica-node.js";
 
 const CONSULT_MS = 2_000;
 const REPLY_MS = 2;
@@ -15,8 +15,8 @@ const REPLY_MS = 2;
  * node knows whether its replicas may vote.
  */
 export async function openStores(
-  cluster: SimulatedCluster,
-  node: SimulatedNode,
+  cluster: ReplicaCluster,
+  node: ReplicaNode,
   store: Store,
   fail: (error: unknown) => void,
 ): Promise<PeerStoreTracker> {
@@ -38,7 +38,7 @@ export async function openStores(
   return stores;
 }
 
-export function storePeersOf(cluster: SimulatedCluster, self: SimulatedNode): StorePeer[] {
+export function storePeersOf(cluster: ReplicaCluster, self: ReplicaNode): StorePeer[] {
   const others = cluster.nodes.filter((node) => node !== self);
   return others.map(({ nodeId, identity }) => ({ nodeId, storeId: identity.storeId, address: nodeId }));
 }

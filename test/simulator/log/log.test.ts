@@ -1,9 +1,9 @@
 /** `npm run sim log` runs more seeds, and shrinks a failure. */
 import { describe, expect, test } from "vitest";
-import { InvariantViolation } from "../checkers/violation.js";
-import { runChaos } from "./chaos.js";
-import { RegisterMachine } from "./world/register-machine.js";
-import { runTestSeeds } from "./seeds/test-seeds.js";
+import { InvariantViolation } from "../../checkers/violation.js";
+import { runChaos } from "./log-chaos.js";
+import { RegisterMachine } from "./register-machine.js";
+import { runTestSeeds } from "../seeds/test-seeds.js";
 
 const SEEDS = 120;
 
