@@ -1,4 +1,4 @@
-/** Checks the site's contents without building it. test/end-to-end/docs/site.test.ts checks the built site. */
+/** Checks the site's contents without building it. test/long/site.test.ts checks the built site. */
 import { expect, it } from "vitest";
 import { collectPages } from "../docs/.vitepress/pages.js";
 import { CLIENT_REFERENCE, sections } from "../docs/.vitepress/sidebar.js";

@@ -76,7 +76,7 @@ jobs:
       - run: sudo env "PATH=$PATH" .ci/install
       - run: |
           export KUBECONFIG=$RUNNER_TEMP/kubeconfig
-          kind create cluster --config test/end-to-end/kubernetes/kind.yaml
+          kind create cluster --config test/long/kubernetes/kind.yaml
           docker build -f deploy/Dockerfile -t "$TEST_IMAGE" .
           kind load docker-image "$TEST_IMAGE"
           npm run test:long kubernetes

@@ -15,12 +15,7 @@ const FOLDER = "dist/release";
 const WORK = "dist/release-work";
 
 /** These tests use the artifacts when TEST_RELEASE describes a release (test/support/release.ts). */
-const SMOKE_TESTS = [
-  "operations/package",
-  "api/client-package",
-  "operations/chart-package",
-  "operations/image",
-];
+const SMOKE_TESTS = ["long/package", "end-to-end/api/client-package", "long/chart-package", "long/image"];
 
 interface Options extends Partial<ImageOptions> {
   readonly tag?: string;
@@ -66,7 +61,7 @@ function release(options: Options): void {
   step(`image, with ${builder}`, (work) => buildImage(release, work, { ...options, builder }));
   step("dependencies", () => writeDependencies(release, builder));
   step("smoke tests", () => {
-    const files = SMOKE_TESTS.map((name) => `test/end-to-end/${name}.test.ts`);
+    const files = SMOKE_TESTS.map((name) => `test/${name}.test.ts`);
     const env = { TEST_RELEASE: JSON.stringify({ ...release, builder }), TEST_SKIPS: "fail" };
     run(["vitest", "run", "--reporter", "verbose", ...files], { env });
   });

@@ -147,7 +147,7 @@ clone() { ln -s "$REPOSITORY"/{deploy,dist,examples,package.json} .; }
 private() { for _folder; do mount -t tmpfs none "$_folder"; done; }
 
 # There is no internet here, and a build would replace files that other tests are running from. So these stand in for
-# the commands that download or build. operations/package.test.ts and api/client-package.test.ts run the real ones.
+# the commands that download or build. test/long/package.test.ts and api/client-package.test.ts run the real ones.
 
 git() {
   [ "$1" = clone ] || return 1

@@ -9,11 +9,11 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { describe, expect, it, onTestFinished } from "vitest";
-import type * as testing from "../../../cli/testing/index.js";
-import { needs } from "../../harness/requirements.js";
-import { awsProviderFolder } from "../../harness/aws-provider.js";
-import { blocksOf } from "../../support/code-blocks.js";
-import { LocalNodes, REPOSITORY } from "../../support/local-nodes.js";
+import type * as testing from "../../cli/testing/index.js";
+import { needs } from "../harness/requirements.js";
+import { awsProviderFolder } from "../harness/aws-provider.js";
+import { blocksOf } from "../support/code-blocks.js";
+import { LocalNodes, REPOSITORY } from "../support/local-nodes.js";
 
 const TESTING = pathToFileURL(join(REPOSITORY, "dist/cli/testing/index.js")).href;
 const { startCovey } = (await import(TESTING)) as typeof testing;

@@ -5,9 +5,9 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { artifactsOf, imageRepositoryOf } from "../../../deploy/release/release.js";
-import { REPOSITORY } from "../../support/local-nodes.js";
-import { RELEASE } from "../../support/release.js";
+import { artifactsOf, imageRepositoryOf } from "../../deploy/release/release.js";
+import { REPOSITORY } from "../support/local-nodes.js";
+import { RELEASE } from "../support/release.js";
 
 const { chart } = artifactsOf(RELEASE!);
 const sources = join(REPOSITORY, "deploy/chart");

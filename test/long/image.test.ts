@@ -3,9 +3,9 @@
  * volume. Only `npm run release` runs this.
  */
 import { expect, it, onTestFinished } from "vitest";
-import { artifactsOf } from "../../../deploy/release/release.js";
-import { loadImage, type Container, type Containers } from "../../support/containers.js";
-import { RELEASE } from "../../support/release.js";
+import { artifactsOf } from "../../deploy/release/release.js";
+import { loadImage, type Container, type Containers } from "../support/containers.js";
+import { RELEASE } from "../support/release.js";
 
 it("a node in the image stores an item, and the next container reads it", async () => {
   const { builder, version } = RELEASE!;

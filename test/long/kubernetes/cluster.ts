@@ -32,7 +32,7 @@ interface Machine {
 /** Returns an environment variable. Throws if it is not set. */
 export function setting(name: string): string {
   const value = process.env[name];
-  if (!value) throw new Error(`${name} is not set; see test/end-to-end/kubernetes/README.md`);
+  if (!value) throw new Error(`${name} is not set; see test/long/kubernetes/README.md`);
   return value;
 }
 

@@ -4,12 +4,18 @@
  * The node is restarted during the writes, and is then read alone to check that it caught up (alone.ts).
  */
 import { beforeAll, describe, expect, it } from "vitest";
-import { CoveyClient } from "../../../client/index.js";
-import { IS_LONG, SEED } from "../../harness/mode.js";
-import { untilFoundAlone } from "../support/alone.js";
-import { createMessageTable, missing, putByCovey, putBySdk, sdkClient } from "../support/message-table.js";
-import { useNodes } from "../support/use-nodes.js";
-import { Writer, type Put } from "../support/writer.js";
+import { CoveyClient } from "../../client/index.js";
+import { IS_LONG, SEED } from "../harness/mode.js";
+import { untilFoundAlone } from "../end-to-end/support/alone.js";
+import {
+  createMessageTable,
+  missing,
+  putByCovey,
+  putBySdk,
+  sdkClient,
+} from "../end-to-end/support/message-table.js";
+import { useNodes } from "../end-to-end/support/use-nodes.js";
+import { Writer, type Put } from "../end-to-end/support/writer.js";
 
 const TABLE = "messages";
 const LANES = 8;

@@ -1,6 +1,6 @@
 /** One installation of Covey, as an operator sees it through helm and kubectl. */
 import { expect } from "vitest";
-import { isAtRest, type TopologyView } from "../support/topology-admin.js";
+import { isAtRest, type TopologyView } from "../../end-to-end/support/topology-admin.js";
 import { isReady, PATIENCE_S, run, setting, type Namespace, type Pod } from "./cluster.js";
 
 /** Returns the parts of TEST_IMAGE. */

@@ -8,15 +8,15 @@ import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileS
 import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Dependency } from "../../../deploy/package/notices.js";
-import { artifactsOf } from "../../../deploy/release/release.js";
-import manifest from "../../../package.json" with { type: "json" };
-import { IS_LONG } from "../../harness/mode.js";
-import { needs } from "../../harness/requirements.js";
-import { blocksOf } from "../../support/code-blocks.js";
-import { TemporaryDirectory } from "../../support/guard.js";
-import { REPOSITORY } from "../../support/local-nodes.js";
-import { RELEASE } from "../../support/release.js";
+import type { Dependency } from "../../deploy/package/notices.js";
+import { artifactsOf } from "../../deploy/release/release.js";
+import manifest from "../../package.json" with { type: "json" };
+import { IS_LONG } from "../harness/mode.js";
+import { needs } from "../harness/requirements.js";
+import { blocksOf } from "../support/code-blocks.js";
+import { TemporaryDirectory } from "../support/guard.js";
+import { REPOSITORY } from "../support/local-nodes.js";
+import { RELEASE } from "../support/release.js";
 
 const MODULES = join(REPOSITORY, "node_modules");
 const SDK = "@aws-sdk/client-dynamodb";

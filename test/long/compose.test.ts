@@ -5,10 +5,10 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { needs } from "../../harness/requirements.js";
-import { blocksOf } from "../../support/code-blocks.js";
-import { TemporaryDirectory } from "../../support/guard.js";
-import { REPOSITORY } from "../../support/local-nodes.js";
+import { needs } from "../harness/requirements.js";
+import { blocksOf } from "../support/code-blocks.js";
+import { TemporaryDirectory } from "../support/guard.js";
+import { REPOSITORY } from "../support/local-nodes.js";
 
 const POLL = { timeout: 180_000, interval: 2_000 };
 

@@ -7,10 +7,10 @@ import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import manifest from "../../../package.json" with { type: "json" };
-import { needs } from "../../harness/requirements.js";
-import { TemporaryDirectory } from "../../support/guard.js";
-import { REPOSITORY } from "../../support/local-nodes.js";
+import manifest from "../../package.json" with { type: "json" };
+import { needs } from "../harness/requirements.js";
+import { TemporaryDirectory } from "../support/guard.js";
+import { REPOSITORY } from "../support/local-nodes.js";
 
 const { version } = manifest;
 
