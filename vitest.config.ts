@@ -5,7 +5,7 @@ import { SummaryReporter } from "./test/harness/summary-reporter.js";
 import { HEAP_FLAGS } from "./test/simulator/seeds/heap-flags.js";
 import { RELEASE } from "./test/support/release.js";
 
-/** CPU-bound tests without real timers or sockets, which can safely run at low priority (test/harness/run.ts). */
+/** CPU-bound tests without real timers or sockets. The tier decides how many seeds they run. */
 const SIMULATIONS = [
   "test/{simulator,explorer}/**/*.test.ts",
   "test/cluster/bootstrap/bootstrap.test.ts",
@@ -25,34 +25,10 @@ const INTEGRATION = [
   "test/{database,replication}/message-{sizes,limits}.test.ts",
 ];
 
+/** The folders with real nodes, one for each tier (CONTRIBUTING.md). */
+const SMOKE = ["test/smoke/**/*.test.ts"];
 const END_TO_END = ["test/{end-to-end,clients}/**/*.test.ts"];
-
-/** End-to-end tests that mostly wait for the nodes' timeouts. `npm test` runs them beside the unit and integration tests. */
-const WAITING = [
-  "test/end-to-end/api/expiry.test.ts",
-  "test/end-to-end/faults/{late-attempt,lost-store}.test.ts",
-  "test/end-to-end/operations/{cluster-commands,start}.test.ts",
-  "test/end-to-end/topology/unsafe-recovery.test.ts",
-];
-
-/** The slowest end-to-end tests. CI's 20 minutes have no room for them, so only `npm run test:long` runs them. */
-const LONG_ONLY = [
-  "test/end-to-end/{kubernetes,backup}/**",
-  "test/end-to-end/topology/{bootstrap,changes,cores,growth,kills}.test.ts",
-  "test/end-to-end/faults/{chaos,handoff,restart-all}.test.ts",
-  "test/end-to-end/operations/{terraform,package,release,compose}.test.ts",
-  "test/end-to-end/machines/**",
-  "test/end-to-end/docs/**",
-  "test/end-to-end/upgrade/rolling-upgrade.test.ts",
-  "test/end-to-end/faults/import-export.test.ts",
-  "test/end-to-end/api/{global-indexes,many-tables,read-your-writes,synchronous-indexes}.test.ts",
-  "test/end-to-end/disks/full.test.ts",
-  "test/end-to-end/console/{cluster,data-pages,items,tables}.test.ts",
-  "test/end-to-end/transactions/bank.test.ts",
-];
-
-/** These test artifacts that only `npm run release` builds. */
-const RELEASE_ONLY = ["test/end-to-end/operations/{chart-package,image}.test.ts"];
+const LONG = ["test/long/**/*.test.ts"];
 
 const WITH_REAL_NODES = {
   globalSetup: ["test/end-to-end/build.ts"],
@@ -78,50 +54,33 @@ export default defineConfig({
       reporter: ["text-summary", "html"],
       reportOnFailure: true,
     },
+    // The suite must pass on a two-core machine.
+    maxWorkers: 2,
     projects: [
       {
         extends: true,
         test: {
           name: "unit",
           include: ["test/**/*.test.ts"],
-          exclude: [...INTEGRATION, ...SIMULATIONS, ...END_TO_END],
-          // The suite must pass on a two-core machine.
-          maxWorkers: 2,
+          exclude: [...INTEGRATION, ...SIMULATIONS, ...SMOKE, ...END_TO_END, ...LONG],
         },
       },
-      { extends: true, test: { name: "integration", include: INTEGRATION, maxWorkers: 2 } },
+      { extends: true, test: { name: "integration", include: INTEGRATION } },
       {
         extends: true,
         plugins: process.env["TEST_BUILT"] === "1" ? [builtModules(import.meta.dirname)] : [],
-        test: {
-          name: "simulations",
-          execArgv: HEAP_FLAGS,
-          include: SIMULATIONS,
-          maxWorkers: 2,
-          testTimeout: 1_800_000,
-        },
+        test: { name: "simulations", execArgv: HEAP_FLAGS, include: SIMULATIONS, testTimeout: 1_800_000 },
+      },
+      { extends: true, test: { name: "smoke", include: SMOKE, ...WITH_REAL_NODES } },
+      {
+        extends: true,
+        // These start after the simulations, which would take the CPU from their nodes.
+        test: { name: "end-to-end", include: END_TO_END, ...WITH_REAL_NODES, sequence: { groupOrder: 1 } },
       },
       {
         extends: true,
-        test: {
-          // Clusters of real processes are mostly idle, so two of them fit on two cores.
-          name: "end-to-end",
-          include: END_TO_END,
-          exclude: [...WAITING, ...(RELEASE ? [] : RELEASE_ONLY), ...(RELEASE || IS_LONG ? [] : LONG_ONLY)],
-          ...WITH_REAL_NODES,
-          maxWorkers: 2,
-          sequence: { groupOrder: 1 },
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: "waiting",
-          include: WAITING,
-          ...WITH_REAL_NODES,
-          maxWorkers: 1,
-          sequence: { groupOrder: 2 },
-        },
+        // These download programs or use a Kubernetes cluster, so a plain `vitest run` leaves them out.
+        test: { name: "long", include: IS_LONG || RELEASE ? LONG : [], ...WITH_REAL_NODES },
       },
     ],
   },

@@ -1,6 +1,6 @@
 /**
- * Implements `npm run test:long [name] -- [--seed N] [arguments]`, which runs the tests that take too long for `npm
- * test`. Each run uses a fresh seed by default.
+ * Implements `npm run test:long [name] -- [--seed N] [arguments]`, the third tier: the files in test/long, and the
+ * long versions of other tests. Each run uses a fresh seed by default.
  */
 import { spawnSync } from "node:child_process";
 import { freshSeed, wholeNumber } from "../simulator/seeds/seed-arguments.js";
@@ -11,9 +11,13 @@ interface LongTest {
   readonly command: (seed: string) => readonly [program: string, ...args: string[]];
 }
 
-/** Returns a command that runs these tests. The paths are relative to test/end-to-end. */
+/** Returns a command that runs these files or folders. The paths are relative to test/. */
+function tests(...paths: readonly string[]): LongTest["command"] {
+  return () => ["vitest", "run", ...paths.map((path) => `test/${path}`)];
+}
+
 function endToEnd(...paths: readonly string[]): LongTest["command"] {
-  return () => ["vitest", "run", ...paths.map((path) => `test/end-to-end/${path}`)];
+  return tests(...paths.map((path) => `end-to-end/${path}`));
 }
 
 const LONG_TESTS: Readonly<Record<string, LongTest>> = {
@@ -39,7 +43,7 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
   },
   kills: {
     summary: "kills each node under load, all nodes together, and each participant at each step of a move",
-    command: endToEnd("topology/kills.test.ts", "faults/kill-node.test.ts", "faults/restart-all.test.ts"),
+    command: tests("smoke", "end-to-end/topology/kills.test.ts", "end-to-end/faults/restart-all.test.ts"),
   },
   transactions: {
     summary: "runs transactions while nodes are killed, including a two-minute bank workload",
@@ -95,11 +99,11 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
   kubernetes: {
     summary: "installs, scales, upgrades, repairs and restores Covey in the cluster that KUBECONFIG names",
     // One file kills a machine, which the others must not notice. A failed step leaves the cluster in an unknown state.
-    command: (seed) => [...endToEnd("kubernetes")(seed), "--no-file-parallelism", "--bail=1"],
+    command: (seed) => [...tests("long/kubernetes")(seed), "--no-file-parallelism", "--bail=1"],
   },
   package: {
     summary: "installs the package with Vitest and Jest, on Node.js 20, 22 and 24 (micromamba)",
-    command: endToEnd("operations/package.test.ts"),
+    command: tests("long/package.test.ts"),
   },
   machines: {
     summary: "follows the guide for plain machines, then restarts, cuts off and stops its nodes (root)",
@@ -107,19 +111,19 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
   },
   compose: {
     summary: "starts deploy/compose.yaml of the last commit, and kills and replaces its containers (Docker)",
-    command: endToEnd("operations/compose.test.ts"),
+    command: tests("long/compose.test.ts"),
   },
   release: {
     summary: "runs npm run release in a fresh clone, without Docker or an image registry (root, Debian)",
-    command: endToEnd("operations/release.test.ts"),
+    command: tests("long/release.test.ts"),
   },
   terraform: {
     summary: "creates, updates and destroys examples/terraform with OpenTofu (conda-forge)",
-    command: endToEnd("operations/terraform.test.ts"),
+    command: tests("long/terraform.test.ts"),
   },
   docs: {
     summary: "runs the code blocks of the documentation, builds the site and checks its links (Linux)",
-    command: endToEnd("docs"),
+    command: tests("end-to-end/docs", "long/site.test.ts"),
   },
   soak: {
     summary: "watches memory and pauses for an hour, with 5 GB of data (Linux)",
@@ -148,7 +152,7 @@ for (const name of names) {
   const replay = ["npm run test:long", name, "-- --seed", seed, ...rest].join(" ");
   console.log(replay);
   const [program, ...args] = LONG_TESTS[name]!.command(seed);
-  const env = { ...process.env, TEST_LONG: "1", TEST_SEED: seed };
+  const env = { ...process.env, TEST_TIER: "long", TEST_SEED: seed };
   const { status, error } = spawnSync(program, [...args, ...rest], { env, stdio: "inherit" });
   if (error !== undefined) throw error;
   results.push(status === 0 ? `${name}: passed` : `${name}: FAILED; repeat it with ${replay}`);

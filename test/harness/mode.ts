@@ -1,7 +1,14 @@
-/** `npm run test:long` sets these two variables. `npm test` uses the defaults, so every run tests the same cases. */
+/** The commands that run a tier set these two variables. Only `npm run test:long` changes the seed. */
+
+const tier = process.env["TEST_TIER"] ?? "quick";
+if (tier !== "quick" && tier !== "gate" && tier !== "long")
+  throw new Error(`TEST_TIER must be quick, gate or long, not "${tier}"`);
+
+/** The tier that is running: `npm test`, `npm run test:gate` or `npm run test:long`. */
+export const TIER: "quick" | "gate" | "long" = tier;
 
 /** Whether tests run their long versions. */
-export const IS_LONG = process.env["TEST_LONG"] === "1";
+export const IS_LONG = TIER === "long";
 
 /** Seed for all random choices of test cases. */
 export const SEED = Number(process.env["TEST_SEED"] ?? 1);

@@ -1,6 +1,6 @@
 /** Runs vitest on a small project, with a PATH that has no programs. */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -52,11 +52,11 @@ To run them, install`);
 });
 
 it("fails instead when skips are forbidden, and repeats the failure in the summary", () => {
-  const summary = join(directory, "summary");
-  const { status, stderr } = vitest({ TEST_SKIPS: "fail", TEST_SUMMARY_FILE: summary });
+  const { status, stdout, stderr } = vitest({ TEST_SKIPS: "fail", TEST_TIER: "gate" });
   expect(status).toBe(1);
   expect(stderr).toContain("this test needs chromium, openssl");
-  expect(readFileSync(summary, "utf8")).toMatch(
-    /^Failures \(1\):\n {2}a\.test\.js\n {4}this test needs chromium, openssl.*\n {4}at /,
+  expect(stdout).toMatch(/^The slowest files:\n +\d+ s {2}a\.test\.js$/m);
+  expect(stdout).toMatch(
+    /\nFailures \(1\):\n {2}a\.test\.js\n {4}this test needs chromium, openssl.*\n {4}at /,
   );
 });

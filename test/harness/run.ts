@@ -1,61 +1,54 @@
 /**
- * Implements `npm test`, after the build. Real-time tests mostly wait but are sensitive to CPU contention, so the
- * CPU-bound checks run alongside them at low priority. The tests that wait most have a process of their own, so that they
- * keep no worker from the others. The output of these two is printed last.
+ * Implements `npm test` and `npm run test:gate`, after the build. The first argument is the tier, and vitest gets the
+ * others. The tests have a temporary folder of their own, and the run fails if they leave anything in it.
  */
-import { spawn, type ChildProcess } from "node:child_process";
-import { once } from "node:events";
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { text } from "node:stream/consumers";
-import { Guard, TemporaryDirectory } from "../support/guard.js";
+import { spawnSync } from "node:child_process";
+import { chmodSync, readdirSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { setTimeout as delay } from "node:timers/promises";
+import { TemporaryDirectory } from "../support/guard.js";
 
-/**
- * Gives the background checks about a tenth of the normal CPU share. With much less, vitest can time out while starting
- * its workers.
- */
-const NICENESS = 10;
+const PROJECTS = {
+  quick: ["unit", "integration", "simulations", "smoke"],
+  gate: ["simulations", "end-to-end"],
+};
+/** The path of a Unix socket has at most 103 bytes on some systems, and Chromium puts one 80 bytes below this folder. */
+const PARENT_LENGTH_MAX = 20;
+/** Node.js 22 and newer keep this for npm and other tools, on purpose. */
+const COMPILE_CACHE = "node-compile-cache";
+/** A guard deletes its folder only after the process that it guards has exited. */
+const CLEAN_UP_MS_MAX = 30_000;
 
-/**
- * The script that runs the background checks. It gets its own session and lowers that session's priority, because Linux
- * may divide CPU time between sessions first (autogroups), and each node runs in its own session.
- */
-const BACKGROUND = `
-exec 2>&1
-if [ -w /proc/self/autogroup ]; then echo ${NICENESS} > /proc/self/autogroup; fi
-npm run --silent check
-checked=$?
-TEST_BUILT=1 vitest run --project simulations && exit $checked`;
+const [tier, ...vitestArguments] = process.argv.slice(2) as [keyof typeof PROJECTS, ...string[]];
+const temporary = new TemporaryDirectory("covey-", tmpdir().length <= PARENT_LENGTH_MAX ? tmpdir() : "/tmp");
+// Some tests run programs as another user.
+chmodSync(temporary.path, 0o1777);
+const env = { ...process.env, TMPDIR: temporary.path, TEST_TIER: tier, TEST_BUILT: "1" };
+const results: string[] = [];
 
-const background = spawn("nice", ["-n", `${NICENESS}`, "sh", "-c", BACKGROUND], {
-  detached: true,
-  stdio: ["ignore", "pipe", "inherit"],
-});
-// Kill the background session on exit, because Ctrl-C does not reach other sessions.
-const guard = new Guard('kill -TERM "-$1" 2> /dev/null', `${background.pid}`);
-const directory = new TemporaryDirectory("covey-test-");
-const foreground = startVitest(["unit", "integration", "end-to-end"], "inherit");
-const waiting = startVitest(["waiting"], "pipe");
+if (tier === "quick") run("types and lint", "npm", "run", "--silent", "check");
+const projects = PROJECTS[tier];
+run(projects.join(", "), "vitest", "run", ...projects.map((name) => `--project=${name}`), ...vitestArguments);
+const left = await leftovers();
+if (left.length > 0) report(`the tests left ${left.join(", ")} in the temporary folder`, false);
+await temporary.remove();
+console.log(results.join("\n"));
 
-const [[foregroundCode], [waitingCode], [backgroundCode], ...outputs] = await Promise.all([
-  once(foreground, "exit"),
-  once(waiting, "exit"),
-  once(background, "exit").finally(() => guard.run()),
-  text(waiting.stdout!),
-  text(background.stdout),
-]);
-for (const output of outputs) console.log(output);
-// A summary is missing if its vitest crashed.
-for (const name of readdirSync(directory.path)) console.log(readFileSync(join(directory.path, name), "utf8"));
-await directory.remove();
-const passed = foregroundCode === 0 && waitingCode === 0;
-console.log(`unit, integration and end-to-end: ${passed ? "passed" : "FAILED"}`);
-console.log(`types, lint and simulations: ${backgroundCode === 0 ? "passed" : "FAILED"}`);
-if (!passed || backgroundCode !== 0) process.exitCode = 1;
+function run(name: string, program: string, ...args: string[]): void {
+  const startedMs = performance.now();
+  const { status, error } = spawnSync(program, args, { env, stdio: "inherit" });
+  if (error !== undefined) throw error;
+  report(`${name} (${((performance.now() - startedMs) / 1_000).toFixed()} s)`, status === 0);
+}
 
-function startVitest(projects: readonly string[], stdout: "inherit" | "pipe"): ChildProcess {
-  return spawn("vitest", ["run", ...projects.flatMap((name) => ["--project", name])], {
-    stdio: ["inherit", stdout, "inherit"],
-    env: { ...process.env, TEST_SUMMARY_FILE: join(directory.path, projects.join("-")) },
-  });
+function report(what: string, hasPassed: boolean): void {
+  results.push(`${hasPassed ? "passed" : "FAILED"}: ${what}`);
+  if (!hasPassed) process.exitCode = 1;
+}
+
+async function leftovers(): Promise<string[]> {
+  for (const deadlineMs = performance.now() + CLEAN_UP_MS_MAX; ; await delay(100)) {
+    const names = readdirSync(temporary.path).filter((name) => name !== COMPILE_CACHE);
+    if (names.length === 0 || performance.now() > deadlineMs) return names;
+  }
 }

@@ -1,24 +1,31 @@
 /**
- * At the end of a vitest run, lists the tests that `needs` skipped, and the failures. CI systems often keep only the end
- * of the output, and `npm test` prints other results after vitest's own report.
+ * At the end of a vitest run, lists the tests that `needs` skipped. The run of a whole tier also lists its slowest files,
+ * and repeats its failures in short, because CI systems often keep only the end of the output.
  */
-import { writeFileSync } from "node:fs";
 import type { Reporter, SerializedError, TestModule } from "vitest/node";
 
 const ADVICE = `To run them, install the missing programs. On Debian or Ubuntu: sudo env "PATH=$PATH" .ci/install
 To include those that need root, use a separate clone, because root will own its files: sudo env "PATH=$PATH" .ci/run`;
 
+const SLOWEST_COUNT = 10;
 const FAILURES_MAX = 10;
 const MESSAGE_LENGTH_MAX = 600;
 
 export class SummaryReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
-    const skips = summarizeSkips(modules);
-    // Write to a file if run.ts asks for one. It prints the file after the output of its other tasks.
-    const file = process.env["TEST_SUMMARY_FILE"];
-    if (file === undefined) process.stdout.write(skips);
-    else writeFileSync(file, skips + summarizeFailures(modules, unhandled));
+    process.stdout.write(summarizeSkips(modules));
+    if (process.env["TEST_TIER"] !== undefined)
+      process.stdout.write(summarizeSlowest(modules) + summarizeFailures(modules, unhandled));
   }
+}
+
+function summarizeSlowest(modules: readonly TestModule[]): string {
+  const lines = modules
+    .map((module) => ({ file: module.relativeModuleId, seconds: module.diagnostic().duration / 1_000 }))
+    .sort((a, b) => b.seconds - a.seconds)
+    .slice(0, SLOWEST_COUNT)
+    .map(({ file, seconds }) => `${seconds.toFixed().padStart(6)} s  ${file}`);
+  return ["The slowest files:", ...lines, ""].join("\n");
 }
 
 /** Returns the summary text, which is empty if no test was skipped for a missing requirement. */

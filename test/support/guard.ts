@@ -36,8 +36,8 @@ export class TemporaryDirectory {
   readonly path: string;
   readonly #guard: Guard;
 
-  constructor(prefix: string) {
-    this.path = mkdtempSync(join(tmpdir(), prefix));
+  constructor(prefix: string, parent = tmpdir()) {
+    this.path = mkdtempSync(join(parent, prefix));
     this.#guard = new Guard(REMOVE, this.path);
   }
 
