@@ -36,7 +36,8 @@ export async function startS3Server(buckets: readonly string[], start = 1): Prom
   ];
   const child = spawn("weed", ["server", ...flags], {
     cwd: directory.path,
-    env: { ...process.env, ...S3_ENVIRONMENT, WEED_MASTER_VOLUME_GROWTH_COPY_1: "1" },
+    // It writes its logs to the temporary folder.
+    env: { ...process.env, ...S3_ENVIRONMENT, TMPDIR: directory.path, WEED_MASTER_VOLUME_GROWTH_COPY_1: "1" },
     stdio: ["ignore", "ignore", "pipe"],
   });
   let log = "";

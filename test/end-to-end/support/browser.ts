@@ -4,7 +4,6 @@
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import {
   connect,
@@ -12,9 +11,8 @@ import {
   type AddressInfo,
   type Server as TcpServer,
 } from "node:net";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { TemporaryDirectory } from "../../support/guard.js";
 
 const LOCAL = "127.0.0.1";
 const PAGE = "/page";
@@ -84,7 +82,8 @@ export class Browser {
   async #visit(url: string, script: string, hostRule = ""): Promise<unknown> {
     this.#script = script;
     const reported = new Promise<unknown>((resolve) => (this.#reported = resolve));
-    const profile = mkdtempSync(join(tmpdir(), "covey-browser-"));
+    const directory = new TemporaryDirectory("covey-browser-");
+    const profile = directory.path;
     const flags = [
       "--headless",
       "--no-sandbox",
@@ -95,9 +94,13 @@ export class Browser {
     const browser = spawn(
       "chromium",
       [...flags, `--user-data-dir=${profile}`, `--host-resolver-rules=${hostRule}`, url],
-      // Give the browser its own process group, because it spawns many processes. Point HOME at the profile directory,
-      // because the browser writes there.
-      { stdio: ["ignore", "ignore", "pipe"], detached: true, env: { ...process.env, HOME: profile } },
+      // Give the browser its own process group, because it spawns many processes. It writes to HOME and TMPDIR,
+      // and is killed before it can clean up, so both point to the profile directory.
+      {
+        stdio: ["ignore", "ignore", "pipe"],
+        detached: true,
+        env: { ...process.env, HOME: profile, TMPDIR: profile },
+      },
     );
     const kill = (): void => void process.kill(-browser.pid!, "SIGKILL");
     process.once("exit", kill);
@@ -112,7 +115,7 @@ export class Browser {
       process.off("exit", kill);
       if (browser.exitCode === null && browser.signalCode === null) kill();
       await ended;
-      rmSync(profile, { recursive: true, force: true, maxRetries: 3 });
+      await directory.remove();
     }
   }
 
