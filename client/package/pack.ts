@@ -1,12 +1,12 @@
 /**
  * `npm run client:pack` builds the standalone `covey-client` package in `dist/covey-client` and puts its tarball next
  * to that folder. The compiler follows the imports of `client/index.ts`, so the package contains only the files the
- * client needs.
+ * client needs. An argument names another folder.
  */
 import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 
-const FOLDER = "dist/covey-client";
+const FOLDER = process.argv[2] ?? "dist/covey-client";
 
 interface Manifest {
   readonly version: string;
@@ -35,7 +35,7 @@ const manifest = {
 };
 
 rmSync(FOLDER, { recursive: true, force: true });
-execFileSync("tsc", ["-p", "client/package"], { stdio: "inherit" });
+execFileSync("tsc", ["-p", "client/package", "--outDir", FOLDER], { stdio: "inherit" });
 for (const name of ["covey.js", "covey.d.ts"])
   cpSync(`proto/generated/${name}`, `${FOLDER}/proto/generated/${name}`);
 cpSync("client/package/README.md", `${FOLDER}/README.md`);

@@ -7,6 +7,12 @@ import { planNodes, PORTS, type Placement } from "../../cli/local-cluster/plan.j
 /** Stay below the ephemeral port range, so that a killed node's ports are still free when it restarts. */
 const PORT_MIN = 10_000;
 const PORT_MAX = Math.max(PORT_MIN + 2_000, Math.min(32_000, outgoingPortMin()));
+/**
+ * Each of vitest's two workers has half of the range. The ports of a node that is down look free, so one test file could
+ * otherwise take them from another.
+ */
+const PORT_COUNT = Math.floor((PORT_MAX - PORT_MIN) / 2);
+const PORT_FIRST = PORT_MIN + (Number(process.env["VITEST_POOL_ID"] ?? 0) % 2) * PORT_COUNT;
 /** Minimum size of the block reserved for each kind of port. */
 const PORTS_EACH = 16;
 export const PORT_ATTEMPTS_MAX = 20;
@@ -21,7 +27,7 @@ export async function freePlacement(data: string, count: number): Promise<Placem
   const room = Math.max(PORTS_EACH, count);
   let cause: StartError | undefined;
   for (let attempt = 0; attempt < PORT_ATTEMPTS_MAX; attempt++) {
-    const first = PORT_MIN + Math.floor(Math.random() * (PORT_MAX - PORT_MIN - 4 * room));
+    const first = PORT_FIRST + Math.floor(Math.random() * (PORT_COUNT - 4 * room));
     const placement: Placement = {
       data,
       httpPort: first,

@@ -13,7 +13,10 @@ const script = (page: string): string => scriptOf(page, allBlocksOf(page));
 
 describe("a reader follows", needs("reader's tools", "prometheus"), () => {
   beforeAll(() => {
-    execFileSync("npm", ["exec", "--call", "node dist/client/package/pack.js"], { cwd: REPOSITORY });
+    // api/client-package.test.ts may be rebuilding the default folder.
+    execFileSync("npm", ["exec", "--call", "node dist/client/package/pack.js dist/reader/covey-client"], {
+      cwd: REPOSITORY,
+    });
   });
 
   for (const page of pages) if (!page.startsWith(RUNBOOKS)) it(page, () => follow(script(page)));

@@ -174,7 +174,7 @@ _install() {
   case "$1" in
     -*) return ;;
     *"covey-$VERSION.tgz") _name=covey _from=$REPOSITORY ;;
-    *"covey-client-$VERSION.tgz") _name=covey-client _from=$REPOSITORY/dist/covey-client ;;
+    *"covey-client-$VERSION.tgz") _name=covey-client _from=$REPOSITORY/dist/reader/covey-client ;;
   esac
   [ -d "$_from" ] || { echo "this repository has no copy of $1" && return 1; }
   mkdir -p node_modules/.bin "$(dirname "node_modules/$_name")"
