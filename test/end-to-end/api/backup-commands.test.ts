@@ -1,5 +1,5 @@
 /** `covey backup` and `covey restore`, run in this process against two nodes of `covey dev` that share a store. */
-import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable, Writable } from "node:stream";
@@ -146,7 +146,8 @@ it("runs every example in the help of backup and restore", async () => {
   expect(await covey(old, "backup list")).not.toContain("before-upgrade");
 
   await covey(old, "backup pitr orders on");
-  rmSync(join(store, "covey-backups"), { recursive: true });
+  // The node is writing to the bucket, so removing its files one by one could fail.
+  renameSync(join(store, "covey-backups"), join(directory, "lost"));
   expect(await covey(old, "backup verify orders --timeout 1s")).toMatch(
     /^error: .* cannot use the object store/m,
   );

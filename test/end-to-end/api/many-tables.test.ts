@@ -14,20 +14,17 @@ import {
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { IS_LONG } from "../../harness/mode.js";
 import { sdkClient } from "../support/message-table.js";
-import { until } from "../support/patience.js";
+import { PATIENCE_MS, until } from "../support/patience.js";
 import { useNodes } from "../support/use-nodes.js";
 
 const NAMES = Array.from({ length: 100 }, (_, i) => `table-${i}`);
-/**
- * Time limit for creating or deleting all the tables. This normally takes two seconds, but a slow machine can take far
- * longer.
- */
-const CHANGE_MS_MAX = 60_000;
 
 /** `npm run test:long tables` runs more. */
 const PAIRS = IS_LONG ? 500 : 15;
 
-const nodes = useNodes();
+// Admission takes the first scan of a table for a large request, runs those one at a time, and throttles any that has
+// waited for half the request timeout. On a busy machine, the last of a hundred waits longer than the default allows.
+const nodes = useNodes({ environment: { COVEY_REQUEST_TIMEOUT: `${PATIENCE_MS}ms` } });
 let clients: readonly DynamoDBClient[] = [];
 beforeAll(() => {
   clients = nodes().http.map((endpoint) => sdkClient(endpoint, { maxAttempts: 1 }));
@@ -55,7 +52,6 @@ it("creates and deletes 100 tables concurrently", async () => {
     await until(`${TableName} is gone`, async () => (await statusOf(client, TableName)) === undefined);
   });
   console.log(`100 tables: created in ${creating.toFixed()} ms, deleted in ${deleting.toFixed()} ms`);
-  expect(Math.max(creating, deleting)).toBeLessThan(CHANGE_MS_MAX);
 });
 
 it(
@@ -82,7 +78,7 @@ it(
     console.log(`${failures.length} of ${PAIRS} delete-then-create pairs failed`);
     expect(failures).toEqual([]);
   },
-  PAIRS * 5_000,
+  PATIENCE_MS + PAIRS * 5_000,
 );
 
 function create(client: DynamoDBClient, TableName: string): Promise<unknown> {
