@@ -5,23 +5,27 @@
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
+import { setTimeout as delay } from "node:timers/promises";
 import { promisify } from "node:util";
 import { DynamoDB, paginateScan, type CreateTableInput } from "@aws-sdk/client-dynamodb";
 import { IAM } from "@aws-sdk/client-iam";
 import { STS } from "@aws-sdk/client-sts";
 import { expect, it, onTestFinished } from "vitest";
+import { IS_LONG } from "../../harness/mode.js";
 import { needs } from "../../harness/requirements.js";
 import { LocalNodes, MAIN } from "../../support/local-nodes.js";
 import { S3_ENVIRONMENT, startS3Server } from "../../support/s3-server.js";
 import { tableRequest } from "../../support/tables.js";
 import { until } from "../support/patience.js";
-import { enableRecovery, untilAvailable, windowOf, type Item } from "./harness.js";
+import { enableRecovery, untilAvailable, untilRestorable, windowOf, type Item } from "./harness.js";
 
 const ACCOUNT = "arn:aws:iam::000000000000";
 const TABLES = "arn:aws:dynamodb:us-east-1:000000000000:table";
 const TAGS = [{ Key: "team", Value: "shop" }];
 const LANES = 4;
-const WRITES_BEFORE_LOSS = 1_500;
+const PAUSE_MS = 50;
+const WRITES_BEFORE_LOSS = IS_LONG ? 1_500 : 200;
+/** This depends on the speed of the machine, so only the long version checks it. */
 const LOSS_SECONDS_MAX = 10;
 
 const policy = (...Statement: object[]): string => JSON.stringify({ Version: "2012-10-17", Statement });
@@ -112,7 +116,11 @@ it(
     onTestFinished(() => s3.stop());
     const options = {
       security: "full",
-      environment: { ...S3_ENVIRONMENT, COVEY_OBJECT_STORE: s3.endpoint },
+      environment: {
+        ...S3_ENVIRONMENT,
+        COVEY_PARTITIONS: IS_LONG ? "64" : "16",
+        COVEY_OBJECT_STORE: s3.endpoint,
+      },
     } as const;
     const old = await LocalNodes.start({ ...options, count: 3 });
     onTestFinished(() => old.remove());
@@ -134,9 +142,13 @@ it(
         } catch (error) {
           if (!isLost) throw error;
         }
+        if (!IS_LONG) await delay(PAUSE_MS);
       }
     });
     await Promise.race([until("enough is written", () => acknowledged.size >= WRITES_BEFORE_LOSS), ...lanes]);
+    // A round stores its head after it has moved the window. So these are safe once the window has moved twice.
+    const safe = [...acknowledged.keys()];
+    for (const name of ["orders", "payments"]) await untilRestorable(clientsOf(old, 0).db, name);
     isLost = true;
     const lostAtMs = Date.now();
     await old.remove();
@@ -175,8 +187,8 @@ it(
     console.log(
       `lost the last ${lostSeconds.toFixed(1)} s: ${lost.length} of ${acknowledged.size} transactions`,
     );
-    expect(lostSeconds).toBeLessThanOrEqual(LOSS_SECONDS_MAX);
-    expect(orders.length).toBeGreaterThan(0);
+    if (IS_LONG) expect(lostSeconds).toBeLessThanOrEqual(LOSS_SECONDS_MAX);
+    expect(safe.filter((id) => !restored.has(id))).toEqual([]);
 
     const ResourceArn = `${TABLES}/orders`;
     expect((await db.listTagsOfResource({ ResourceArn })).Tags).toEqual(TAGS);

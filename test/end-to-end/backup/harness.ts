@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { paginateScan, type AttributeValue, type DynamoDB } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll } from "vitest";
+import { IS_LONG } from "../../harness/mode.js";
 import type { LocalNodes, LocalNodesOptions } from "../../support/local-nodes.js";
 import { balancedClient } from "../support/balanced-client.js";
 import { until } from "../support/patience.js";
@@ -21,7 +22,11 @@ export interface BackupCluster {
 
 /** Call this while declaring tests. The returned getter only works while they run. */
 export function useBackupCluster(options: LocalNodesOptions = {}): () => BackupCluster {
-  const environment: Record<string, string> = { ...options.environment };
+  // Every round, base and restore visits each partition, so the short versions have fewer.
+  const environment: Record<string, string> = {
+    COVEY_PARTITIONS: IS_LONG ? "64" : "8",
+    ...options.environment,
+  };
   let parent: string;
   let db: DynamoDB | undefined;
   beforeAll(() => {

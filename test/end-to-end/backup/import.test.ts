@@ -7,12 +7,13 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { paginateScan, type ImportTableInput } from "@aws-sdk/client-dynamodb";
 import { expect, it } from "vitest";
+import { IS_LONG } from "../../harness/mode.js";
 import { tableRequest } from "../../support/tables.js";
 import { until } from "../support/patience.js";
 import { useBackupCluster, type Item } from "./harness.js";
 
 const cluster = useBackupCluster();
-const ITEMS = Array.from({ length: 10_000 }, (_, i) => ({
+const ITEMS = Array.from({ length: IS_LONG ? 10_000 : 2_000 }, (_, i) => ({
   id: { S: `item-${100_000 + i}` },
   rank: { N: `${i}.0000000000000000000000001` },
   text: { S: `é, "${i}"\n`.repeat(20) },

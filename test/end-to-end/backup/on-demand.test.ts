@@ -3,12 +3,13 @@
  * response (B12). Method: clients write through all nodes while backups are made, and each backup is restored.
  */
 import { describe, expect, it, onTestFinished } from "vitest";
+import { IS_LONG } from "../../harness/mode.js";
 import { createTable } from "../support/message-table.js";
 import { until } from "../support/patience.js";
 import { enableRecovery, itemsOfBackup, untilAvailable, useBackupCluster } from "./harness.js";
 import { WriteLog } from "./write-log.js";
 
-const BACKUPS = 8;
+const BACKUPS = IS_LONG ? 8 : 4;
 
 describe("backups of a table that is being written", () => {
   const cluster = useBackupCluster();

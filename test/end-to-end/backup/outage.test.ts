@@ -11,13 +11,15 @@ import { DynamoDB } from "@aws-sdk/client-dynamodb";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { z } from "zod";
 import type { backupStatus } from "../../../node/admin/api/backup-status-schemas.js";
+import { IS_LONG } from "../../harness/mode.js";
 import { createTable } from "../support/message-table.js";
 import { until } from "../support/patience.js";
 import { ask } from "../support/topology-admin.js";
 import { enableRecovery, itemsAt, untilRestorable, useBackupCluster } from "./harness.js";
 import { aroundSecond, WriteLog } from "./write-log.js";
 
-const OUTAGE_MS = 60_000;
+/** Rounds are five seconds apart, so the short outage also lasts until one has failed. */
+const OUTAGE_MS = IS_LONG ? 60_000 : 0;
 const BACKLOG_BYTES = 16 * 1024 * 1024;
 
 const { blocks, bsize } = statfsSync(tmpdir());
@@ -60,7 +62,7 @@ async function gapsOf(tableName: string) {
 const nowSecond = (): number => Math.floor(Date.now() / 1000);
 
 describe("an object store that is away", () => {
-  it("for a minute fails no write and leaves no gap", async () => {
+  it("for a while fails no write and leaves no gap", async () => {
     const { db } = cluster();
     const log = await startWriting("short");
     const first = nowSecond();
@@ -68,6 +70,7 @@ describe("an object store that is away", () => {
       await expect(db.createBackup({ TableName: "short", BackupName: "refused" })).rejects.toMatchObject({
         name: "ContinuousBackupsUnavailableException",
       });
+      await until("a round has failed", () => isLogged("archive-round"));
       await delay(OUTAGE_MS);
       await log.writer.more(50);
     });

@@ -5,15 +5,15 @@
  */
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { DynamoDB, paginateScan } from "@aws-sdk/client-dynamodb";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { ClusterSecret, parseSecrets } from "../../../access/secret/cluster-secret.js";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
-import { DEFAULT_TUNING } from "../../../database/backup/archive/archive-context.js";
+import { IS_LONG } from "../../harness/mode.js";
 import { MAIN } from "../../support/local-nodes.js";
+import { buildPatched } from "../../support/patched-build.js";
 import { tableRequest } from "../../support/tables.js";
-import { PATIENCE_MS, until } from "../support/patience.js";
+import { until } from "../support/patience.js";
 import { Program } from "../support/program.js";
 import {
   enableRecovery,
@@ -25,16 +25,25 @@ import {
   type Item,
 } from "./harness.js";
 
-/** Jitter can double the interval between two collections. */
-const GARBAGE_WAIT_MS = 2 * DEFAULT_TUNING.garbagePollMs + PATIENCE_MS;
+/** Collects garbage every second instead of every five minutes. No operator needs a setting for that. */
+const QUICK_GARBAGE = {
+  file: "database/backup/archive/archive-context.ts",
+  from: "garbagePollMs: 300_000",
+  to: "garbagePollMs: 1_000",
+};
 const TableName = "source";
-const ITEMS: Item[] = Array.from({ length: 20_000 }, (_, i) => ({
+const ITEMS: Item[] = Array.from({ length: IS_LONG ? 20_000 : 8_000 }, (_, i) => ({
   id: { S: `item-${100_000 + i}` },
   group: { N: String(i % 97) },
   text: { S: String(i).repeat(100) },
 }));
 
-const cluster = useBackupCluster({ security: "full", environment: { COVEY_PARTITIONS: "16" } });
+let program = MAIN;
+const cluster = useBackupCluster({
+  security: "full",
+  environment: { COVEY_PARTITIONS: "16" },
+  program: () => program,
+});
 const clients: DynamoDB[] = [];
 let backupArn: string;
 /** The objects that a restore of that backup reads. */
@@ -48,15 +57,15 @@ function client(node = 0): DynamoDB {
 
 async function covey(...args: string[]): Promise<string> {
   const { admin, secretFile } = cluster().nodes;
-  const program = new Program(MAIN, [
+  const command = new Program(MAIN, [
     ...args,
     "--admin",
     new URL(admin[0]!).host,
     "--cluster-secret-file",
     secretFile,
   ]);
-  await program.ended;
-  return program.output + program.errors;
+  await command.ended;
+  return command.output + command.errors;
 }
 
 /** Returns the paths of all base and log objects. */
@@ -195,7 +204,8 @@ it("a restore survives the rotation of the table's key and of the secret", async
   expectAllItems(await itemsAt(client(), TableName, second));
 });
 
-it("a restore survives DeleteTable and garbage collection", { timeout: 2 * GARBAGE_WAIT_MS }, async () => {
+it("a restore survives DeleteTable and garbage collection", async () => {
+  const { nodes } = cluster();
   const db = client();
   // Nothing needs the segment with this change once the table is gone.
   await db.putItem({ TableName, Item: { id: { S: "later" } } });
@@ -206,8 +216,12 @@ it("a restore survives DeleteTable and garbage collection", { timeout: 2 * GARBA
   });
   await db.deleteTable({ TableName });
   expect(archiveFiles().length).toBeGreaterThan(objects.length);
-  const deadlineMs = performance.now() + GARBAGE_WAIT_MS;
-  while (archiveFiles().length > objects.length && performance.now() < deadlineMs) await delay(1_000);
+  const build = await buildPatched([QUICK_GARBAGE]);
+  onTestFinished(() => build.remove());
+  program = join(build.path, "covey", "covey.cjs");
+  await nodes.stopAll();
+  await nodes.startAll();
+  await until("the garbage is deleted", () => archiveFiles().length <= objects.length);
 
   expect(archiveFiles().sort()).toEqual(objects.sort());
   expectAllItems(await itemsOfBackup(db, backupArn));

@@ -9,7 +9,7 @@ import { TransactionCanceledException, type TransactWriteItem } from "@aws-sdk/c
 import { expect, it } from "vitest";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
 import { nextInteger, SeededRandom } from "../../../core/random.js";
-import { SEED } from "../../harness/mode.js";
+import { IS_LONG, SEED } from "../../harness/mode.js";
 import { createTable } from "../support/message-table.js";
 import { until } from "../support/patience.js";
 import { carryOut, untilAtRest } from "../support/topology-admin.js";
@@ -21,7 +21,7 @@ const ACCOUNTS_PER_TABLE = 20;
 const BALANCE = 100;
 const AMOUNT_MAX = 30;
 const TELLERS = 6;
-const TRANSFERS_PER_STEP = 100;
+const TRANSFERS_PER_STEP = IS_LONG ? 100 : 30;
 /** Each takes two restores, of which a cluster runs at most eight. */
 const SECONDS_AT_ONCE = 3;
 
