@@ -69,6 +69,8 @@ describe("a node of four that is away", () => {
       const of = (i: number): Promise<number> => metricOf(nodes().admin[i]!, "covey_stand_in_hints_entries");
       return (await Promise.all(others.map(of))).reduce((sum, entries) => sum + entries, 0);
     };
+    // One of four nodes is a learner of the system group, and starts with a transfer. The kill must not interrupt that.
+    await untilCaughtUp(nodes());
     const acknowledged = await writeWithoutIt(nodes(), {
       filling: "x",
       until: async (writer) => {
