@@ -14,7 +14,6 @@ import {
   streamChange,
   type StreamView,
 } from "../../../client/dynamodb/tables.js";
-import { IS_LONG } from "../../harness/mode.js";
 import { startDevNode, type DevNode } from "../support/dev-node.js";
 
 let node: DevNode;
@@ -73,7 +72,7 @@ function writes(input: object, value: string): boolean {
 }
 
 describe.concurrent("covey migrate", () => {
-  it.runIf(IS_LONG)("copies by export and import, and starts neither twice", async () => {
+  it("copies by export and import, and starts neither twice", async () => {
     const { from, put, migrate, values } = await tablesFor("bucket");
     await expect(migrate({ bucket: "moves" })).rejects.toThrow("needs point-in-time recovery");
     const PointInTimeRecoverySpecification = { PointInTimeRecoveryEnabled: true };

@@ -7,7 +7,6 @@ import { IAM } from "@aws-sdk/client-iam";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
-import { IS_LONG } from "../../harness/mode.js";
 import { needs } from "../../harness/requirements.js";
 import { click, confirm } from "./dialogs.js";
 import { expectAccessible, MARKUP, saveScreenshots, useConsole } from "./harness.js";
@@ -25,7 +24,7 @@ describe("backups in the console", needs("chromium"), () => {
     await saveScreenshots(page, name);
   }
 
-  it.runIf(IS_LONG)("turns on recovery, restores a time and a backup, and deletes the backup", async () => {
+  it("turns on recovery, restores a time and a backup, and deletes the backup", async () => {
     const db = new DynamoDB(covey.sdkConfig);
     onTestFinished(() => db.destroy());
     await db.createTable({
