@@ -54,8 +54,6 @@ jobs:
         run: |
           micromamba create -y -p "$RUNNER_TEMP/tofu" -c conda-forge opentofu terraform-provider-aws
           echo "$RUNNER_TEMP/tofu/bin" >> "$GITHUB_PATH"
-      - if: matrix.name == 'docs'
-        run: sudo env "PATH=$PATH" .ci/install jq lsof python3-boto3 python3-pytest
       - run: sudo env "PATH=$PATH" TEST_SKIPS=fail npm run test:long "$NAME"
       - if: ${{ !cancelled() && matrix.name == 'chaos' }}
         uses: actions/upload-artifact@v7

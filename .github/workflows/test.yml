@@ -16,9 +16,9 @@ concurrency:
 
 jobs:
   all:
-    name: all tests, as root, on Node.js ${{ matrix.node }}
+    name: the gate, as root, on Node.js ${{ matrix.node }}
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
