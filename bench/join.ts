@@ -67,7 +67,7 @@ for (const name of values.work.split(",")) {
   for (const [label, build] of builds) {
     const profile = values.profile && resolve(values.profile, `${name}-${label}`);
     const nodeFlags = profile ? ["--cpu-prof", `--cpu-prof-dir=${profile}`] : [];
-    const starting = BenchCluster.start({ nodes: NODES, nodeFlags, build });
+    const starting = BenchCluster.start({ nodes: NODES, spares: JOINING_NODES, nodeFlags, build });
     const work = WORK[name as keyof typeof WORK];
     const result = await withServers([starting], ([cluster]) => measure(cluster!, work));
     console.error(`${name} of ${label} build took ${(result.workMs / 1e3).toFixed(1)} s`);
@@ -111,7 +111,7 @@ async function measure(
 }
 
 async function join(cluster: BenchCluster): Promise<void> {
-  await cluster.add(JOINING_NODES);
+  await cluster.addSpares();
   const request = { address: cluster.adminAddresses[0]!, path: "/topology", service: "covey" } as const;
   await until(async () => {
     // The response is not validated, because that of another build may have other members.

@@ -1,15 +1,10 @@
-/** A cluster of real node processes on free local ports, with temporary data directories. */
-import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+/** The nodes of a benchmark, with the means to fill and to measure them. */
+import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { Connection } from "../../cli/connection.js";
 import type { NodeConfig } from "../../node/config/settings.js";
-import { ensureSecretFile, SECRET_FILE_NAME } from "../../node/security/secret-file.js";
 import type * as v8Flags from "../../node/v8-flags.js";
-import { Child, type NodeCommand } from "../../cli/local-cluster/child.js";
-import { LOCAL_HOST, planNodes, type NodePlan } from "../../cli/local-cluster/plan.js";
-import { freePlacement } from "../../test/support/free-placement.js";
+import { LocalNodes } from "../../test/support/local-nodes.js";
 import type { LoadName } from "../load/load-messages.js";
 import type { Access } from "../load/load.js";
 import { cpuMicrosecondsOf } from "../profile/process-use.js";
@@ -17,7 +12,6 @@ import { fillRecords } from "../ycsb/dynamodb-store.js";
 import { isYcsb } from "../ycsb/workloads.js";
 import { fillTable } from "./bench-table.js";
 
-const READY_TIMEOUT_MS = 60_000;
 /** The `dist` folder that this benchmark runs from. */
 export const OWN_BUILD = new URL("../../", import.meta.url);
 const CPU_SECONDS = /^process_cpu_(?:user|system)_seconds_total ([\d.e+-]+)$/gm;
@@ -32,16 +26,14 @@ export const FULL_SECURITY: Security = { encryptAtRest: true, tls: true, auth: "
 export class BenchCluster {
   /** Sends requests to the nodes, authenticating as the administrator. */
   readonly connection: Connection;
-  readonly #directory: string;
-  readonly #command: NodeCommand;
-  readonly #children: Child[];
+  readonly #nodes: LocalNodes;
+  /** The indexes of the nodes that have been started. */
+  readonly #started: number[];
 
-  private constructor(directory: string, command: NodeCommand, plans: readonly NodePlan[]) {
-    const { secretFile, isSecure = false } = plans[0]!;
-    this.connection = Connection.of({ clusterSecretFile: secretFile }, { COVEY_TLS: String(isSecure) });
-    this.#directory = directory;
-    this.#command = command;
-    this.#children = plans.map((plan) => new Child(command, plan, plans));
+  private constructor(nodes: LocalNodes, count: number, usesTls: boolean) {
+    this.connection = Connection.of({ clusterSecretFile: nodes.secretFile }, { COVEY_TLS: String(usesTls) });
+    this.#nodes = nodes;
+    this.#started = Array.from({ length: count }, (_, i) => i);
   }
 
   /**
@@ -51,48 +43,47 @@ export class BenchCluster {
    */
   static async start(options: {
     readonly nodes: number;
+    /** How many more nodes `addSpares` starts. */
+    readonly spares?: number;
     readonly nodeFlags: readonly string[];
     readonly build?: URL;
     /** Omit for a node's defaults on loopback. */
     readonly security?: Security | undefined;
   }): Promise<BenchCluster> {
-    const { nodes, nodeFlags, build = OWN_BUILD, security = DEFAULT_SECURITY } = options;
-    const directory = await mkdtemp(join(tmpdir(), "covey-bench-"));
+    const { nodes, spares = 0, nodeFlags, build = OWN_BUILD, security = DEFAULT_SECURITY } = options;
     const manifest = new URL("../package.json", build);
     const { bin } = JSON.parse(await readFile(manifest, "utf8")) as { bin: { covey: string } };
     const program = fileURLToPath(new URL(bin.covey, manifest));
     const { V8_FLAGS } = (await import(new URL("node/v8-flags.js", build).href)) as typeof v8Flags;
-    const secured = await securedPlan(directory, security);
-    const placement = await freePlacement(directory, nodes);
-    const plans = planNodes(placement, nodes).map((plan) => ({ ...plan, ...secured }));
-    const command: NodeCommand = [process.execPath, ...V8_FLAGS, ...nodeFlags, program];
-    const cluster = new BenchCluster(directory, command, plans);
-    try {
-      await cluster.#untilReady();
-    } catch (error) {
-      await cluster.stop();
-      throw error;
-    }
-    return cluster;
+    const started = await LocalNodes.start({
+      count: nodes + spares,
+      initialMembers: nodes,
+      ...(security.tls && { security: "full" }),
+      flags: ["--auth", security.auth, "--encrypt-at-rest", String(security.encryptAtRest)],
+      nodeFlags: [...V8_FLAGS, ...nodeFlags],
+      program: () => program,
+      ignoresSignals: true,
+    });
+    return new BenchCluster(started, nodes, security.tls);
   }
 
   /** host:port of each node's DynamoDB endpoint. */
   get httpAddresses(): string[] {
-    return this.#children.map(({ plan }) => `${LOCAL_HOST}:${plan.httpPort}`);
+    return this.#started.map((i) => new URL(this.#nodes.http[i]!).host);
   }
 
   /** host:port of each node's gRPC endpoint. */
   get grpcAddresses(): string[] {
-    return this.#children.map(({ plan }) => `${LOCAL_HOST}:${plan.grpcPort}`);
+    return this.#started.map((i) => this.#nodes.grpc[i]!);
   }
 
   /** host:port of each node's admin port. */
   get adminAddresses(): string[] {
-    return this.#children.map(({ plan }) => `${LOCAL_HOST}:${plan.adminPort}`);
+    return this.#started.map((i) => new URL(this.#nodes.admin[i]!).host);
   }
 
   get processIds(): number[] {
-    return this.#children.map((child) => child.pid!);
+    return this.#started.map((i) => this.#nodes.pid(i));
   }
 
   /** Returns the CA certificates and credentials that a client needs. Both are absent unless the nodes use TLS. */
@@ -120,9 +111,8 @@ export class BenchCluster {
   /** Fetches each node's metrics in Prometheus text format. Rejects if a node does not respond. */
   metrics(): Promise<string[]> {
     return Promise.all(
-      this.#children.map(async ({ plan, running, log }) => {
-        if (!running) throw new Error(`${plan.name} ended: ${log.reason()}`);
-        const address = `${LOCAL_HOST}:${plan.adminPort}`;
+      this.adminAddresses.map(async (address, i) => {
+        if (!this.#nodes.isRunning(i)) throw new Error(`node-${i + 1} ended:\n${this.#nodes.logTails()}`);
         return (await this.connection.send({ address, path: "/metrics", service: "covey" })).text;
       }),
     );
@@ -141,48 +131,25 @@ export class BenchCluster {
 
   /** Restarts node `i` after it was killed. Resolves when every node is ready, and rejects on timeout. */
   async restart(i: number): Promise<void> {
-    const killed = this.#children[i]!;
-    await killed.ended;
-    killed.log.close();
-    const plans = this.#children.map(({ plan }) => plan);
-    this.#children[i] = new Child(this.#command, killed.plan, plans);
-    await this.#untilReady();
+    await this.#nodes.ended(i);
+    await this.#nodes.restart(i);
+    await Promise.all(this.#started.map((other) => this.#nodes.untilReady(other)));
   }
 
-  /** Starts `count` more nodes, which join the cluster. Resolves when they are ready, and rejects on timeout. */
-  async add(count: number): Promise<void> {
-    const members = this.#children.map(({ plan }) => plan);
-    const nodes = members.length + count;
-    const added = planNodes(await freePlacement(this.#directory, nodes), nodes, members.length);
-    for (const plan of added.slice(members.length))
-      this.#children.push(new Child(this.#command, { ...members[0], ...plan }, members));
-    await this.#untilReady();
+  /** Starts the spare nodes, which join the cluster. Resolves when they are ready, and rejects on timeout. */
+  async addSpares(): Promise<void> {
+    for (let i = this.#started.length; i < this.#nodes.count; i++) {
+      this.#nodes.launch(i);
+      this.#started.push(i);
+    }
+    await Promise.all(this.#started.map((i) => this.#nodes.untilReady(i)));
   }
 
-  /** Stops all nodes and deletes their data. */
+  /** Stops all nodes, which lets them write their profiles, and deletes their data. */
   async stop(): Promise<void> {
-    for (const child of this.#children) child.signal("SIGTERM");
-    await Promise.all(this.#children.map((child) => child.ended));
-    for (const child of this.#children) child.log.close();
-    await rm(this.#directory, { recursive: true, force: true });
+    await this.#nodes.stopAll();
+    await this.#nodes.remove();
   }
-
-  async #untilReady(): Promise<void> {
-    const abort = AbortSignal.timeout(READY_TIMEOUT_MS);
-    await Promise.all(
-      this.#children.map(async (child) => {
-        const waitingFor = await child.untilReady(abort);
-        if (!child.running) throw new Error(`${child.plan.name} ended: ${child.log.reason()}`);
-        if (waitingFor !== "") throw new Error(`${child.plan.name} is not ready: ${waitingFor}`);
-      }),
-    );
-  }
-}
-
-async function securedPlan(directory: string, { tls, auth, encryptAtRest }: Security) {
-  const secretFile = join(directory, SECRET_FILE_NAME);
-  await ensureSecretFile(secretFile);
-  return { secretFile, isSecure: tls, flags: ["--auth", auth, "--encrypt-at-rest", String(encryptAtRest)] };
 }
 
 function cpuSecondsIn(text: string): number {

@@ -1,5 +1,5 @@
 /**
- * A cluster of real node processes on this machine, for tests that kill, stop and restart nodes. The nodes run the
+ * A cluster of real node processes on this machine, for benchmarks and for tests that kill, stop and restart nodes. The nodes run the
  * output of `npm run build`, on free ports and in temporary directories. Nothing outlives the test process. Nodes stop
  * when their stdin closes, and the directories are removed on exit.
  */
@@ -43,6 +43,12 @@ export interface LocalNodesOptions {
   readonly security?: "none" | "full";
   /** `COVEY_*` settings for every node. */
   readonly environment?: Readonly<Record<string, string>>;
+  /** Flags of `covey start`. They override those that `security` implies. */
+  readonly flags?: readonly string[];
+  /** Flags of Node.js. */
+  readonly nodeFlags?: readonly string[];
+  /** Set this if the caller handles SIGINT and SIGTERM. By default, they make this process exit. */
+  readonly ignoresSignals?: boolean;
   /** Returns the path of the program that node `i` runs at its next start. Defaults to `MAIN`. */
   readonly program?: (i: number) => string;
   /** Returns a command prefix that spawns or execs node `i`. */
@@ -91,7 +97,7 @@ export class LocalNodes {
       const { count = 3, initialMembers = count, disk } = options;
       const secretFile = options.security === "none" ? undefined : join(directory, SECRET_FILE_NAME);
       if (secretFile !== undefined) await ensureSecretFile(secretFile);
-      const security = { secretFile, isSecure: options.security === "full" };
+      const security = { secretFile, isSecure: options.security === "full", flags: options.flags ?? [] };
       const plans = planNodes(await freePlacement(directory, count), count, initialMembers).map((plan) => ({
         ...plan,
         ...security,
@@ -111,7 +117,7 @@ export class LocalNodes {
     this.directory = directory;
     this.#plans = plans;
     process.once("exit", this.#removeAtExit);
-    for (const signal of INTERRUPTIONS) process.once(signal, this.#exitOnSignal);
+    if (!options.ignoresSignals) for (const signal of INTERRUPTIONS) process.once(signal, this.#exitOnSignal);
   }
 
   get count(): number {
@@ -300,7 +306,7 @@ export class LocalNodes {
   }
 
   #command(i: number): NodeCommand {
-    const { environment = {}, program, wrapper } = this.#options;
+    const { environment = {}, nodeFlags = [], program, wrapper } = this.#options;
     const settings = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
     // Unset NODE_EXTRA_CA_CERTS, or Node.js would parse those certificates on every start.
     return [
@@ -310,6 +316,7 @@ export class LocalNodes {
       ...settings,
       ...(wrapper?.(i, this.directory) ?? []),
       process.execPath,
+      ...nodeFlags,
       program?.(i) ?? MAIN,
     ];
   }
