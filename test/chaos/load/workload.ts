@@ -30,7 +30,15 @@ export const COUNTERS = 64;
 
 type Command = Extract<RegisterOperation, { kind: "write" }>["command"];
 
+export interface WorkloadOptions {
+  /** Bytes of padding in the items that are written once. Default: 0. */
+  readonly paddingBytes?: number;
+  /** Multiplies the pauses between requests. Default: 1. */
+  readonly pauseFactor?: number;
+}
+
 export class Workload {
+  readonly #options: WorkloadOptions;
   readonly #record: LoadRecord;
   readonly #lanes: Promise<void>[];
   readonly #registers = Array.from({ length: REGISTERS }, (_, i) => ({ name: `r${i}-0`, uses: 0 }));
@@ -44,7 +52,13 @@ export class Workload {
    * Starts the clients. Each client in `witnesses` only reads registers, always through the same node, mainly to catch
    * stale reads from a deposed leader that still thinks it is the leader.
    */
-  constructor(clients: readonly Client[], witnesses: readonly Client[], record: LoadRecord) {
+  constructor(
+    clients: readonly Client[],
+    witnesses: readonly Client[],
+    record: LoadRecord,
+    options: WorkloadOptions = {},
+  ) {
+    this.#options = options;
     this.#record = record;
     const lanes = (
       count: number,
@@ -73,7 +87,7 @@ export class Workload {
   async #repeat(pauseMs: number, turn: () => Promise<void>): Promise<void> {
     while (!this.#isStopped) {
       await turn();
-      await delay(pauseMs * (0.5 + random.next()));
+      await delay(pauseMs * (this.#options.pauseFactor ?? 1) * (0.5 + random.next()));
     }
   }
 
@@ -170,7 +184,10 @@ export class Workload {
 
   async #writeOnce(client: Client): Promise<void> {
     const id = randomUUID();
-    const item = itemOf(id, ++this.#value);
+    const item = {
+      ...itemOf(id, ++this.#value),
+      padding: { S: "x".repeat(this.#options.paddingBytes ?? 0) },
+    };
     const end = await this.#send(client, "PutItem", { Item: item });
     this.#noteValue(item, end);
     this.#record.written.set(id, end.kind as "ok" | "failed" | "unknown");

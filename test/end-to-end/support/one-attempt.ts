@@ -2,6 +2,7 @@
 
 /** Client-side timeout. It is longer than any node's request timeout, so it only fires if the node is unresponsive. */
 const TIMEOUT_MS = 120_000;
+const STREAM_OPERATIONS = ["DescribeStream", "GetShardIterator", "GetRecords"];
 
 export type RequestOutcome =
   | { readonly kind: "ok"; readonly response: ApiResponse }
@@ -38,7 +39,7 @@ export async function attempt(
       method: "POST",
       headers: {
         "content-type": "application/x-amz-json-1.0",
-        "x-amz-target": `DynamoDB_20120810.${operation}`,
+        "x-amz-target": `DynamoDB${STREAM_OPERATIONS.includes(operation) ? "Streams" : ""}_20120810.${operation}`,
         "x-amz-date": "20260101T000000Z",
         ...(sdk && {
           "amz-sdk-invocation-id": sdk.invocationId,

@@ -6,15 +6,14 @@
  */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { createMessageTable } from "../support/message-table.js";
+import { TABLE } from "../../chaos/load/table.js";
 import { attempt } from "../support/one-attempt.js";
 import { until } from "../support/patience.js";
-import { RegisterLoad } from "./register-load.js";
+import { MemberLoad } from "./member-load.js";
 import { ask, cancelMoves, carryOut, refusalOf, untilAtRest } from "../support/topology-admin.js";
 import { TopologyWatch, type NodeView } from "../support/topology-watch.js";
 import { useNodes } from "../support/use-nodes.js";
 
-const TABLE = "registers";
 const PARTITIONS = 16;
 const POLLS_MAX = 100;
 
@@ -35,13 +34,12 @@ describe("an operator", () => {
     },
   });
   let used = [0, 1, 2];
-  let load: RegisterLoad;
+  let load: MemberLoad;
   let watch: TopologyWatch;
   beforeAll(async () => {
-    await createMessageTable(nodes().http[0]!, TABLE);
     watch = new TopologyWatch(nodes);
     const endpoints = (): string[] => used.map((i) => nodes().http[i]!);
-    load = new RegisterLoad({ endpoints, table: TABLE, keys: 16, clients: 4, itemBytes: 5_000 });
+    load = await MemberLoad.start({ endpoints, clients: 2, paddingBytes: 5_000 });
   });
   afterAll(() => Promise.all([load.stop(), watch.stop()]));
 
@@ -210,7 +208,7 @@ describe("an operator", () => {
   it("has lost nothing by all that", async () => {
     await watch.stop();
     await load.stop();
-    console.log(await load.check(nodes().http[0]!));
+    console.log(await load.check());
   });
 });
 

@@ -8,14 +8,12 @@
  */
 import { rmSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
-import { beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { IS_LONG } from "../../harness/mode.js";
-import { createMessageTable } from "../support/message-table.js";
-import { RegisterLoad, type RegisterLoadOptions } from "./register-load.js";
+import { MemberLoad, type MemberLoadOptions } from "./member-load.js";
+import { until } from "../support/patience.js";
 import { carryOut, untilAtRest } from "../support/topology-admin.js";
 import { useNodes } from "../support/use-nodes.js";
-
-const TABLE = "registers";
 
 interface Size {
   readonly partitions: number;
@@ -23,35 +21,30 @@ interface Size {
   readonly steadyMs: number;
   /** How long the load runs before the first change, so that there is data to copy. */
   readonly warmUpMs: number;
-  readonly load: Pick<RegisterLoadOptions, "keys" | "clients" | "pauseMs" | "itemBytes">;
+  readonly load: Omit<MemberLoadOptions, "endpoints">;
 }
 
 const SHORT: Size = {
   partitions: 32,
   steadyMs: 1_000,
   warmUpMs: 0,
-  load: { keys: 24, clients: 6 },
+  load: { clients: 2 },
 };
 const LONG: Size = {
   partitions: 128,
   steadyMs: 15_000,
   warmUpMs: 60_000,
-  load: { keys: 200, clients: 16, pauseMs: 0, itemBytes: 4_000 },
+  load: { clients: 3, pauseFactor: 0, paddingBytes: 1_000 },
 };
 const SIZE = IS_LONG ? LONG : SHORT;
 
 describe("a cluster under load", () => {
   const environment = { COVEY_PARTITIONS: String(SIZE.partitions) };
   const nodes = useNodes({ count: 5, initialMembers: 3, environment });
-  beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
   it("grows from 3 to 5 nodes, gives one away, replaces one and shrinks to 3, and loses nothing", async () => {
     let used = [0, 1, 2];
-    const load = new RegisterLoad({
-      endpoints: () => used.map((i) => nodes().http[i]!),
-      table: TABLE,
-      ...SIZE.load,
-    });
+    const load = await MemberLoad.start({ endpoints: () => used.map((i) => nodes().http[i]!), ...SIZE.load });
     const { stats } = load;
     const settle = async (members: readonly number[]): Promise<void> => {
       const admins = members.map((i) => nodes().admin[i]!);
@@ -85,10 +78,10 @@ describe("a cluster under load", () => {
     await settle([0, 2, 4]);
     expect(await nodes().ended(3)).toBe("exit code 0");
 
+    await until("enough requests have succeeded", () => stats.successes > 500);
     await load.stop();
     console.log(`${stats.table()}\nreasons: ${JSON.stringify(Object.fromEntries(stats.reasons))}`);
-    expect(load.history.counts.ok).toBeGreaterThan(500);
     expect(stats.errorRate).toBeLessThan(0.1);
-    console.log(await load.check(nodes().http[0]!));
+    console.log(await load.check());
   }, 900_000);
 });

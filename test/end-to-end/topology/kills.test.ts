@@ -8,14 +8,12 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { SeededRandom } from "../../../core/random.js";
 import { IS_LONG, SEED } from "../../harness/mode.js";
-import { createMessageTable } from "../support/message-table.js";
 import { ROLES, STEPS } from "./move-moment.js";
 import { MoveStrikes, type Strike } from "./move-strikes.js";
-import { RegisterLoad } from "./register-load.js";
+import { MemberLoad } from "./member-load.js";
 import { TopologyWatch } from "../support/topology-watch.js";
 import { useNodes } from "../support/use-nodes.js";
 
-const TABLE = "registers";
 const SHORT = 3;
 /**
  * Maximum number of topology changes to run while trying to catch a move at the chosen step. The long run allows more,
@@ -36,21 +34,18 @@ const spare = strikes.slice(chosen.length);
 
 describe("four nodes under load, one of which is given away and taken in again", () => {
   const nodes = useNodes({ count: 4, environment: { COVEY_PARTITIONS: "16" } });
-  let load: RegisterLoad;
+  let load: MemberLoad;
   let watch: TopologyWatch;
   let moves: MoveStrikes;
   /** Set after a test fails, because the cluster's state is then unknown. */
   let broken = false;
   beforeAll(async () => {
-    await createMessageTable(nodes().http[0]!, TABLE);
     watch = new TopologyWatch(nodes);
     moves = new MoveStrikes(nodes(), watch, () => random.next());
-    load = new RegisterLoad({
+    load = await MemberLoad.start({
       endpoints: () => moves.members.map((i) => nodes().http[i]!),
-      table: TABLE,
-      keys: 24,
-      clients: 4,
-      itemBytes: 10_000,
+      clients: 2,
+      paddingBytes: 10_000,
     });
   });
 
@@ -84,6 +79,6 @@ describe("four nodes under load, one of which is given away and taken in again",
     const { documents, configurations } = watch.counts;
     console.log(`${documents} documents and ${configurations} configurations of partitions seen`);
     expect(documents).toBeGreaterThan(10);
-    console.log(await load.check(nodes().http[moves.members[0]!]!));
+    console.log(await load.check());
   });
 });

@@ -1,5 +1,5 @@
 /** Collects throughput, throughput dips, latency and errors for each step of a load test. */
-import type { RequestOutcome } from "../support/one-attempt.js";
+import type { RequestOutcome } from "../../chaos/load/clients.js";
 
 interface Ended {
   readonly atMs: number;
@@ -22,7 +22,6 @@ const COLUMNS = [
   "p50 ms",
   "p99 ms",
   "longest gap ms",
-  "refused",
   "failed",
   "unknown",
   "errors",
@@ -36,8 +35,8 @@ export class LoadStats {
 
   /** Both times come from `performance.now()`. */
   attemptEnded(end: RequestOutcome, calledMs: number, atMs: number): void {
-    this.#ended.push({ atMs, tookMs: atMs - calledMs, kind: end.kind });
-    if (end.kind !== "ok") this.reasons.set(end.why, (this.reasons.get(end.why) ?? 0) + 1);
+    this.#ended.push({ atMs, tookMs: atMs - calledMs, kind: end.kind === "unmet" ? "ok" : end.kind });
+    if ("why" in end) this.reasons.set(end.why, (this.reasons.get(end.why) ?? 0) + 1);
   }
 
   /** Starts a step, which lasts until the next one starts. */
@@ -45,14 +44,13 @@ export class LoadStats {
     this.#steps.push({ name, fromMs: performance.now() });
   }
 
-  get attempts(): number {
-    return this.#ended.length;
+  get successes(): number {
+    return this.#ended.filter(({ kind }) => kind === "ok").length;
   }
 
   /** Fraction of attempts that did not succeed. */
   get errorRate(): number {
-    const failed = this.#ended.filter(({ kind }) => kind !== "ok").length;
-    return failed / Math.max(1, this.#ended.length);
+    return (this.#ended.length - this.successes) / Math.max(1, this.#ended.length);
   }
 
   /** Returns a table with a row per step and a total row. */
@@ -84,7 +82,6 @@ export class LoadStats {
       quantile(tookMs, 0.5),
       quantile(tookMs, 0.99),
       gapMsMax.toFixed(),
-      count("refused"),
       count("failed"),
       count("unknown"),
       `${errors.toFixed(2)} %`,
