@@ -92,7 +92,10 @@ function join(topology: Topology, description: MemberDescription, replaces?: Nod
     if (member.nodeId === nodeId || member.storeId === storeId) {
       return refused("alreadyMember", `${nodeId} or its store ${storeId} is already a member`);
     }
-    if (member.name === name && member.nodeId !== replaces) {
+    // If a replacement is itself replaced before it has finished, its fenced predecessor still has the name.
+    const isPredecessor =
+      member.nodeId === replaces || (replaces !== undefined && topology.fenced.includes(member.storeId));
+    if (member.name === name && !isPredecessor) {
       return refused(
         "nameTaken",
         `${member.nodeId} already has the name ${name}: replace it, or choose another name`,
@@ -241,9 +244,13 @@ function drop(topology: Topology, member: TopologyMember): Topology | Refused {
     (partition) => takesPart(partition, nodeId) || partition.target?.includes(nodeId) === true,
   );
   if (held >= 0) return refused("stillNeeded", `${nodeId} still takes part in partition ${held}`);
-  const members = withoutMember(topology, nodeId).members.map((member) =>
-    member.replaces === nodeId ? withoutPredecessor(member) : member,
-  );
+  // If this member had not finished replacing another, its successor takes that over, and is not ready until it is done.
+  const members = withoutMember(topology, nodeId).members.map((other) => {
+    if (other.replaces !== nodeId) return other;
+    return member.replaces === undefined
+      ? withoutPredecessor(other)
+      : { ...other, replaces: member.replaces };
+  });
   const remaining = { ...topology, members };
   return topology.fenced.includes(storeId) ? remaining : fence(remaining, storeId);
 }

@@ -59,6 +59,20 @@ describe("a node that wants to join", () => {
     }
   });
 
+  it("takes the place of a replacement that died before it had finished", () => {
+    const replace = (before: typeof topology, nodeId: string, dead: string[]) => {
+      const changes = admissionOf(before, describeMember(nodeId, { name: "name-b" }), context({ dead }));
+      if ("kind" in changes) throw new Error(changes.reason);
+      return changed(before, ...changes);
+    };
+    const after = replace(replace(topology, "b2", ["b"]), "b3", ["b", "b2"]);
+    expect(after.fenced).toEqual(["store-b", "store-b2"]);
+    for (const { replicas, target = replicas } of after.partitions)
+      expect(target.filter((nodeId) => nodeId.startsWith("b"))).toEqual(replicas.includes("b") ? ["b3"] : []);
+    const { members } = changed(after, { kind: "drop", nodeId: "b2" });
+    expect(members.at(-1)).toMatchObject({ nodeId: "b3", replaces: "b" });
+  });
+
   it.each([
     ["the member of its name is alive", {}],
     ["an operator decides", { dead: ["b"], policy: { rebalance: "automatic", replace: "manual" } }],
