@@ -1,12 +1,12 @@
 /**
  * `npm run client:pack` builds the standalone `covey-client` package in `dist/covey-client` and puts its tarball next
  * to that folder. The compiler follows the imports of `client/index.ts`, so the package contains only the files the
- * client needs. An argument names another folder.
+ * client needs. An argument names another folder to use instead of `dist`.
  */
 import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 
-const FOLDER = process.argv[2] ?? "dist/covey-client";
+const FOLDER = `${process.argv[2] ?? "dist"}/covey-client`;
 
 interface Manifest {
   readonly version: string;

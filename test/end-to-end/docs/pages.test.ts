@@ -14,7 +14,7 @@ const script = (page: string): string => scriptOf(page, allBlocksOf(page));
 describe("a reader follows", needs("reader's tools", "prometheus"), () => {
   beforeAll(() => {
     // api/client-package.test.ts may be rebuilding the default folder.
-    execFileSync("npm", ["exec", "--call", "node dist/client/package/pack.js dist/reader/covey-client"], {
+    execFileSync("npm", ["exec", "--call", "node dist/client/package/pack.js dist/reader"], {
       cwd: REPOSITORY,
     });
   });
