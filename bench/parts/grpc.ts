@@ -225,7 +225,7 @@ async function serve(): Promise<void> {
   const runner = new CallRunner({
     database,
     clock,
-    admission: new Admission({ clock, costMax: 256 }),
+    admission: new Admission({ clock, costMax: 256, idleMs: () => performance.nodeTiming.idleTime }),
     arrivedMs: () => clock.monotonicMs(),
     logger: pino({ level: "silent" }),
     metrics: new RequestMetrics(new Registry()),

@@ -32,7 +32,7 @@ async function serve(): Promise<void> {
   const server = createDynamoDbServer({
     database: { operations: new Set(["GetItem"]), execute: () => Promise.resolve(response) },
     clock,
-    admission: new Admission({ clock, costMax: 256 }),
+    admission: new Admission({ clock, costMax: 256, idleMs: () => performance.nodeTiming.idleTime }),
     arrivedMs: () => clock.monotonicMs(),
     logger: createLogger({ level: "warn", node: "bench" }),
     metrics: createMetrics({ processMetrics: false }),
