@@ -218,6 +218,11 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     return this.#quorumReads.counters;
   }
 
+  /** The number of replicas that hold a slot for catching up. */
+  get catchUpCount(): number {
+    return this.#context.catchUpSlots.taken + this.#context.yieldingSlots.taken;
+  }
+
   get systemPartition(): PartitionId {
     return this.partitionCount;
   }

@@ -16,6 +16,7 @@ import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import type { NodeId } from "../../core/ids.js";
 import { pause } from "../../core/pause.js";
+import { reached } from "../../core/reached.js";
 import type { PartitionReplica } from "../../replication/partition/partition-replica.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import type { Transport } from "../../replication/transport.js";
@@ -102,6 +103,7 @@ export class Recovery {
     if (plan.system === undefined) {
       return driver.writer.change((newest) => (newest.epoch === plan.basedOn ? changes : stale(newest)));
     }
+    reached("an unsafe recovery replaces the system group");
     const outcome = applyChanges(base, changes);
     if (outcome.kind === "refused") return outcome;
     const objectors = await this.#install(attempt, outcome.topology, plan.survivors);

@@ -3,6 +3,7 @@
  * its catalog (F3).
  */
 import { CoveyError, errorForRetriedWrite, type ErrorCode } from "../../core/errors.js";
+import { reached } from "../../core/reached.js";
 import type { RequestContext } from "../database.js";
 import type { Tables } from "./operation.js";
 import type { CancellationReason } from "./transactions/cancellation.js";
@@ -32,6 +33,7 @@ export async function wasCatalogStale(
   await tables.refresh().catch((failure: unknown) => {
     throw retry === true && failure instanceof CoveyError ? errorForRetriedWrite(failure) : failure;
   });
+  reached("a request runs again with a newer catalog", tables.generation !== generation);
   return tables.generation !== generation;
 }
 

@@ -5,6 +5,7 @@
  */
 import { bytesToMapKey } from "../../core/bytes.js";
 import { TransactionBudget } from "../../core/items/work-budget.js";
+import { reached } from "../../core/reached.js";
 import type { Effect, Evaluation, WriteContext } from "../../replication/machine.js";
 import { lockKey } from "../../replication/log/locks.js";
 import { BATCH_BYTES_MAX, MEBIBYTE } from "../../replication/message-limits.js";
@@ -118,6 +119,7 @@ export class TransactionWrite {
     if (isDecider) {
       if (record?.kind === "committed") return resultOnly(committedResult(record, hash));
       const refusal = this.#draft.get(refusalKey(operationId));
+      reached("a prepare finds that its retry was refused", refusal !== undefined);
       if (refusal !== undefined)
         return resultOnly({ kind: "refused", reasons: decodeDated(refusal).content });
       const fence = this.#fenceOf(attempt);
@@ -131,6 +133,7 @@ export class TransactionWrite {
       return resultOnly({ kind: "inProgress", attempt: record.attempt });
     const results = this.#evaluate(actions, undefined, record?.kind === "prepared");
     if (results === undefined) return TOO_EARLY;
+    reached("a prepare arrives twice", record?.kind === "prepared");
     // This is a duplicate prepare, so grant it again. The items have been locked since the original and cannot have
     // changed.
     if (record?.kind === "prepared")
@@ -171,6 +174,7 @@ export class TransactionWrite {
       record?.kind === "prepared" &&
       sameAttempt(record.attempt, attempt) &&
       places.some(({ partition, index }) => partition === record.decider && index === record.index);
+    reached("a decision comes after its attempt was canceled", !isNamed);
     if (!isNamed) return resultOnly({ kind: "canceled" });
     const timeMs = this.#context.agreedMs();
     const own = this.#inputs.changeRows.secondOf(this.#clock, this.#context);
@@ -178,6 +182,7 @@ export class TransactionWrite {
     const second = Math.max(own, clock);
     const left = this.#apply(record, second, FINISH_BYTES_MAX);
     if (left === "tooEarly") return TOO_EARLY;
+    reached("a decision is too large for one entry", left !== "done");
     // If the changes do not fit in one entry, cancel the attempt instead of committing it. The cancellation must be
     // logged, or a late duplicate of this command could still commit.
     if (left !== "done") return this.#cancel(attempt, record);
@@ -197,9 +202,11 @@ export class TransactionWrite {
     const record = this.#record;
     if (record?.kind !== "prepared" || !sameAttempt(record.attempt, attempt))
       return resultOnly({ kind: "finished" });
+    reached("a finish drops a prepare that the decision does not name", index !== record.index);
     const left = index === record.index ? this.#apply(record, second, this.#inputs.finishBytesMax) : "done";
     if (left === "tooEarly") return TOO_EARLY;
     if (left !== "done") {
+      reached("a finish takes several entries");
       this.#draft.add([{ key: recordKey(this.#token), value: encodePrepared({ ...record, items: left }) }]);
       return logged(this.#draft.effects, { kind: "unfinished" });
     }

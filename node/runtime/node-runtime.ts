@@ -10,6 +10,7 @@ import { readStoredTopology } from "../../cluster/topology/topology-record.js";
 import type { Clock } from "../../core/clock.js";
 import type { NodeId } from "../../core/ids.js";
 import { StartError, type StartProblem } from "../../core/start-error.js";
+import { reached } from "../../core/reached.js";
 import { CAPACITY_TOPIC } from "../../database/capacity/grant-exchange.js";
 import { OPERATIONS } from "../../database/operations/index.js";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
@@ -258,6 +259,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
    */
   #onFenced({ name, nodeId, bySeed }: StoreFencedEvent): void {
     if (!bySeed && !this.#memberIds.has(nodeId)) return;
+    reached("a node learns from gossip that its store is fenced");
     this.#end(
       "store-fenced",
       `is refused by ${name}: it left the cluster, was replaced or was declared lost, and its store ${this.#directory.storeId} is permanently fenced`,
@@ -269,6 +271,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
    * that this store has no record of (R16).
    */
   #onCopied({ bootCount, address }: IdentityConflictEvent): void {
+    reached("a node learns from gossip that its directory is an older copy");
     const { name, dataDirectory } = this.#config;
     this.#halt(
       "directory-copied",

@@ -9,6 +9,7 @@ import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core
 import { compareBytes } from "../../core/bytes.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { nextInteger } from "../../core/random.js";
+import { reached } from "../../core/reached.js";
 import { StoreCorruptError } from "../../storage/errors.js";
 import type { Mutation, Row } from "../../storage/store.js";
 import type {
@@ -420,6 +421,7 @@ export class CatchUp {
     if (asked?.peer !== from || chunk.transferId !== asked.transferId) return;
     const { consensus, family } = this.#replica;
     if (chunk.refused || chunk.checksum !== checksumOf(chunk.rows)) {
+      reached("a source refuses a transfer");
       // Skip this peer until it reports progress again.
       this.#skipPeer(from);
       return this.#finishAsking();
@@ -439,6 +441,7 @@ export class CatchUp {
       const shown = { index: chunk.appliedIndex, ballot: chunk.appliedBallot };
       const accepted = this.acceptedEnd;
       if (compareEnds(accepted, shown) > 0) {
+        reached("a snapshot lacks entries that its receiver has accepted");
         if (consensus.canVote) this.#transferWanted = false;
         else this.#requestNewBallot(from);
         return this.#finishAsking();

@@ -12,6 +12,7 @@
  * recovering from a lost majority discards committed entries (R33), and those must not come back.
  */
 import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
+import { reached } from "../../core/reached.js";
 import { votersOf, type Configuration } from "../../ring/configuration.js";
 import { standInsOf, type RingNode } from "../../ring/stand-ins.js";
 import type { Mutation, Row } from "../../storage/store.js";
@@ -131,6 +132,7 @@ export class StandIns {
       (entries) => {
         const last = entries.at(-1);
         if (last === undefined) return;
+        reached("a stand-in hands over its hints");
         this.#context.handoff.handedOver(entries);
         const about = { kind: "caughtUp", partition, epoch, trimmed: false } as const;
         this.#context.transport.sendBulk(to, { ...about, entries, commitIndex: last.index });

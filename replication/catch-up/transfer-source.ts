@@ -9,6 +9,7 @@
 import { crc32 } from "node:zlib";
 import { compareBytes } from "../../core/bytes.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
+import { reached } from "../../core/reached.js";
 import type { Family, Row, Snapshot } from "../../storage/store.js";
 import { operationOf } from "../consensus/entry.js";
 import { isReplica } from "../consensus/quorum.js";
@@ -235,6 +236,7 @@ export class TransferSource {
     const receivedTo = indexOfLogKey(afterKey);
     if (record === undefined || versionOf(record.value) <= receivedTo) return [];
     const rest = decodeOperations(withoutVersion(record.value)).filter(({ index }) => index > receivedTo);
+    reached("a transfer continues inside a record of operations", rest.length > 0);
     return recordOf(rest, versionOf(record.value));
   }
 

@@ -8,6 +8,7 @@
 import { sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { nextBetween } from "../../core/random.js";
+import { reached } from "../../core/reached.js";
 import { votersOf } from "../../ring/configuration.js";
 import type { BallotPromise } from "./ballot-promise.js";
 import { compareLogs, type Fetched, type LogEnd, type PreVoteReply, type Promised } from "./messages.js";
@@ -164,16 +165,19 @@ export class Campaign {
     }
     // Abandon the campaign if adopting this log would undo a committed entry (R40).
     if (message.lastIndex < this.#log.commitIndex || this.#log.conflictsWith(message.entries)) {
+      reached("a campaign would undo a committed entry");
       this.giveUp(nowMs);
       return undefined;
     }
     this.#log.adopt(message.entries);
     const lastFetched = message.entries.at(-1)?.index ?? message.lastIndex;
     if (lastFetched < message.lastIndex) {
+      reached("a new leader fetches its log in several parts");
       stage.fromIndex = lastFetched + 1;
       this.#fetch(stage);
       return undefined;
     }
+    reached("a new leader drops the end of its own log", this.#log.lastIndex > message.lastIndex);
     // Our entries beyond the adopted log were never committed (R2).
     if (this.#log.lastIndex > message.lastIndex) this.#log.truncate(message.lastIndex + 1);
     return this.#won(ballot);

@@ -7,6 +7,10 @@ export class CatchUpSlots {
     this.#max = max;
   }
 
+  get taken(): number {
+    return this.#taken;
+  }
+
   take(): boolean {
     if (this.#taken >= this.#max) return false;
     this.#taken++;

@@ -8,6 +8,7 @@ import { forEachBounded } from "../../../core/for-each-bounded.js";
 import type { Epoch, PartitionId } from "../../../core/ids.js";
 import { pause } from "../../../core/pause.js";
 import { sharedRuns } from "../../../core/turns.js";
+import { reached } from "../../../core/reached.js";
 import { SegmentWriter } from "../objects/segment-writer.js";
 import type { ClockState } from "../partition-changes.js";
 import type { Archive, EndReason, Log, Round } from "../records/archive-record.js";
@@ -185,6 +186,7 @@ export class Rounds {
       this.#predates(archive, epoch) ? "recovery" : undefined;
     if (collected.trimmed > from) {
       // Change rows were deleted before any round had read them. Only archives that start later can continue (B8).
+      reached("change rows are deleted before a round has read them");
       const end = collected.trimmed;
       const backlog = ({ start = 0 }: Archive): EndReason | undefined =>
         start <= end ? "backlog" : undefined;
@@ -202,6 +204,7 @@ export class Rounds {
       await this.#record(from, next, recovery);
     }
     await this.storeHead();
+    reached("a round ends early", collected.to < second);
     return archives.end === collected.to && collected.to < second;
   }
 

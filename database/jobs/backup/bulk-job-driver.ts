@@ -4,6 +4,7 @@
  * next tries to change the record, so until then, the work must be safe to do on two nodes.
  */
 import { CoveyError } from "../../../core/errors.js";
+import { reached } from "../../../core/reached.js";
 import type { BulkJob, BulkJobs, Commit, JobFailure, JobUpdate } from "../../backup/records/bulk-jobs.js";
 import type { Attempt, Job, JobContext, JobHandle, Task } from "../runner/job.js";
 
@@ -96,6 +97,7 @@ export class BulkJobDriver<State> implements Job<BulkTask> {
       });
     } catch (error) {
       if (!(error instanceof TakenOver)) throw error;
+      reached("a node finds that its bulk job was taken over");
     }
   }
 
