@@ -1,5 +1,5 @@
 /**
- * `npm run test:long mutants [-- --seeds 1000 --from 1 --jobs 2 --only text --by log]` checks that some seed catches
+ * `npm run test:long mutants [-- --seeds 1000 --from 1 --jobs 2 --only text --by log --with all]` checks that some seed catches
  * every mutant. It prints the seed, the number of seeds tried and the checker. It fails if a mutant survives, or if the
  * unmodified code fails that seed too.
  */
@@ -7,12 +7,13 @@ import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { wholeNumber } from "../simulator/seeds/seed-arguments.js";
 import { orUsage } from "../simulator/seeds/usage.js";
+import { SIMULATIONS, type Simulation } from "../simulator/simulations.js";
 import { ALL_MUTANTS } from "./all-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { MutantRunner } from "./mutant-runner.js";
 
 const USAGE =
-  "npm run test:long mutants -- [--seeds 1000] [--from 1] [--jobs N] [--only part-of-a-name] [--by simulation,...]";
+  "npm run test:long mutants -- [--seeds 1000] [--from 1] [--jobs N] [--only part-of-a-name] [--by simulation,...] [--with simulation]";
 const { range, jobs, mutants } = orUsage(USAGE, () => {
   const { values } = parseArgs({
     options: {
@@ -21,17 +22,24 @@ const { range, jobs, mutants } = orUsage(USAGE, () => {
       jobs: { type: "string", default: String(availableParallelism()) },
       only: { type: "string", default: "" },
       by: { type: "string" },
+      with: { type: "string" },
     },
   });
   const simulations = values.by?.split(",");
   const chosen = ALL_MUTANTS.filter(
     ({ name, foundBy = "log" }) => name.includes(values.only) && simulations?.includes(foundBy) !== false,
   );
+  const other = values.with as Simulation | undefined;
+  if (other !== undefined && !Object.hasOwn(SIMULATIONS, other))
+    throw new Error(`there is no simulation "${other}"`);
   if (chosen.length === 0) throw new Error("there is no such mutant");
   return {
     range: { from: wholeNumber("--from", values.from, 0), seeds: wholeNumber("--seeds", values.seeds, 1) },
     jobs: wholeNumber("--jobs", values.jobs, 1),
-    mutants: chosen,
+    // With another simulation, a mutant's known seed means nothing.
+    mutants: chosen.map(({ seed, ...mutant }) =>
+      other === undefined ? { ...mutant, seed } : { ...mutant, foundBy: other },
+    ),
   };
 });
 const runner = await MutantRunner.open(process.cwd());

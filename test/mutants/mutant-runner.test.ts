@@ -27,7 +27,7 @@ describe("mutants", () => {
   test("are not caught by a seed that the product fails too", async () => {
     const harmless = { name: "nothing is changed", rule: "none", patches: [] };
     const file = "test/simulator/seeds/seed-run.ts";
-    const from = "switch (simulation) {";
+    const from = "return { seed, report:";
     const to = `if (simulation === "bootstrap" && seed === 32) throw new Error("a rare bug"); ${from}`;
     const source = await readFile(file, "utf8");
     await compile(runner.original, file, patched(source, { file, from, to }));

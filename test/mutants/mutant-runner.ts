@@ -3,7 +3,7 @@
  * patches. The production code needs no hooks for this.
  */
 import { spawn } from "node:child_process";
-import { cp, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { cp, link, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import ts from "typescript";
@@ -14,6 +14,7 @@ import { patched, type Mutant } from "./mutant.js";
 /** The folders needed to run a simulated cluster. */
 const FOLDERS = [
   "node",
+  "gossip",
   "core",
   "ring",
   "storage",
@@ -97,7 +98,12 @@ export class MutantRunner {
   async #make(mutant: Mutant): Promise<string> {
     const sources = patchedSources(this.#sources, mutant);
     const directory = await mkdtemp(join(this.#directory, `${mutant.name.replace(/\W+/g, "-")}-`));
-    await cp(this.original, directory, { recursive: true });
+    for (const path of [...this.#sources.keys(), "package.json"]) {
+      const built = path.replace(/\.ts$/, ".js");
+      if (sources.has(path)) continue;
+      await mkdir(dirname(join(directory, built)), { recursive: true });
+      await link(join(this.original, built), join(directory, built));
+    }
     for (const [file, source] of sources) await compile(directory, file, source);
     return directory;
   }

@@ -26,7 +26,7 @@ export interface Mutant {
    * A seed that is known to catch this mutant, for mutants that few seeds catch. It is tried first. If it no longer
    * works because the simulation has changed, the runner falls back to the usual range of seeds.
    */
-  readonly seed?: number;
+  readonly seed?: number | undefined;
 }
 
 /** Applies a patch to `source`. Throws unless the patch matches exactly once. */

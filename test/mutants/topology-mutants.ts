@@ -41,6 +41,19 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
+    name: "a replacement that dies before it has finished cannot be replaced",
+    rule: "R32",
+    foundBy: "all",
+    seed: 43,
+    patches: [
+      {
+        file: "cluster/changes/membership-change.ts",
+        from: "(replaces !== undefined && topology.fenced.includes(member.storeId))",
+        to: "false",
+      },
+    ],
+  },
+  {
     name: "fencing by the epoch of the whole document only",
     rule: "R31",
     foundBy: "topology",

@@ -40,12 +40,12 @@ beforeEach(async () => {
     replicationFactor: 3,
     cacheBytes: 0,
     settings: SETTINGS,
-    layer: (node, { clock }) => ({
+    layer: (node) => ({
       machine: new RegisterMachine(),
       onSystemApplied: (index, effects) => groups.get(node)!.applied(index, effects),
       start: (replication) => {
         const fail = (error: unknown) => world.fail(error);
-        groups.set(node, new SystemGroupFollower({ replication, clock, peers: () => [], fail }));
+        groups.set(node, new SystemGroupFollower({ replication, clock: node.clock, peers: () => [], fail }));
         return groups.get(node)!.start();
       },
     }),

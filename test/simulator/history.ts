@@ -1,6 +1,8 @@
 /** The operations that clients observed in one run, which are the input to the checkers. */
-import type { HistoryEntry } from "../checkers/linearizability.js";
+import { checkCounters } from "../checkers/exactly-once.js";
+import { checkLinearizable, type HistoryEntry } from "../checkers/linearizability.js";
 import type { FinishedWrite } from "../checkers/operations.js";
+import { InvariantViolation } from "../checkers/violation.js";
 
 export interface Recorded extends HistoryEntry {
   readonly key: string;
@@ -45,6 +47,30 @@ export class History {
     if (counter === undefined) this.counters.set(key, (counter = { acknowledged: 0, possible: 0 }));
     if (end !== "failed") counter.possible++;
     if (end === "ok") counter.acknowledged++;
+  }
+
+  /**
+   * Checks the counters (I5), and that every key is linearizable (I1). Each key must end with a read. `positions` has the log
+   * indexes of operation ids, which only guide the search. Returns the number of keys for which the search gave up.
+   */
+  check(positions?: ReadonlyMap<string, number>): number {
+    const lastValueOf = (key: string): number => {
+      const last = this.of(key).findLast(({ operation }) => operation.kind === "read");
+      return (last?.result as { value: number | null } | undefined)?.value ?? 0;
+    };
+    checkCounters([...this.counters].map(([key, counts]) => ({ key, ...counts, value: lastValueOf(key) })));
+    let undecided = 0;
+    for (const [key, recorded] of this.#byKey) {
+      const entries = recorded.map((entry) => ({
+        ...entry,
+        position: positions?.get(entry.operationId ?? ""),
+      }));
+      const { outcome, longest } = checkLinearizable(entries);
+      if (outcome === "violated")
+        throw new InvariantViolation("I1", `${key} is not linearizable\n${printHistory(entries, longest)}`);
+      if (outcome === "undecided") undecided++;
+    }
+    return undecided;
   }
 }
 

@@ -2,40 +2,15 @@
  * `npm run sim [name]` runs seeds of a simulation on all cores until one fails. It then finds a minimal set of faults
  * that causes the failure, and prints the command to replay it.
  */
-import { faultsOf as backupFaults } from "./backups/scenario.js";
-import { faultsOf as derivedDataFaults } from "./derived-data/derived-data-chaos.js";
-import { faultsOf as logFaults } from "./log/log-chaos.js";
-import { describeFault, type Fault } from "./faults/faults.js";
+import { describeFault } from "./faults/faults.js";
 import { parseSeedArguments, replayCommand } from "./seeds/seed-arguments.js";
 import { SeedPool } from "./seeds/seed-pool.js";
 import { runVerbose, runMany } from "./seeds/seed-range.js";
-import type { Simulation } from "./seeds/seed-run.js";
 import { shrinkFaults } from "./seeds/shrink.js";
 import { orUsage } from "./seeds/usage.js";
+import { SIMULATIONS, type Simulation } from "./simulations.js";
 import { MOVE_FAULTS } from "./topology/move-faults.js";
-import { faultsOf as transferFaults } from "./transfers/transfers-chaos.js";
 
-type FaultsOf = (run: { readonly seed: number; readonly without?: ReadonlySet<number> }) => Fault[];
-
-/** The available simulations. Those with `faultsOf` can skip individual faults, so their failures can be shrunk. */
-const SIMULATIONS: Record<Simulation, { readonly summary: string; readonly faultsOf?: FaultsOf }> = {
-  log: { summary: "replication under crashes, network faults and disk faults", faultsOf: logFaults },
-  transfers: { summary: "faults aimed at snapshot transfers", faultsOf: transferFaults },
-  derived: { summary: "global indexes, a stream and expiry", faultsOf: derivedDataFaults },
-  synchronous: {
-    summary: "index reads right after writes with synchronous indexes",
-    faultsOf: derivedDataFaults,
-  },
-  transactions: { summary: "transactions with late and repeated steps", faultsOf: derivedDataFaults },
-  catalog: { summary: "a table is deleted and recreated while a node is away", faultsOf: derivedDataFaults },
-  capacity: { summary: "throttled writes, lost responses and retries", faultsOf: derivedDataFaults },
-  backups: { summary: "backups, point-in-time recovery and restores", faultsOf: backupFaults },
-  topology: { summary: "membership changes under crashes and network faults" },
-  move: { summary: "every fault at every step of a move; its seeds number these cases" },
-  bootstrap: { summary: "bootstrap with nodes that are late, cut off or wiped" },
-  upgrade: { summary: "an upgrade is finished while nodes crash, go back to the old build and join" },
-  cache: { summary: "the row cache under overlapping reads and writes" },
-};
 const NAMES = Object.keys(SIMULATIONS) as Simulation[];
 const SHRINK_RUNS_MAX = 150;
 
@@ -70,12 +45,13 @@ async function passes(simulation: Simulation): Promise<boolean> {
   const failed = await runMany(simulation, seeds, pool);
   if (failed === undefined) return true;
   console.log(`replay: ${replayCommand(simulation, failed.seed, range.without)}`);
-  const { faultsOf } = SIMULATIONS[simulation];
-  if (faultsOf !== undefined) await shrink(simulation, failed.seed, faultsOf);
+  await shrink(simulation, failed.seed);
   return false;
 }
 
-async function shrink(simulation: Simulation, seed: number, faultsOf: FaultsOf): Promise<void> {
+async function shrink(simulation: Simulation, seed: number): Promise<void> {
+  const { faultsOf } = SIMULATIONS[simulation];
+  if (faultsOf === undefined) return;
   const faults = faultsOf({ seed, without: new Set(range.without) });
   const all = faultsOf({ seed }).map(({ number }) => number);
   const leftOut = (kept: readonly number[]): number[] => all.filter((number) => !kept.includes(number));

@@ -5,9 +5,9 @@
 import { checkHintsDrained, type KeptHints } from "../checkers/hints.js";
 import { checkProgress, type Probe } from "../checkers/progress.js";
 import { InvariantViolation } from "../checkers/violation.js";
-import { nextInteger, type Random } from "../../core/random.js";
-import type { ReplicaCluster } from "./log/replica-cluster.js";
-import type { ReplicaNode } from "./log/replica-node.js";
+import type { Random } from "../../core/random.js";
+import type { ProcessGroup } from "./process-group.js";
+import type { SimulatedProcess } from "./process.js";
 import { flippedOn } from "./replayed-state.js";
 import type { World } from "./world/world.js";
 
@@ -30,24 +30,24 @@ const NUDGE_MS = 4_000;
 const PROBE_MS = 10_000;
 
 /** The client operations that the second phase needs. */
-export interface Clients {
+export interface Clients<Node> {
   /** Number of clients that have not finished yet. */
   readonly active: number;
   /**
    * `probeWrite` sends a write to a partition, and `probeRead` sends a strong read. Both resolve to true on success.
    */
-  probeWrite(random: Random, node: ReplicaNode, partition: number): Promise<boolean>;
-  probeRead(node: ReplicaNode, partition: number): Promise<boolean>;
+  probeWrite(random: Random, node: Node, partition: number): Promise<boolean>;
+  probeRead(node: Node, partition: number): Promise<boolean>;
   /** Reads the partition's final state. */
-  readEverything(node: ReplicaNode, partition: number): Promise<unknown>;
+  readEverything(node: Node, partition: number): Promise<unknown>;
 }
 
-export class Recovery {
+export class Recovery<Node extends SimulatedProcess> {
   readonly #world: World;
-  readonly #cluster: ReplicaCluster;
-  readonly #clients: Clients;
+  readonly #cluster: ProcessGroup<Node>;
+  readonly #clients: Clients<Node>;
 
-  constructor(cluster: ReplicaCluster, clients: Clients) {
+  constructor(cluster: ProcessGroup<Node>, clients: Clients<Node>) {
     this.#world = cluster.world;
     this.#cluster = cluster;
     this.#clients = clients;
@@ -147,7 +147,7 @@ export class Recovery {
     const random = this.#world.stream("probe");
     const probes: Probe[] = [];
     for (const { partition } of this.#cluster.partitions) {
-      const node = this.#cluster.nodes[nextInteger(random, this.#cluster.nodes.length)]!;
+      const node = this.#cluster.anyNode(random)!;
       const probe = async (what: string, work: Promise<boolean>): Promise<void> => {
         const sentMs = this.#world.nowMs;
         const hasResponded = await this.#wait(work);
@@ -162,7 +162,7 @@ export class Recovery {
 
   /** Reads the final state of every partition, so that each key's history ends with a read. */
   async #readEverything(): Promise<void> {
-    const node = this.#cluster.nodes[0]!;
+    const node = this.#cluster.nodesUp[0]!;
     for (const { partition } of this.#cluster.partitions)
       await this.#wait(this.#clients.readEverything(node, partition));
   }
@@ -180,11 +180,11 @@ export class Recovery {
 }
 
 /** Returns true if all replicas of each partition have committed and applied the same entries. */
-function hasAgreed({ partitions, options }: ReplicaCluster): boolean {
-  return partitions.every(({ replicas }) => {
+function hasAgreed(cluster: ProcessGroup): boolean {
+  return cluster.partitions.every(({ partition, replicas }) => {
     const commitIndex = replicas[0]?.replica.consensus.commitIndex;
     return (
-      replicas.length === options.replicationFactor &&
+      replicas.length === cluster.replicaCountOf(partition) &&
       replicas.every(
         ({ replica: { consensus, visibleIndex } }) =>
           consensus.canVote &&
@@ -197,7 +197,7 @@ function hasAgreed({ partitions, options }: ReplicaCluster): boolean {
 }
 
 /** Returns true if `hasAgreed` holds and no replica has uncommitted entries. */
-export function hasConverged(cluster: ReplicaCluster): boolean {
+export function hasConverged(cluster: ProcessGroup): boolean {
   const replicas = cluster.partitions.flatMap((partition) => partition.replicas);
   return (
     hasAgreed(cluster) &&

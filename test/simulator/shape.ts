@@ -4,12 +4,11 @@
  */
 import { nextInteger, type Random } from "../../core/random.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../replication/consensus/replica-settings.js";
-import type { ClusterOptions } from "./log/replica-cluster.js";
+import type { ProcessOptions } from "./process.js";
 
-export interface Shape extends Pick<
-  ClusterOptions,
-  "nodeCount" | "partitionCount" | "replicationFactor" | "settings" | "buggify" | "backgroundPercent"
-> {
+export interface Shape extends ProcessOptions {
+  readonly nodeCount: number;
+  readonly replicationFactor: number;
   /**
    * Numbers of the nodes whose disks may be corrupted. The set is fixed for the run and is a minority of every
    * partition's replicas.

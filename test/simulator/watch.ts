@@ -7,31 +7,31 @@ import type { Corruption } from "../../replication/context/integrity.js";
 import { hintOf, HINTS_START, INSTALLING_KEY } from "../../replication/log/records.js";
 import type { Mutation } from "../../storage/store.js";
 import { AppliedWatch } from "./applied-watch.js";
-import type { ClusterObserver } from "./log/replica-cluster.js";
 import type { SimulatedDisk } from "./world/disk.js";
-import type { ReplicaNode } from "./log/replica-node.js";
+import type { Observer, SimulatedProcess } from "./process.js";
 import { replay, stateWrittenOn } from "./replayed-state.js";
 import type { World } from "./world/world.js";
 
 export const UNFINISHED_TRANSFER = { gte: INSTALLING_KEY, lt: Uint8Array.of(...INSTALLING_KEY, 0), limit: 1 };
 
-export class Watch implements ClusterObserver {
+export class Watch implements Observer {
   readonly #world: World;
   readonly #agreement: LogAgreement;
   readonly #partitionCount: number;
-  readonly #onStopped: (node: ReplicaNode) => void;
-  readonly #onTransferBegun: ((node: ReplicaNode) => void) | undefined;
+  readonly #onStopped: (node: SimulatedProcess) => void;
+  readonly #onTransferBegun: ((node: SimulatedProcess) => void) | undefined;
   readonly #corruptible: ReadonlySet<NodeId>;
-  readonly #applied: AppliedWatch<ReplicaNode>;
+  readonly #applied: AppliedWatch<SimulatedProcess>;
   /** Number of completed transfers. */
   transfers = 0;
+  onTransfer: ((node: SimulatedProcess, partition: number) => void) | undefined;
 
   constructor(options: {
     readonly world: World;
     readonly agreement: LogAgreement;
     readonly partitionCount: number;
-    readonly onStopped: (node: ReplicaNode) => void;
-    readonly onTransferBegun?: (node: ReplicaNode) => void;
+    readonly onStopped: (node: SimulatedProcess) => void;
+    readonly onTransferBegun?: (node: SimulatedProcess) => void;
     /** The nodes whose disks may be corrupted. */
     readonly corruptible: readonly NodeId[];
   }) {
@@ -43,22 +43,25 @@ export class Watch implements ClusterObserver {
     this.#corruptible = new Set(options.corruptible);
     this.#applied = new AppliedWatch({
       agreement: options.agreement,
-      families: [...Array(options.partitionCount).keys()],
+      // The last family belongs to the system group.
+      families: [...Array(options.partitionCount).keys(), options.partitionCount + 1],
       onTransfer: (node, disk, family) => {
+        if (family >= options.partitionCount) return;
         this.transfers++;
+        this.onTransfer?.(node, family);
         // On a node with a healthy disk, undo any bit flips that the transfer copied before a scrub found them.
         // Otherwise the corrupt row could win the scrub's majority vote.
-        if (!this.#corruptible.has(node.nodeId)) disk.unflip(family);
+        if (!this.#corruptible.has(node.name)) disk.unflip(family);
       },
     });
   }
 
-  started(node: ReplicaNode): void {
+  started(node: SimulatedProcess): void {
     this.#applied.started(node, node.disk);
   }
 
   /** Checks that each voting replica starts with exactly the state that the log produces up to its applied index. */
-  ready(node: ReplicaNode): void {
+  ready(node: SimulatedProcess): void {
     this.guard(() => {
       for (const { partition, consensus, appliedIndex } of node.driver.replicas()) {
         if (!consensus.canVote || partition >= this.#partitionCount) continue;
@@ -76,7 +79,7 @@ export class Watch implements ClusterObserver {
     });
   }
 
-  written(node: ReplicaNode, disk: SimulatedDisk, mutations: readonly Mutation[]): void {
+  written(node: SimulatedProcess, disk: SimulatedDisk, mutations: readonly Mutation[]): void {
     this.guard(() => this.#applied.written(node, disk, mutations));
     for (const { family, key, value } of mutations) {
       if (key === INSTALLING_KEY && value !== undefined) this.#onTransferBegun?.(node);
@@ -88,7 +91,7 @@ export class Watch implements ClusterObserver {
     }
   }
 
-  messageHandled(node: ReplicaNode): void {
+  messageHandled(node: SimulatedProcess): void {
     if (!node.isUp) return;
     this.guard(() => {
       for (const { partition, consensus } of node.driver.replicas())
@@ -96,12 +99,12 @@ export class Watch implements ClusterObserver {
     });
   }
 
-  stopped(node: ReplicaNode): void {
+  stopped(node: SimulatedProcess): void {
     this.#onStopped(node);
   }
 
   /** Checks that corruption is reported only on corruptible disks, so scrubs raise no false alarms (I6). */
-  corrupted({ nodeId }: ReplicaNode, found: Corruption): void {
+  corrupted({ name: nodeId }: SimulatedProcess, found: Corruption): void {
     const accused = found.kind === "quarantined" ? [nodeId] : found.wrong;
     this.guard(() => {
       // If no disk is corruptible, any report is a failure. The loop below would miss a report that names no node,

@@ -6,6 +6,12 @@ import type { SystemGroup } from "../../replication/system-group/system-group.js
 import { INLINE_COMPRESSION } from "./memory-objects.js";
 import { MemoryScratch } from "./memory-scratch.js";
 
+/** Virtual time has no limit on real time. */
+export const INLINE_FORMATS: BackupDependencies["formats"] = {
+  ...LAZY_FORMATS,
+  within: (_limitMs, work) => work(),
+};
+
 /** The dependencies of backups for a database in a test or in the simulator. By default it has no object store. */
 export function backupDependencies(
   group: SystemGroup,
@@ -17,8 +23,7 @@ export function backupDependencies(
     objects: undefined,
     backupBucket: "covey-backups",
     compression: INLINE_COMPRESSION,
-    // Virtual time has no limit on real time.
-    formats: { ...LAZY_FORMATS, within: (_limitMs, work) => work() },
+    formats: INLINE_FORMATS,
     scratch: new MemoryScratch(),
     secrets: undefined,
     randomBytes: kernelRandomBytes,

@@ -1,9 +1,17 @@
-import { nextInteger, type Random } from "../../core/random.js";
+import { nextInteger, type Random, type RandomBytes } from "../../core/random.js";
 
 /**
  * Returns a deterministic generator of table keys. The keys determine row order, which must be the same on every test
  * run.
  */
 export function seededKeys(random: Random): () => Uint8Array {
-  return () => Uint8Array.from({ length: 32 }, () => nextInteger(random, 256));
+  return () => seededBytes(random)(32);
+}
+
+export function seededBytes(random: Random): RandomBytes {
+  return (length) => {
+    const bytes = Buffer.allocUnsafe(length);
+    for (let i = 0; i < length; i++) bytes[i] = nextInteger(random, 256);
+    return bytes;
+  };
 }

@@ -2,21 +2,17 @@ import { expect, test } from "vitest";
 import { decodeRecoveryMessage, encodeRecoveryMessage } from "../../../cluster/topology/recovery-message.js";
 import { Recovery } from "../../../cluster/topology/recovery.js";
 import type { Transport } from "../../../replication/transport.js";
-import { TopologyCluster } from "../../simulator/topology/topology-cluster.js";
-import { World } from "../../simulator/world/world.js";
+import { startCluster } from "../../simulator/cluster.js";
 
 test("a survivor's bound on epochs covers a document that it has applied but not read yet (R33)", async () => {
-  const world = new World(1);
-  const cluster = new TopologyCluster(world, { initialMembers: 3, partitionCount: 8 });
-  for (const node of cluster.nodes) node.start();
-  await world.run(3_000);
-  const { parts, nodeId } = cluster.serving[2]!;
+  const cluster = await startCluster({ nodeCount: 3, partitionCount: 8 });
+  const { services: parts, nodeId, clock } = cluster.nodes[2]!;
   // The replica applies entries, but the node's copy of the system group does not get them.
   parts.systemGroup.applied = () => undefined;
   // Simulate losing the other nodes before they send the document directly.
   parts.topology.receive = () => undefined;
-  cluster.add("node-4").start();
-  await world.run(8_000);
+  void cluster.add().start();
+  await cluster.world.run(cluster.world.nowMs + 5_000);
   expect(cluster.newest.epoch).toBeGreaterThan(parts.topology.newestEpoch);
 
   let bound = 0;
@@ -26,7 +22,9 @@ test("a survivor's bound on epochs covers a document that it has applied but not
   };
   const transport = { send, sendBulk: send, isLinked: () => true, waitingBytes: () => 0 };
   const recovery = new Recovery({
-    ...parts,
+    clock,
+    replication: parts.replication,
+    topology: parts.topology,
     self: nodeId,
     newUuid: () => "unused",
     transport,

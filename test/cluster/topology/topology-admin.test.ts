@@ -1,18 +1,12 @@
 import { expect, test } from "vitest";
-import type { Recovery } from "../../../cluster/topology/recovery.js";
-import { TopologyAdmin } from "../../../cluster/topology/topology-admin.js";
 import { memberOf } from "../../../ring/topology.js";
-import { TopologyCluster } from "../../simulator/topology/topology-cluster.js";
-import { World } from "../../simulator/world/world.js";
+import { startCluster } from "../../simulator/cluster.js";
 
 test("a node that has not heard of a decommission yet cancels it", async () => {
-  const world = new World(1);
-  const cluster = new TopologyCluster(world, { initialMembers: 4, partitionCount: 8 });
-  for (const node of cluster.nodes) node.start();
-  await world.run(3_000);
-  const adminOf = (i: number) =>
-    new TopologyAdmin(cluster.serving[i]!.parts.topology, {} as Recovery, () => []);
-  const { parts } = cluster.serving[2]!;
+  const cluster = await startCluster({ nodeCount: 4, partitionCount: 8 });
+  const { world, nodes } = cluster;
+  const adminOf = (i: number) => nodes[i]!.services.admin;
+  const parts = nodes[2]!.services;
   const { systemGroup } = parts;
   const applied = systemGroup.applied.bind(systemGroup);
   const held: Parameters<typeof applied>[] = [];
@@ -31,24 +25,28 @@ test("a node that has not heard of a decommission yet cancels it", async () => {
 });
 
 test("a changed zone is a warning until its plan is committed, and the plan says what it leaves open", async () => {
-  const world = new World(1);
-  const cluster = new TopologyCluster(world, { initialMembers: 3, partitionCount: 8 });
-  for (const node of cluster.nodes) node.start();
-  await world.run(3_000);
-  const admin = new TopologyAdmin(cluster.serving[0]!.parts.topology, {} as Recovery, () => []);
+  const cluster = await startCluster({ nodeCount: 3, partitionCount: 8 });
+  const { world, nodes } = cluster;
+  const { admin } = nodes[0]!.services;
+  const restartIn = async (zone: string): Promise<void> => {
+    nodes[2]!.crash({ powerCut: false });
+    nodes[2]!.zone = zone;
+    void nodes[2]!.start();
+    await world.run(world.nowMs + 2_000);
+  };
   const request = { change: "updateMembers" } as const;
-  cluster.nodes[2]!.zone = "far";
-  expect(admin.view().warnings).toEqual([expect.stringMatching(/^node-3 runs with zone "far", but/)]);
+  await restartIn("far");
+  expect(admin.view().warnings).toEqual([expect.stringMatching(/^n3 runs with zone "far", but/)]);
   const plan = await world.within(5_000, admin.plan(request));
   if (plan.kind === "refused") throw new Error(plan.reason);
-  expect(plan.summary).toEqual([expect.stringMatching(/^node-3: zone .*-> far$/)]);
+  expect(plan.summary).toEqual([expect.stringMatching(/^n3: zone .*-> far$/)]);
   expect(plan.warnings).toEqual([expect.stringContaining("if one zone failed")]);
 
-  cluster.nodes[2]!.zone = "farther";
+  await restartIn("farther");
   expect(await world.within(5_000, admin.commit(request, { planId: plan.planId }))).toMatchObject({
     code: "stale",
   });
-  cluster.nodes[2]!.zone = "far";
+  await restartIn("far");
   await world.within(5_000, admin.commit(request, { planId: plan.planId }));
   expect(memberOf(cluster.newest, "n3")?.zone).toBe("far");
   expect(admin.view().warnings).toEqual(plan.warnings);

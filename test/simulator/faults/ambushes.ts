@@ -10,9 +10,9 @@
  */
 import { nextBetween, type Random } from "../../../core/random.js";
 import type { NodeId } from "../../../core/ids.js";
-import type { ReplicaCluster } from "../log/replica-cluster.js";
+import type { ProcessGroup } from "../process-group.js";
 import { between, both, type Direction } from "./links.js";
-import type { ReplicaNode } from "../log/replica-node.js";
+import type { SimulatedProcess } from "../process.js";
 import type { Fault } from "./faults.js";
 import type { JournalDamage } from "../world/journal-damage.js";
 
@@ -55,7 +55,7 @@ const REPLACED_MS = [1_500, 3_000] as const;
 /** The nemesis's operations for injecting faults. */
 export interface FaultActions {
   crash(
-    node: ReplicaNode,
+    node: SimulatedProcess,
     options: {
       readonly powerCut: boolean;
       readonly awayMs: number;
@@ -67,18 +67,21 @@ export interface FaultActions {
 }
 
 export class Ambushes {
-  readonly #cluster: ReplicaCluster;
+  readonly #cluster: ProcessGroup;
   readonly #random: Random;
   readonly #blows: FaultActions;
 
-  constructor(cluster: ReplicaCluster, random: Random, blows: FaultActions) {
+  constructor(cluster: ProcessGroup, random: Random, blows: FaultActions) {
     this.#cluster = cluster;
     this.#random = random;
     this.#blows = blows;
   }
 
   /** Sets up an ambush. `nodes` lists all nodes, most affected first. */
-  lay(nodes: readonly ReplicaNode[], { strength, durationMs }: Pick<Fault, "strength" | "durationMs">): void {
+  lay(
+    nodes: readonly SimulatedProcess[],
+    { strength, durationMs }: Pick<Fault, "strength" | "durationMs">,
+  ): void {
     const place = strength * KINDS.length;
     const on = KINDS[Math.floor(place)]!;
     const node = nodes[0]!;
@@ -99,7 +102,7 @@ export class Ambushes {
    * Cuts the leader's power just as a follower acknowledges an entry that the leader's slow disk has not synced. The
    * follower is then cut off, and the two remaining nodes must still have every committed entry.
    */
-  #queueForLeader(nodes: readonly ReplicaNode[], on: AmbushKind, durationMs: number): void {
+  #queueForLeader(nodes: readonly SimulatedProcess[], on: AmbushKind, durationMs: number): void {
     const leader = this.#anyLeader() ?? nodes[0]!;
     const [follower, ...others] = nodes.filter((node) => node !== leader);
     const waitMs = Math.max(durationMs, WAIT_MS);
@@ -123,7 +126,7 @@ export class Ambushes {
     world.after(waitMs, end);
   }
 
-  #layWithAbsentNode(nodes: readonly ReplicaNode[], on: AmbushKind, durationMs: number): void {
+  #layWithAbsentNode(nodes: readonly SimulatedProcess[], on: AmbushKind, durationMs: number): void {
     // When ambushing a promise, cut off a current leader. A forgotten promise only causes damage if the previous leader
     // still thinks it is leading.
     const absent = (on.kind === "promised" ? this.#anyLeader() : undefined) ?? nodes[2]!;
@@ -142,7 +145,7 @@ export class Ambushes {
         end();
         this.#strike(node, true);
         bringBack();
-        const witness = nodes.find(({ nodeId }) => nodeId === to)!;
+        const witness = nodes.find(({ name }) => name === to)!;
         this.#hide(witness, absent, present);
       }),
     );
@@ -156,9 +159,9 @@ export class Ambushes {
    * lost state, and shortly afterward to `absent`.
    */
   #hide(
-    witness: ReplicaNode,
-    absent: ReplicaNode,
-    present: readonly ReplicaNode[],
+    witness: SimulatedProcess,
+    absent: SimulatedProcess,
+    present: readonly SimulatedProcess[],
     [leastMs, mostMs]: readonly [number, number] = HIDDEN_MS,
   ): void {
     const hiddenMs = nextBetween(this.#random, leastMs, mostMs);
@@ -166,15 +169,15 @@ export class Ambushes {
     if (witness !== absent) this.#blows.cut(both(witness, absent), hiddenMs + APART_MS);
   }
 
-  #onSending(node: ReplicaNode, on: AmbushKind, strike: (to: NodeId) => void): () => void {
-    return this.#cluster.network.ambush(node.nodeId, on, strike);
+  #onSending(node: SimulatedProcess, on: AmbushKind, strike: (to: NodeId) => void): () => void {
+    return this.#cluster.network.ambush(node.name, on, strike);
   }
 
-  #strike(node: ReplicaNode, powerCut: boolean): void {
+  #strike(node: SimulatedProcess, powerCut: boolean): void {
     this.#blows.crash(node, { powerCut, awayMs: nextBetween(this.#random, ...AWAY_MS) });
   }
 
-  #anyLeader(): ReplicaNode | undefined {
+  #anyLeader(): SimulatedProcess | undefined {
     const leaders = this.#cluster.partitions.flatMap(({ replicas }) =>
       replicas.filter(({ replica }) => replica.consensus.isLeading).map(({ node }) => node),
     );

@@ -53,7 +53,23 @@ export const FAULT_KINDS = [
   ...LOSSES,
 ] as const;
 
-export type FaultKind = (typeof FAULT_KINDS)[number];
+/** These need whole nodes (`node-nemesis.ts`). */
+type NodeFaultKind =
+  /** A node is stopped gracefully, and started again. */
+  | "stop"
+  /** A node starts with an empty directory, and later with its real one. */
+  | "emptyDirectory"
+  /** The clock of one node, or of all, is up to 40 days off for a while. */
+  | "wrongDate"
+  | "wrongDateEverywhere"
+  /** A node's copy of the system group lags. */
+  | "lateCatalog"
+  | "storeAway"
+  | "slowStore"
+  | "lostObject"
+  | "unsafeRecovery";
+
+export type FaultKind = (typeof FAULT_KINDS)[number] | NodeFaultKind;
 
 export interface Fault {
   /** Identifies the fault within its run, starting at 1. */
@@ -62,7 +78,7 @@ export interface Fault {
   /** Offset from the start of the chaos phase. */
   readonly atMs: number;
   readonly durationMs: number;
-  /** The numbers of all nodes, most affected first. */
+  /** The numbers of the nodes, most affected first. Those that the cluster does not have are skipped. */
   readonly nodes: readonly number[];
   /** Between 0 and 1. Its meaning depends on `kind`. */
   readonly strength: number;

@@ -1,10 +1,10 @@
 /** Helpers for listing directed links between simulated nodes. */
-import type { ReplicaNode } from "../log/replica-node.js";
+import type { SimulatedProcess } from "../process.js";
 
 /** One direction of a link. */
-export type Direction = readonly [from: ReplicaNode, to: ReplicaNode];
+export type Direction = readonly [from: SimulatedProcess, to: SimulatedProcess];
 
-export function both(a: ReplicaNode, b: ReplicaNode): Direction[] {
+export function both(a: SimulatedProcess, b: SimulatedProcess): Direction[] {
   return [
     [a, b],
     [b, a],
@@ -12,6 +12,6 @@ export function both(a: ReplicaNode, b: ReplicaNode): Direction[] {
 }
 
 /** Returns all links between two groups of nodes, in both directions. */
-export function between(ones: readonly ReplicaNode[], others: readonly ReplicaNode[]): Direction[] {
+export function between(ones: readonly SimulatedProcess[], others: readonly SimulatedProcess[]): Direction[] {
   return ones.flatMap((a) => others.filter((b) => b !== a).flatMap((b) => both(a, b)));
 }

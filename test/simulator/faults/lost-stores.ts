@@ -5,10 +5,10 @@
  */
 import { nextInteger, type Random } from "../../../core/random.js";
 import type { FaultActions } from "./ambushes.js";
-import type { ReplicaCluster } from "../log/replica-cluster.js";
-import type { Fault, Loss } from "./faults.js";
+import type { ProcessGroup } from "../process-group.js";
+import type { Loss } from "./faults.js";
 import { between } from "./links.js";
-import type { ReplicaNode } from "../log/replica-node.js";
+import type { SimulatedProcess } from "../process.js";
 import type { JournalDamage } from "../world/journal-damage.js";
 
 /**
@@ -25,13 +25,13 @@ const JOURNAL_DAMAGE: Partial<Record<Loss, JournalDamage>> = {
 };
 
 export class LostStores {
-  readonly #cluster: ReplicaCluster;
+  readonly #cluster: ProcessGroup;
   readonly #corruptible: readonly number[];
   readonly #random: Random;
   readonly #blows: FaultActions;
 
   constructor(
-    cluster: ReplicaCluster,
+    cluster: ProcessGroup,
     options: {
       readonly corruptible: readonly number[];
       readonly random: Random;
@@ -48,12 +48,12 @@ export class LostStores {
    * Cuts off half of the other nodes while the victim continues with the rest. The victim then loses its store and can
    * reach only the lagging half. Returns false if no victim is available.
    */
-  strike(kind: Loss, { durationMs, nodes }: Pick<Fault, "durationMs" | "nodes">): boolean {
+  strike(kind: Loss, nodes: readonly SimulatedProcess[], durationMs: number): boolean {
     const { world, network, nodes: all } = this.#cluster;
     const number = this.#corruptible[nextInteger(this.#random, Math.max(1, this.#corruptible.length))];
     const victim = number === undefined ? undefined : all[number];
     if (victim?.isUp !== true) return false;
-    const others = nodes.filter((other) => other !== number).map((other) => all[other]!);
+    const others = nodes.filter((other) => other !== victim);
     const behind = others.splice(0, others.length / 2);
     const behindMs = Math.min(durationMs, BEHIND_MS_MAX);
     this.#blows.cut(between(behind, [victim, ...others]), behindMs);
@@ -67,32 +67,33 @@ export class LostStores {
       });
       const apart = between(others, [victim, ...behind]);
       this.#blows.cut(apart, APART_MS);
-      for (const [from, to] of apart) network.breakLink(from.nodeId, to.nodeId);
+      for (const [from, to] of apart) network.breakLink(from.name, to.name);
       this.#blows.crash(victim, { powerCut: false, awayMs: AWAY_MS, damage });
     });
     return true;
   }
 
-  #lose(kind: Loss, node: ReplicaNode): void {
+  #lose(kind: Loss, node: SimulatedProcess): void {
     const { copies, disk } = node;
-    const copy = copies[nextInteger(this.#random, copies.length)]!;
+    const copy = copies[nextInteger(this.#random, copies.length)];
+    if (copy === undefined) return;
     if (kind === "lostStore") disk.clear();
     else if (kind === "olderStore") disk.restore(copy.disk);
     else if (this.#isRemembered(node, copy.generation)) {
       disk.restore(copy.disk);
       copy.restoreIdentity();
     } else return;
-    this.#cluster.world.trace(`${node.nodeId}: ${kind}`);
+    this.#cluster.world.trace(`${node.name}: ${kind}`);
   }
 
   /**
    * Returns true if every peer remembers a store generation later than `generation`. Otherwise, the peers might not
    * detect a rollback to that generation.
    */
-  #isRemembered({ nodeId, identity }: ReplicaNode, generation: number): boolean {
-    const others = this.#cluster.nodes.filter((other) => other.nodeId !== nodeId);
-    const remembered = (other: ReplicaNode): number =>
-      other.isUp ? (other.stores.report(identity.storeId).yours?.generation ?? 0) : 0;
+  #isRemembered(node: SimulatedProcess, generation: number): boolean {
+    const others = this.#cluster.nodes.filter((other) => other !== node && !other.isGone);
+    const remembered = (other: SimulatedProcess): number =>
+      other.isUp ? (other.stores.report(node.storeId).yours?.generation ?? 0) : 0;
     return others.every((other) => remembered(other) > generation);
   }
 }

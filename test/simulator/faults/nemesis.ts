@@ -1,14 +1,13 @@
 /** Injects a run's faults and heals them afterward. */
-import { nextBetween, type Random } from "../../../core/random.js";
+import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import { Ambushes, type FaultActions } from "./ambushes.js";
-import { BitFlips } from "./bit-flips.js";
-import type { ReplicaCluster } from "../log/replica-cluster.js";
+import type { ProcessGroup } from "../process-group.js";
 import type { Fault, FaultKind } from "./faults.js";
 import { between, both, type Direction } from "./links.js";
 import { LostStores } from "./lost-stores.js";
 import type { JournalDamage } from "../world/journal-damage.js";
 import { CALM } from "../world/network.js";
-import type { ReplicaNode } from "../log/replica-node.js";
+import type { SimulatedProcess } from "../process.js";
 import { OldSource } from "./old-source.js";
 import type { World } from "../world/world.js";
 
@@ -21,14 +20,16 @@ const PAUSES_MS = { pause: [50, 1_550], longPause: [2_000, 8_000], freeze: [10_5
 /** The fraction of transfers whose receiver crashes, the delay before the crash, and the downtime. */
 const TRANSFER_CRASH = { share: 0.5, afterMs: [0, 10], awayMs: [5, 150] } as const;
 
-type CountedFault = FaultKind | "stoppedItself" | "crashInTransfer";
+/** The faults that need more than one node. */
+const NODES_NEEDED: Partial<Record<FaultKind, number>> = { cutOneWay: 2, cutPair: 2, flap: 2, ambush: 3 };
 
-export class Nemesis {
+type CountedFault = FaultKind | "stoppedItself" | "crashInTransfer" | "crashInMove" | "leftBehind";
+
+export class Nemesis<Node extends SimulatedProcess = SimulatedProcess> implements FaultActions {
   readonly #world: World;
-  readonly #cluster: ReplicaCluster;
+  readonly #cluster: ProcessGroup<Node>;
   readonly #random: Random;
   readonly #corruptible: readonly number[];
-  readonly #flips: BitFlips;
   readonly #ambushes: Ambushes;
   readonly #oldSource: OldSource;
   readonly #lostStores: LostStores;
@@ -36,64 +37,62 @@ export class Nemesis {
   /** Number of faults of each kind that actually took effect. */
   readonly faultCounts: Partial<Record<CountedFault, number>> = {};
   readonly #cancelRestarts: (() => void)[] = [];
-  #over = false;
+  isHealed = false;
 
   /** `corruptible` lists the numbers of the nodes whose disks may be corrupted. */
-  constructor(cluster: ReplicaCluster, corruptible: readonly number[], log: (line: string) => void) {
+  constructor(cluster: ProcessGroup<Node>, corruptible: readonly number[], log: (line: string) => void) {
     this.#world = cluster.world;
     this.#cluster = cluster;
     this.#corruptible = corruptible;
-    this.#flips = new BitFlips(cluster, corruptible);
     this.#random = cluster.world.stream("nemesis");
-    const blows: FaultActions = {
-      crash: (node, { powerCut, awayMs, damage }) => this.#crash(node, powerCut, awayMs, damage),
-      cut: (directions, durationMs) => this.#cut(directions, durationMs),
-    };
-    this.#ambushes = new Ambushes(cluster, this.#random, blows);
-    this.#oldSource = new OldSource(cluster, this.#random, blows);
+    this.#ambushes = new Ambushes(cluster, this.#random, this);
+    this.#oldSource = new OldSource(cluster, this.#random, this);
     const random = cluster.world.stream("lost stores");
-    this.#lostStores = new LostStores(cluster, { corruptible, random, blows });
+    this.#lostStores = new LostStores(cluster, { corruptible, random, blows: this });
     this.#log = log;
   }
 
   start(faults: readonly Fault[], describe: (fault: Fault) => string): void {
     for (const fault of faults) {
       this.#world.after(fault.atMs, () => {
-        if (this.#over) return;
+        if (this.isHealed) return;
         this.#world.trace(describe(fault));
-        const bit = this.#inject(fault);
+        const nodes = fault.nodes
+          .flatMap((number) => this.#cluster.nodes[number] ?? [])
+          .filter(({ isGone }) => !isGone);
+        const bit = nodes.length >= (NODES_NEEDED[fault.kind] ?? 1) && this.inject(fault, nodes);
         this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${describe(fault)}${bit ? "" : " (had no effect)"}`);
-        if (bit) this.#count(fault.kind);
+        if (bit) this.count(fault.kind);
       });
     }
   }
 
   /** Restarts a node that exited on its own, as a supervisor would. */
-  nodeStopped(node: ReplicaNode): void {
-    this.#count("stoppedItself");
-    this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${node.nodeId} ended itself`);
-    this.#restart(node, nextBetween(this.#random, ...RESTART_MS));
+  nodeStopped(node: SimulatedProcess): void {
+    this.count("stoppedItself");
+    this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${node.name} ended itself`);
+    this.restart(node, nextBetween(this.#random, ...RESTART_MS));
   }
 
   /**
    * May crash a node that has begun to install a transfer. Installing takes only milliseconds, so randomly timed faults
    * rarely hit it.
    */
-  transferBegun(node: ReplicaNode): void {
+  transferBegun(node: SimulatedProcess): void {
     const random = this.#random;
     const { share, afterMs, awayMs } = TRANSFER_CRASH;
     if (random.next() >= share) return;
     this.#world.after(nextBetween(random, ...afterMs), () => {
-      if (this.#over) return;
-      this.#count("crashInTransfer");
-      this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${node.nodeId} crashes in a transfer`);
+      if (this.isHealed) return;
+      this.count("crashInTransfer");
+      this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${node.name} crashes in a transfer`);
       this.#crash(node, random.next() < 0.5, nextBetween(random, ...awayMs));
     });
   }
 
   /** Ends all faults and starts any nodes that are down. */
   heal(): void {
-    this.#over = true;
+    this.isHealed = true;
     // Cancel pending restarts, which could otherwise revive a node that a later check kills on purpose.
     for (const cancel of this.#cancelRestarts) cancel();
     this.#cluster.network.healAll();
@@ -105,15 +104,14 @@ export class Nemesis {
     }
   }
 
-  #count(kind: CountedFault): void {
+  count(kind: CountedFault): void {
     this.faultCounts[kind] = (this.faultCounts[kind] ?? 0) + 1;
   }
 
   /** Injects a fault. Returns false if it had no effect. */
-  #inject(fault: Fault): boolean {
+  protected inject(fault: Fault, nodes: readonly Node[]): boolean {
     const { nodes: all, network } = this.#cluster;
-    const nodes = fault.nodes.map((number) => all[number]!);
-    const [node, other] = nodes as [ReplicaNode, ReplicaNode];
+    const [node, other] = nodes as [Node, Node];
     const { durationMs, strength } = fault;
     const later = (run: () => void): void => void this.#world.after(durationMs, run);
     switch (fault.kind) {
@@ -129,7 +127,7 @@ export class Nemesis {
         // (R39).
         const isSpared = (i: number): boolean =>
           (i === 0 && strength < 0.3) ||
-          (this.#corruptible.length > 0 && !this.#corruptible.includes(fault.nodes[i]!));
+          (this.#corruptible.length > 0 && !this.#corruptible.includes(all.indexOf(nodes[i]!)));
         const damageOf = (i: number) => (isSpared(i) ? undefined : "tornWrite");
         return nodes.map((each, i) => this.#crash(each, true, durationMs, damageOf(i))).includes(true);
       }
@@ -207,45 +205,68 @@ export class Nemesis {
         network.repeatOldMessages(Math.ceil(strength * 30), durationMs);
         return true;
       case "flippedBit":
-        return this.#flips.strike(this.#random);
+        return this.#flipBit();
       case "lostStore":
       case "olderStore":
       case "olderDirectory":
       case "damagedLastRecord":
       case "damagedRecord":
-        return this.#lostStores.strike(fault.kind, fault);
+        return this.#lostStores.strike(fault.kind, nodes, durationMs);
+      default:
+        throw new Error(`${fault.kind} needs whole nodes`);
     }
   }
 
-  #crash(node: ReplicaNode, powerCut: boolean, awayMs: number, damage?: JournalDamage): boolean {
+  /** Returns false if there was nothing to corrupt. */
+  #flipBit(): boolean {
+    const random = this.#random;
+    const { nodes, options } = this.#cluster;
+    const number = this.#corruptible[nextInteger(random, Math.max(1, this.#corruptible.length))];
+    const partition = nextInteger(random, options.partitionCount);
+    const places = this.#cluster.flipPlaces(partition);
+    const { gte, lt, kind } = places[nextInteger(random, places.length)]!;
+    const [position, chosen] = [random.next(), random.next()];
+    if (number === undefined) return false;
+    const { disk } = nodes[number]!;
+    const rows = disk.rowsNow(partition, { gte, lt, limit: Infinity });
+    const row = rows[Math.floor(chosen * rows.length)];
+    if (row !== undefined) disk.flip(partition, row, { kind, position });
+    return row !== undefined;
+  }
+
+  crash(node: SimulatedProcess, { powerCut, awayMs, damage }: Parameters<FaultActions["crash"]>[1]): void {
+    this.#crash(node, powerCut, awayMs, damage);
+  }
+
+  #crash(node: SimulatedProcess, powerCut: boolean, awayMs: number, damage?: JournalDamage): boolean {
     const wasUp = node.isUp;
     node.crash({ powerCut, damage });
-    this.#restart(node, awayMs);
+    this.restart(node, awayMs);
     return wasUp;
   }
 
-  #restart(node: ReplicaNode, afterMs: number): void {
+  restart(node: SimulatedProcess, afterMs: number): void {
     const cancel = this.#world.after(afterMs, () => {
       if (!node.isUp) this.#start(node);
     });
     this.#cancelRestarts.push(cancel);
   }
 
-  #start(node: ReplicaNode): void {
+  #start(node: SimulatedProcess): void {
     node.start().catch((error: unknown) => this.#world.fail(error));
   }
 
   #cutEach(directions: readonly Direction[], durationMs: number): boolean {
-    this.#cut(directions, durationMs);
-    return !this.#over && directions.length > 0;
+    this.cut(directions, durationMs);
+    return !this.isHealed && directions.length > 0;
   }
 
   /** Cuts the links. Returns a function that heals them early. */
-  #cut(directions: readonly Direction[], durationMs: number): () => void {
-    if (this.#over) return () => undefined;
+  cut(directions: readonly Direction[], durationMs: number): () => void {
+    if (this.isHealed) return () => undefined;
     const { network } = this.#cluster;
     const cut = (isCut: boolean): void => {
-      for (const [from, to] of directions) network.cut(from.nodeId, to.nodeId, isCut);
+      for (const [from, to] of directions) network.cut(from.name, to.name, isCut);
     };
     cut(true);
     const cancel = this.#world.after(durationMs, () => cut(false));

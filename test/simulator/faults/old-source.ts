@@ -10,10 +10,10 @@
  */
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import type { FaultActions } from "./ambushes.js";
-import type { ReplicaCluster } from "../log/replica-cluster.js";
+import type { ProcessGroup } from "../process-group.js";
 import { both } from "./links.js";
 import type { Network } from "../world/network.js";
-import type { ReplicaNode } from "../log/replica-node.js";
+import type { SimulatedProcess } from "../process.js";
 
 const MISSES_MS = [20, 250] as const;
 const APART_MS = [100, 400] as const;
@@ -28,17 +28,17 @@ const WITHIN_MS = 2;
 const REPLICAS = 3;
 
 interface Roles {
-  readonly old: ReplicaNode;
-  readonly successor: ReplicaNode;
-  readonly late: ReplicaNode;
+  readonly old: SimulatedProcess;
+  readonly successor: SimulatedProcess;
+  readonly late: SimulatedProcess;
 }
 
 export class OldSource {
-  readonly #cluster: ReplicaCluster;
+  readonly #cluster: ProcessGroup;
   readonly #random: Random;
   readonly #blows: FaultActions;
 
-  constructor(cluster: ReplicaCluster, random: Random, blows: FaultActions) {
+  constructor(cluster: ProcessGroup, random: Random, blows: FaultActions) {
     this.#cluster = cluster;
     this.#random = random;
     this.#blows = blows;
@@ -52,7 +52,8 @@ export class OldSource {
     const { world, network } = this.#cluster;
     const missesMs = nextBetween(this.#random, ...MISSES_MS);
     const awayMs = missesMs + nextBetween(this.#random, ...APART_MS);
-    const apart = (a: ReplicaNode, b: ReplicaNode): (() => void) => this.#blows.cut(both(a, b), WAIT_MS);
+    const apart = (a: SimulatedProcess, b: SimulatedProcess): (() => void) =>
+      this.#blows.cut(both(a, b), WAIT_MS);
     this.#blows.crash(late, { powerCut: false, awayMs });
     const oldIsBack = apart(late, old);
     world.after(missesMs, () => {
@@ -62,12 +63,12 @@ export class OldSource {
         this.#blows.cut([[old, successor]], WAIT_MS);
         world.after(REPLY_MS, () => {
           apart(old, successor);
-          network.breakLink(old.nodeId, successor.nodeId);
+          network.breakLink(old.name, successor.name);
         });
       });
     });
     this.#onSending(late, { kind: "promised", withinMs: WITHIN_MS }, (to) => {
-      if (to !== successor.nodeId) return;
+      if (to !== successor.name) return;
       // Drop only the replies. `late` still receives messages from `successor`, so it will not promise a new ballot to
       // `old`.
       const heirIsBack = this.#blows.cut([[late, successor]], WAIT_MS);
@@ -81,12 +82,12 @@ export class OldSource {
   }
 
   #onSending(
-    node: ReplicaNode,
+    node: SimulatedProcess,
     on: Parameters<Network["ambush"]>[1],
     strike: Parameters<Network["ambush"]>[2],
   ): void {
     const { network, world } = this.#cluster;
-    world.after(WAIT_MS, network.ambush(node.nodeId, on, strike));
+    world.after(WAIT_MS, network.ambush(node.name, on, strike));
   }
 
   #anyRoles(): Roles | undefined {
@@ -94,7 +95,7 @@ export class OldSource {
       const old = replicas.find(({ replica }) => replica.consensus.isOpen)?.node;
       const followers = replicas.map(({ node }) => node).filter((node) => node !== old);
       if (old === undefined || replicas.length !== REPLICAS) return [];
-      const [one, other] = followers as [ReplicaNode, ReplicaNode];
+      const [one, other] = followers as [SimulatedProcess, SimulatedProcess];
       return [
         { old, successor: one, late: other },
         { old, successor: other, late: one },

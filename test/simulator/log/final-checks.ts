@@ -1,8 +1,7 @@
 /** The checks that run at the end, after the cluster has converged. */
 import { checkAcknowledgedWrites } from "../../checkers/acknowledged-writes.js";
-import { checkCounters, checkLoggedOnce, type CounterTotal } from "../../checkers/exactly-once.js";
+import { checkLoggedOnce } from "../../checkers/exactly-once.js";
 import { checkFailedWrites } from "../../checkers/failed-writes.js";
-import { checkLinearizable } from "../../checkers/linearizability.js";
 import type { LogAgreement } from "../../checkers/log-agreement.js";
 import type { LoggedOperation } from "../../checkers/operations.js";
 import { checkReplicaStates } from "../../checkers/replica-states.js";
@@ -11,7 +10,7 @@ import { operationOf } from "../../../replication/consensus/entry.js";
 import type { LogEntry } from "../../../replication/messages.js";
 import { decodeLogEntry, logKey } from "../../../replication/log/records.js";
 import type { ReplicaCluster } from "./replica-cluster.js";
-import { printHistory, type History } from "../history.js";
+import type { History } from "../history.js";
 import { replay, stateOn } from "../replayed-state.js";
 
 /** A run with fewer successful operations than this proves nothing. */
@@ -35,7 +34,6 @@ export function checkRun(cluster: ReplicaCluster, history: History, agreement: L
   checkFailedWrites(history.writes, logged);
   checkLoggedOnce(logged);
   checkAcknowledgedWrites(history.writes, logged, appliedEverywhere(cluster));
-  checkCounters(countersOf(history));
   for (const { partition, replicas } of cluster.partitions) {
     const states = replicas.map(({ node }) => ({
       nodeId: node.nodeId,
@@ -43,28 +41,10 @@ export function checkRun(cluster: ReplicaCluster, history: History, agreement: L
     }));
     checkReplicaStates(partition, replay(agreement.entries(partition)), states);
   }
-  return { undecided: checkHistories(history, logged), entries: logged.length };
-}
-
-/**
- * Checks each key for linearizability and returns the number of keys for which the search gave up. Positions in the
- * committed logs are used only to guide the search.
- */
-function checkHistories(history: History, logged: readonly LoggedOperation[]): number {
-  const positions = new Map(logged.map(({ operationId, index }) => [operationId, index]));
-  let undecided = 0;
-  for (const key of history.keys) {
-    const entries = history
-      .of(key)
-      .map((entry) => ({ ...entry, position: positions.get(entry.operationId ?? "") }));
-    const { outcome, longest } = checkLinearizable(entries);
-    if (outcome === "violated") {
-      const lines = printHistory(entries, longest);
-      throw new InvariantViolation("I1", `${key} is not linearizable\n${lines}`);
-    }
-    if (outcome === "undecided") undecided++;
-  }
-  return undecided;
+  return {
+    undecided: history.check(new Map(logged.map(({ operationId, index }) => [operationId, index]))),
+    entries: logged.length,
+  };
 }
 
 function operationsOf(log: readonly LogEntry[], partition: number): LoggedOperation[] {
@@ -81,11 +61,4 @@ function appliedEverywhere(cluster: ReplicaCluster): Map<number, number> {
       Math.min(...replicas.map(({ replica }) => replica.visibleIndex)),
     ]),
   );
-}
-
-function countersOf(history: History): CounterTotal[] {
-  return [...history.counters].map(([key, counts]) => {
-    const last = history.of(key).findLast(({ operation }) => operation.kind === "read");
-    return { key, ...counts, value: (last?.result as { value: number | null } | undefined)?.value ?? 0 };
-  });
 }

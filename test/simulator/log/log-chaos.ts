@@ -13,21 +13,14 @@ import { checkRun, type Findings } from "./final-checks.js";
 import { History } from "../history.js";
 import { Nemesis } from "../faults/nemesis.js";
 import { Recovery } from "../recovery.js";
-import type { SeedReport } from "../seeds/tally.js";
+import type { SeedOptions, SeedReport } from "../seeds/tally.js";
 import { drawShape } from "../shape.js";
 import { Watch } from "../watch.js";
 import { RegisterClients } from "./register-clients.js";
 import { World } from "../world/world.js";
 
-export interface ChaosOptions {
-  readonly seed: number;
-  readonly chaosMs?: number;
-  readonly clientCount?: number;
+export interface ChaosOptions extends SeedOptions {
   readonly machine?: () => PartitionMachine;
-  /** Numbers of the faults to skip. */
-  readonly without?: ReadonlySet<number>;
-  /** Receives a log of the run's events. */
-  readonly log?: (line: string) => void;
 }
 
 const CHAOS_MS = 12_000;
@@ -59,9 +52,9 @@ export async function runChaos(options: ChaosOptions): Promise<SeedReport> {
   const nemesis = new Nemesis(cluster, shape.corruptible, log);
 
   await cluster.start();
-  workload.start(options.clientCount ?? CLIENTS);
+  workload.start(CLIENTS);
   nemesis.start(faultsOf(options), describeFault);
-  await world.run(world.nowMs + (options.chaosMs ?? CHAOS_MS));
+  await world.run(world.nowMs + CHAOS_MS);
   nemesis.heal();
   log(`${world.nowMs.toFixed(0)} ms: healed`);
   // Keep the clients running for a while, to expose any damage that the faults left behind.
@@ -82,11 +75,12 @@ export async function runChaos(options: ChaosOptions): Promise<SeedReport> {
 
 /** Collects the counts for a run's report. */
 export function countsOf(
-  { network, nodesUp, integrity }: ReplicaCluster,
+  cluster: ReplicaCluster,
   history: History,
   { entries, undecided, transfers }: Findings & { readonly transfers: number },
 ): Record<string, number> {
-  for (const { driver } of nodesUp) integrity.add(driver.counters);
+  const { network, nodesUp, integrity } = cluster;
+  for (const node of nodesUp) cluster.exiting(node);
   const { ok, failed, unknown, repeated } = history.counts;
   const delivered = (kind: string): number => network.delivered[kind] ?? 0;
   return {
@@ -113,10 +107,10 @@ export function countsOf(
 }
 
 /** Returns a run's faults, minus the skipped ones. */
-export function faultsOf({ seed, chaosMs = CHAOS_MS, without }: ChaosOptions): Fault[] {
+export function faultsOf({ seed, without }: SeedOptions): Fault[] {
   const world = new World(seed);
   const { nodeCount, corruptible } = drawShape(world.stream("shape"));
   const flipsBits = corruptible.length > 0;
-  const faults = drawFaults(world.stream("faults"), { nodeCount, chaosMs, flipsBits });
+  const faults = drawFaults(world.stream("faults"), { nodeCount, chaosMs: CHAOS_MS, flipsBits });
   return faults.filter(({ number }) => without?.has(number) !== true);
 }

@@ -8,13 +8,21 @@ import { runTestSeeds } from "../seeds/test-seeds.js";
 const SEEDS = 120;
 
 describe("the simulator", () => {
-  test(`finds no violation in ${SEEDS} seeds`, async () => {
-    const tally = await runTestSeeds("log", SEEDS);
-    // Make sure that the runs did enough work to prove something.
-    expect(tally.sum("operations")).toBeGreaterThan(100 * SEEDS);
+  test("finds no violation", async () => {
     const others = ["scrubs", "rows healed", "quarantines", "quorum reads", "stand-ins asked"];
-    const happened = ["transfers", "catch-ups", "logs fetched", "hand-overs", "repeated", "unknown"];
-    for (const name of [...happened, ...others]) expect(tally.sum(name), name).toBeGreaterThan(0);
+    const happened = [
+      "transfers",
+      "catch-ups",
+      "logs fetched",
+      "hand-overs",
+      "repeated",
+      "unknown",
+      ...others,
+    ];
+    const tally = await runTestSeeds("log", SEEDS, {
+      operations: 100,
+      ...Object.fromEntries(happened.map((name) => [name, 0])),
+    });
     expect(tally.sum("histories undecided")).toBeLessThan(SEEDS / 20);
   });
 

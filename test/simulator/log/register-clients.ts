@@ -9,7 +9,7 @@ import type { MonotonicReads } from "../../checkers/monotonic-reads.js";
 import { OwnWrites } from "../../checkers/own-writes.js";
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import { isVoter } from "../../../replication/consensus/quorum.js";
-import type { ReplicaCluster } from "./replica-cluster.js";
+import { unreadKeyPrefix, type ReplicaCluster } from "./replica-cluster.js";
 import type { History } from "../history.js";
 import type { ReplicaNode } from "./replica-node.js";
 import {
@@ -42,13 +42,11 @@ const RETRIES_MAX = 2;
 export const registerKeys = (partition: number): string[] =>
   Array.from({ length: REGISTERS }, (_, i) => `p${partition}k${i}`);
 export const counterKey = (partition: number): string => `p${partition}c`;
-/** Prefix for keys that clients write but never read. They sort after the partition's other keys. */
-export const unreadKeyPrefix = (partition: number): string => `p${partition}s`;
 /** Keys that are always written together. */
 export const batchKeys = (partition: number): string[] =>
   Array.from({ length: BATCH_KEYS }, (_, i) => `p${partition}b${i}`);
 
-export class RegisterClients implements Clients {
+export class RegisterClients implements Clients<ReplicaNode> {
   readonly #world: World;
   readonly #cluster: ReplicaCluster;
   readonly #history: History;
@@ -168,7 +166,7 @@ export class RegisterClients implements Clients {
     let attempts = 0;
     const send = async (to: ReplicaNode, sent: RegisterCommand): Promise<RequestOutcome> => {
       const retry = ++attempts > 1;
-      const server = `${to.nodeId}, life ${to.life}`;
+      const { server } = to;
       const end = await request(this.#world, to, (partitions) =>
         partitions.write(partition, encodeCommand(sent), { operationId, retry }),
       );
@@ -177,7 +175,7 @@ export class RegisterClients implements Clients {
       return end;
     };
     let end = await send(node, command);
-    const mayRepeat = (): boolean => this.#world.nowMs - calledMs < node.operationWindowMs;
+    const mayRepeat = (): boolean => this.#world.nowMs - calledMs < node.settings.operationWindowMs;
     for (let i = 0; i < RETRIES_MAX && end.kind === "unknown" && random.next() < 0.7 && mayRepeat(); i++) {
       const other = this.#anyNode(random);
       if (other === undefined) break;
@@ -266,7 +264,7 @@ export class RegisterClients implements Clients {
       node.driver.replicaOf(partition)?.consensus.canVote === true;
     const before = servesLocally();
     const calledMs = this.#world.nowMs;
-    const reader = `${node.nodeId}, life ${node.life}`;
+    const reader = node.server;
     const floor = this.#monotonic.floor(reader, key);
     const least = this.#ownWrites.least(reader, key);
     const values = await this.#read(node, partition, [key], "eventual");

@@ -23,7 +23,7 @@ export function request(
   node: ReplicaNode,
   call: (partitions: Partitions & CachedPartitions) => Promise<Uint8Array>,
 ): Promise<RequestOutcome> {
-  const { clock, requestTimeoutMs } = node;
+  const { clock, settings } = node;
   const replied = new Promise<RequestOutcome>((resolve) => {
     clock.deliver(() => {
       call(node.driver).then(
@@ -37,7 +37,7 @@ export function request(
   });
   const timedOut = new Promise<RequestOutcome>((resolve) => {
     const giveUp = (): void => resolve({ kind: "unknown" });
-    const cancel = world.after(requestTimeoutMs + PATIENCE_MS, giveUp);
+    const cancel = world.after(settings.requestTimeoutMs + PATIENCE_MS, giveUp);
     void clock.ended.then(giveUp);
     void replied.then(cancel);
   });

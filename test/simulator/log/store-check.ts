@@ -1,10 +1,8 @@
 /** Runs a real node's check for a missing or outdated store, with a simplified network. */
 import { PeerStoreTracker, type AskStore, type StorePeer } from "../../../cluster/peer-store-tracker.js";
 import { admitStore } from "../../../storage/directory/store-admission.js";
-import { decodeGeneration, GENERATION_KEY } from "../../../storage/directory/store-generation.js";
 import type { Store } from "../../../storage/store.js";
 import type { ReplicaCluster } from "./replica-cluster.js";
-import type { SimulatedDisk } from "../world/disk.js";
 import type { ReplicaNode } from "./replica-node.js";
 
 const CONSULT_MS = 2_000;
@@ -41,11 +39,4 @@ export async function openStores(
 export function storePeersOf(cluster: ReplicaCluster, self: ReplicaNode): StorePeer[] {
   const others = cluster.nodes.filter((node) => node !== self);
   return others.map(({ nodeId, identity }) => ({ nodeId, storeId: identity.storeId, address: nodeId }));
-}
-
-/** Returns the generation of the store on a disk, or 0 if there is no store. */
-export function generationOn(disk: SimulatedDisk): number {
-  const range = { gte: GENERATION_KEY, lt: Uint8Array.of(...GENERATION_KEY, 0), limit: 1 };
-  const [row] = disk.rowsNow(disk.nodeFamily, range);
-  return row === undefined ? 0 : decodeGeneration(row.value).generation;
 }

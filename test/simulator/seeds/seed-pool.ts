@@ -1,5 +1,7 @@
 /** A pool of worker threads, each running one seed at a time. */
+import { setFlagsFromString } from "node:v8";
 import { Worker } from "node:worker_threads";
+import { HEAP_FLAGS } from "./heap-flags.js";
 import type { SeedOutcome, SeedTask } from "./seed-run.js";
 
 interface Job {
@@ -15,6 +17,8 @@ export class SeedPool {
   readonly #waiting: Job[] = [];
 
   constructor(threadCount: number) {
+    // These apply to the threads that start from now on.
+    for (const flag of HEAP_FLAGS.filter((one) => one.includes("semi-space"))) setFlagsFromString(flag);
     this.#workers = Array.from({ length: threadCount }, () => this.#newWorker());
     this.#idle = [...this.#workers];
   }

@@ -1,10 +1,13 @@
 /** Runs a range of seeds for one simulation on all cores, stopping at the first failure. */
+import { describeMarks } from "./marks.js";
 import type { SeedPool } from "./seed-pool.js";
 import { runSeed, type SeedOutcome, type Simulation } from "./seed-run.js";
 import type { SeedArguments } from "./seed-arguments.js";
 import { ReportTally } from "./tally.js";
 
-const PROGRESS_MS = 2_000;
+const PROGRESS_MS = 10_000;
+/** Fewer seeds miss many rare cases by chance. */
+const MARKS_SEEDS_MIN = 100;
 
 export type FailedSeed = Extract<SeedOutcome, { failure: object }>;
 
@@ -19,7 +22,9 @@ export async function runVerbose(
       console.log(`seed ${seed} failed\n${outcome.failure.message}`);
       return outcome;
     }
-    console.log(JSON.stringify(outcome.report));
+    const tally = new ReportTally();
+    tally.add(outcome.report);
+    console.log([`${simulation}: seed ${seed} passed`, ...tally.lines].join("\n"));
   }
   return undefined;
 }
@@ -43,6 +48,7 @@ export async function runMany(
     const took = ((Date.now() - startedMs) / 1_000).toFixed(1);
     console.log(`${simulation}: seeds ${from} to ${from + seeds - 1}: ${tally.seeds} passed in ${took} s`);
     for (const line of tally.lines) console.log(line);
+    if (simulation === "all" && tally.seeds >= MARKS_SEEDS_MIN) console.log(describeMarks(tally).join("\n"));
     return failed;
   } finally {
     clearInterval(progress);

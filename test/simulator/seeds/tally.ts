@@ -1,4 +1,13 @@
 /** Sums the reports of many runs, to show whether they stressed the system enough. */
+import { createHash } from "node:crypto";
+
+export interface SeedOptions {
+  readonly seed: number;
+  /** Numbers of the faults to skip. */
+  readonly without?: ReadonlySet<number>;
+  /** Receives a log of the run's events. */
+  readonly log?: (line: string) => void;
+}
 
 /** Summary of one run. */
 export interface SeedReport {
@@ -9,15 +18,21 @@ export interface SeedReport {
   readonly counts: Readonly<Record<string, number>>;
   /** Number of faults of each kind that actually took effect. */
   readonly faults: Readonly<Record<string, number>>;
+  /** The marks of rare cases that the run has reached (`core/reached.ts`). */
+  readonly reached?: readonly string[];
 }
 
 export class ReportTally {
   seeds = 0;
   readonly #sums = new Map<string, number>();
   readonly #faults = new Map<string, number>();
+  readonly #reached = new Map<string, number>();
+  readonly #hashes: string[] = [];
 
-  add({ counts, faults }: SeedReport): void {
+  add({ seed, traceHash, counts, faults, reached = [] }: SeedReport): void {
     this.seeds++;
+    this.#hashes.push(`${seed} ${traceHash}`);
+    for (const name of reached) count(this.#reached, name, 1);
     for (const [name, times] of Object.entries(counts)) count(this.#sums, name, times);
     for (const [kind, times] of Object.entries(faults)) count(this.#faults, kind, times);
   }
@@ -30,8 +45,18 @@ export class ReportTally {
     return this.#faults.get(kind) ?? 0;
   }
 
+  /** The number of seeds that have reached a mark. */
+  reached(name: string): number {
+    return this.#reached.get(name) ?? 0;
+  }
+
+  /** The hash of all runs, whichever order they finished in. */
+  get hash(): string {
+    return createHash("sha256").update(this.#hashes.toSorted().join()).digest("hex").slice(0, 16);
+  }
+
   get lines(): string[] {
-    return [list(this.#sums), `faults: ${list(this.#faults)}`];
+    return [list(this.#sums), `faults: ${list(this.#faults)}`, `hash: ${this.hash}`];
   }
 }
 
@@ -40,5 +65,8 @@ function count(counts: Map<string, number>, name: string, by: number): void {
 }
 
 function list(counts: ReadonlyMap<string, number>): string {
-  return [...counts].map(([name, times]) => `${name} ${times}`).join(", ");
+  return [...counts]
+    .sort()
+    .map(([name, times]) => `${name} ${times}`)
+    .join(", ");
 }

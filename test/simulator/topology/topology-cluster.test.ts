@@ -1,196 +1,127 @@
 import { describe, expect, test } from "vitest";
+import type { TopologyRequest } from "../../../cluster/topology/topology-request.js";
 import { sourceFor } from "../../../ring/configuration.js";
-import type { MembershipChange } from "../../../cluster/changes/membership-change.js";
-import { commitChangesOf, planMoves } from "../../../cluster/changes/move-plan.js";
-import type { Topology } from "../../../ring/topology.js";
-import { decodeRead, encodeCommand, encodeRead } from "../log/register-machine.js";
-import { TopologyCluster, type TopologyNode } from "./topology-cluster.js";
-import { World } from "../world/world.js";
+import { tableRequest } from "../../support/tables.js";
+import { startCluster, type SimulatedCluster } from "../cluster.js";
+import { keyIn } from "../workloads/indexes/simulated-table.js";
 
 const PARTITIONS = 8;
+const TableName = "Things";
+/** One item in every partition. */
+const ITEMS = Array.from({ length: PARTITIONS }, (_, i) => ({ pk: { S: keyIn(i, PARTITIONS) } }));
+
+let cluster: SimulatedCluster;
+
+const within = <T>(work: Promise<T>): Promise<T> => cluster.world.within(60_000, work);
+const pass = (ms: number): Promise<void> => cluster.world.run(cluster.world.nowMs + ms);
+
+async function startWithItems(nodeCount = 3, replicationFactor = 3): Promise<void> {
+  cluster = await startCluster({ nodeCount, partitionCount: PARTITIONS, replicationFactor });
+  await within(cluster.createTable(tableRequest(TableName, "pk:S")));
+  await within(Promise.all(ITEMS.map((Item) => cluster.insist("PutItem", { TableName, Item }))));
+}
+
+/** Waits until the cluster has settled with this many active members, and checks that it has all items. */
+async function expectSettled(members: number): Promise<void> {
+  await within(
+    cluster.until(
+      "it settles",
+      () => cluster.isSettled && cluster.newest.members.every(({ state }) => state === "active"),
+    ),
+  );
+  expect(cluster.newest.members).toHaveLength(members);
+  await pass(3_000);
+  expect(await within(cluster.insist("Scan", { TableName, ConsistentRead: true }))).toMatchObject({
+    Items: ITEMS,
+  });
+}
+
+async function change(request: TopologyRequest): Promise<void> {
+  const { services, topology } = cluster.nodesUp[0]!;
+  expect(await within(services.admin.commit(request, { basedOn: topology.epoch }))).toMatchObject({
+    kind: "changed",
+  });
+}
 
 describe("a cluster whose topology changes", () => {
   test("grows from 3 nodes to 5, and each gets its share", async () => {
-    const { world, cluster } = await bootstrapped(1);
-    await addToAll(world, cluster, 5);
-    cluster.add("node-4").start();
-    cluster.add("node-5").start();
-    await settled(world, cluster, 5);
-    for (const { parts } of cluster.serving) {
-      const held = [...parts.replication.replicas()].length - 1;
-      expect(held).toBeGreaterThanOrEqual(4);
-      expect(held).toBeLessThanOrEqual(5);
-    }
-    expect(cluster.newest.members.map(({ state }) => state)).toEqual(Array(5).fill("active"));
-    expect(await sums(world, cluster)).toEqual(Array(PARTITIONS).fill(5));
+    await startWithItems();
+    for (const node of [cluster.add(), cluster.add()]) void node.start();
+    await expectSettled(5);
+    for (const { driver } of cluster.nodes) expect([4, 5]).toContain([...driver.localPartitions()].length);
   });
 
   test.each([3, 1])(
     "grows from one node with a factor of %d to four with 3, and survives the first",
     async (factor) => {
-      const { world, cluster } = await bootstrapped(5, 1, factor);
-      await addToAll(world, cluster, 2);
+      await startWithItems(1, factor);
       for (const size of [2, 3, 4]) {
-        cluster.add(`node-${size}`).start();
-        await settled(world, cluster, size);
+        void cluster.add().start();
+        await expectSettled(size);
       }
-      if (factor !== 3)
-        await change(world, cluster, [{ kind: "setReplicationFactor", replicationFactor: 3 }]);
-      await settled(world, cluster, 4);
+      if (factor !== 3) await change({ change: "setReplicationFactor", replicationFactor: 3 });
+      await expectSettled(4);
       expect(cluster.newest.partitions.map(({ replicas }) => replicas.length)).toEqual(
         Array(PARTITIONS).fill(3),
       );
       cluster.nodes[0]!.crash({ powerCut: true });
-      await world.run(world.nowMs + 3_000);
-      await change(world, cluster, [{ kind: "removeDead", nodeId: "n1" }]);
-      await settled(world, cluster, 3);
-      expect(await sums(world, cluster)).toEqual(Array(PARTITIONS).fill(2));
+      cluster.nodes[0]!.isGone = true;
+      await pass(10_000);
+      await change({ change: "removeDead", node: "n1" });
+      await expectSettled(3);
     },
   );
 
   test("has newcomers copy from the replicas that the schedule counts, which spares the leaders", async () => {
-    const { world, cluster } = await bootstrapped(4);
-    await addToAll(world, cluster, 5);
+    await startWithItems();
     const sources: { asked: string; named: string | undefined }[] = [];
     cluster.network.tap = (from, to, message) => {
       if (message.kind !== "transferRequest" || message.afterKey !== undefined) return;
       if (message.partition === PARTITIONS) return;
-      const { replication } = cluster.nodes.find(({ nodeId }) => nodeId === from)!.parts!;
-      const named = sourceFor(from, replication.configurationOf(message.partition), () => true);
+      const { driver } = cluster.nodeOf(from);
+      const named = sourceFor(from, driver.configurationOf(message.partition), () => true);
       sources.push({ asked: to, named });
     };
-    cluster.add("node-4").start();
-    await settled(world, cluster, 4);
+    void cluster.add().start();
+    await expectSettled(4);
     expect(sources.length).toBeGreaterThanOrEqual(PARTITIONS / 2);
     expect(sources.filter(({ asked, named }) => asked !== named)).toEqual([]);
   });
 
   test("has a newcomer ask for a copy as soon as it is a learner (S26)", async () => {
-    const { world, cluster } = await bootstrapped(4);
-    const newcomer = cluster.add("node-4");
+    await startWithItems();
+    const newcomer = cluster.add();
     const asked = new Set<number>();
     cluster.network.tap = (_from, _to, message) => {
       if (message.kind === "transferRequest") asked.add(message.partition);
     };
-    newcomer.start();
-    const learning = () =>
-      [...(newcomer.parts?.replication.replicas() ?? [])].filter(({ partition }) => partition < PARTITIONS);
-    await world.run(world.nowMs + 10_000, () => learning().length > 0);
+    void newcomer.start();
+    const learning = () => (newcomer.isUp ? [...newcomer.driver.localPartitions()] : []);
+    await cluster.world.run(cluster.world.nowMs + 10_000, () => learning().length > 0);
     const partitions = learning().map(({ partition }) => partition);
-    await world.run(world.nowMs + 20);
+    await pass(20);
     expect(partitions.length).toBeGreaterThan(0);
     expect([...asked]).toEqual(expect.arrayContaining(partitions));
   });
 
-  test("gives everything of a decommissioned member away, deletes it there and drops the member", async () => {
-    const { world, cluster } = await bootstrapped(2, 4);
-    await addToAll(world, cluster, 3);
-    const leaving = cluster.nodes[1]!;
-    await change(world, cluster, [{ kind: "decommission", nodeId: leaving.nodeId }]);
-    await settled(world, cluster, 3);
-    expect(cluster.newest.members.map(({ nodeId }) => nodeId)).not.toContain(leaving.nodeId);
-    expect(cluster.newest.fenced).toEqual([leaving.member.storeId]);
-    expect(cluster.newest.voters).not.toContain(leaving.nodeId);
-    expect(await sums(world, cluster)).toEqual(Array(PARTITIONS).fill(3));
+  test("gives everything of a decommissioned member away, and drops the member", async () => {
+    await startWithItems(4);
+    await change({ change: "decommission", node: "n2" });
+    await expectSettled(3);
+    expect(cluster.nodeOf("n2").isGone).toBe(true);
+    expect(cluster.newest.fenced).toEqual(["store-n2"]);
+    expect(cluster.newest.voters).not.toContain("n2");
   });
 
   test("replaces a member that lost its disk by the node that comes back under its name", async () => {
-    const { world, cluster } = await bootstrapped(3);
-    await addToAll(world, cluster, 3);
-    cluster.nodes[0]!.crash({ powerCut: true });
-    await world.run(world.nowMs + 3_000);
-    const successor = cluster.add("node-1");
-    successor.start();
-    await settled(world, cluster, 3);
+    await startWithItems();
+    const node = cluster.nodes[0]!;
+    node.crash({ powerCut: true });
+    node.wipe();
+    void node.start();
+    await expectSettled(3);
     expect(cluster.newest.fenced).toEqual(["store-n1"]);
-    expect(cluster.newest.voters.toSorted()).toEqual(["n2", "n3", "n4"]);
-    expect([...successor.parts!.replication.replicas()]).toHaveLength(PARTITIONS + 1);
-    expect(await sums(world, cluster)).toEqual(Array(PARTITIONS).fill(3));
+    expect(cluster.newest.voters.toSorted()).toEqual(["n1.2", "n2", "n3"]);
+    expect([...node.driver.replicas()]).toHaveLength(PARTITIONS + 1);
   });
 });
-
-async function bootstrapped(
-  seed: number,
-  initialMembers = 3,
-  replicationFactor = 3,
-): Promise<{ world: World; cluster: TopologyCluster }> {
-  const world = new World(seed);
-  const cluster = new TopologyCluster(world, {
-    initialMembers,
-    partitionCount: PARTITIONS,
-    replicationFactor,
-  });
-  if (process.env["SIM_LOG"] !== undefined)
-    cluster.log = (nodeId, message, what) =>
-      console.log(world.nowMs.toFixed(0), nodeId, message, JSON.stringify(what).slice(0, 400));
-  for (const node of cluster.nodes) node.start();
-  await world.run(world.nowMs + 1_000);
-  return { world, cluster };
-}
-
-/** Runs until the topology has `members` members, all of them have adopted it, and no moves remain. */
-async function settled(world: World, cluster: TopologyCluster, members: number): Promise<void> {
-  const isSettled = (): boolean => {
-    const { newest, serving } = cluster;
-    const there = serving.filter(({ nodeId }) => newest.members.some((member) => member.nodeId === nodeId));
-    return (
-      newest.members.length === members &&
-      there.length === members &&
-      newest.members.every(({ state }) => state === "active") &&
-      isAtRest(newest) &&
-      there.every(({ parts }) => parts.topology.topology.epoch === newest.epoch)
-    );
-  };
-  await world.run(world.nowMs + 60_000, isSettled);
-  expect({ settled: isSettled(), newest: isSettled() || cluster.newest }).toEqual({
-    settled: true,
-    newest: true,
-  });
-  await world.run(world.nowMs + 3_000);
-}
-
-function isAtRest({ partitions }: Topology): boolean {
-  return partitions.every(({ phase, target }) => phase === "stable" && target === undefined);
-}
-
-async function change(world: World, cluster: TopologyCluster, changes: MembershipChange[]): Promise<void> {
-  const { topology } = cluster.serving[0]!.parts;
-  const outcome = topology.writer.change((newest) => {
-    const plan = planMoves(newest, changes, () => 1);
-    return plan.kind === "plan" ? commitChangesOf(plan) : plan;
-  });
-  expect((await within(world, outcome)).kind).toBe("changed");
-}
-
-/** Increments one register in every partition `times` times. */
-async function addToAll(world: World, cluster: TopologyCluster, times: number): Promise<void> {
-  const adds = Array.from({ length: PARTITIONS * times }, (_, i) => {
-    const { serving } = cluster;
-    const node = serving[i % serving.length]!;
-    const partition = i % PARTITIONS;
-    const command = encodeCommand({ kind: "add", key: `p${partition}`, value: 1 });
-    return node.parts.replication.write(partition, command, {});
-  });
-  await within(world, Promise.all(adds));
-}
-
-async function sums(world: World, cluster: TopologyCluster): Promise<(number | null)[]> {
-  const member = cluster.serving.find(({ nodeId }) =>
-    cluster.newest.members.some((one) => one.nodeId === nodeId),
-  ) as TopologyNode & { parts: NonNullable<TopologyNode["parts"]> };
-  const reads = Array.from({ length: PARTITIONS }, (_, partition) =>
-    member.parts.replication.read(partition, encodeRead([`p${partition}`]), { consistency: "strong" }),
-  );
-  return (await within(world, Promise.all(reads))).map((bytes) => decodeRead(bytes)[0]!);
-}
-
-async function within<T>(world: World, promise: Promise<T>): Promise<T> {
-  let settledNow = false;
-  const mark = (): void => {
-    settledNow = true;
-  };
-  promise.then(mark, mark);
-  await world.run(world.nowMs + 20_000, () => settledNow);
-  if (!settledNow) throw new Error("nothing came back within 20 s");
-  return promise;
-}

@@ -3,18 +3,13 @@
  * - No topology epoch or partition epoch has two values (I11).
  * - Two configurations of a partition never have a quorum at the same time (R30).
  * - No voter set of a partition, old or new, has two nodes on one machine (S17).
- * - All nodes apply the same entry at each log index (I12).
  */
-import { LogAgreement } from "../../checkers/log-agreement.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import type { Epoch, PartitionId } from "../../../core/ids.js";
 import { configurationOf, isQuorum } from "../../../ring/configuration.js";
 import { encodeTopology } from "../../../ring/topology-codec.js";
 import { memberOf, type PartitionConfiguration, type Topology } from "../../../ring/topology.js";
-import type { Mutation } from "../../../storage/store.js";
-import { AppliedWatch } from "../applied-watch.js";
-import type { SimulatedDisk } from "../world/disk.js";
-import type { TopologyNode } from "./topology-cluster.js";
+import type { SimulatedProcess } from "../process.js";
 import type { World } from "../world/world.js";
 
 export class TopologyWatch {
@@ -24,34 +19,23 @@ export class TopologyWatch {
   readonly #configurations: Map<Epoch, PartitionConfiguration>[];
   /** Each node's current epoch, per partition. A node that is down keeps its last epoch. */
   readonly #epochs: Map<string, Epoch>[];
-  readonly #applied: AppliedWatch<TopologyNode>;
   /** Counts of the distinct topologies and partition configurations that took effect on any node. */
   documents = 0;
   configurations = 0;
-  transfers = 0;
 
   constructor(world: World, partitionCount: number) {
     this.#world = world;
     this.#configurations = Array.from({ length: partitionCount }, () => new Map());
     this.#epochs = Array.from({ length: partitionCount }, () => new Map());
-    this.#applied = new AppliedWatch({
-      agreement: new LogAgreement(),
-      // The last family belongs to the system group.
-      families: [...Array(partitionCount).keys(), partitionCount + 1],
-      onTransfer: () => this.transfers++,
-    });
   }
 
-  started(node: TopologyNode): void {
-    this.#applied.started(node, node.disk);
-  }
-
-  written(node: TopologyNode, disk: SimulatedDisk, mutations: readonly Mutation[]): void {
-    this.#guard(() => this.#applied.written(node, disk, mutations));
+  /** Called when a node is lost for good, before an unsafe recovery. */
+  forget({ nodeId }: SimulatedProcess): void {
+    for (const epochs of this.#epochs) epochs.delete(nodeId);
   }
 
   /** Called when a node has persisted and adopted a topology. */
-  saw(node: TopologyNode, topology: Topology): void {
+  saw(node: SimulatedProcess, topology: Topology): void {
     this.#guard(() => {
       const text = Buffer.from(encodeTopology(topology)).toString();
       if (this.#sawEpoch(`document ${topology.epoch}`, text, node)) this.documents++;
@@ -61,7 +45,9 @@ export class TopologyWatch {
         const value = JSON.stringify([phase, replicas, next]);
         if (this.#sawEpoch(`partition ${partition} ${epoch}`, value, node)) this.configurations++;
         this.#configurations[partition]!.set(epoch, configuration);
-        this.#epochs[partition]!.set(node.nodeId, epoch);
+        // A node that starts with an older directory has no vote, so its older epoch does not count.
+        const epochs = this.#epochs[partition]!;
+        epochs.set(node.nodeId, Math.max(epoch, epochs.get(node.nodeId) ?? 0));
         this.#checkMajorities(partition);
         for (const nodeIds of [replicas, next ?? []]) {
           const machines = new Set(nodeIds.map((nodeId) => memberOf(topology, nodeId)!.machine));
@@ -73,7 +59,7 @@ export class TopologyWatch {
   }
 
   /** Records an epoch's value and returns true if the epoch is new. Throws if it had a different value before. */
-  #sawEpoch(key: string, text: string, node: TopologyNode): boolean {
+  #sawEpoch(key: string, text: string, node: SimulatedProcess): boolean {
     const known = this.#texts.get(key);
     if (known !== undefined && known !== text)
       throw new InvariantViolation("I11", `${key} is ${known}, and at ${node.nodeId} ${text}`);

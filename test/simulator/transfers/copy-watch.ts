@@ -25,7 +25,7 @@ import type { LogAgreement } from "../../checkers/log-agreement.js";
 import { checkReplicaStates } from "../../checkers/replica-states.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import { appliedOn } from "../applied-watch.js";
-import type { ReplicaNode } from "../log/replica-node.js";
+import type { SimulatedProcess } from "../process.js";
 import { replay, stateOn } from "../replayed-state.js";
 import { UNFINISHED_TRANSFER, Watch } from "../watch.js";
 import type { SimulatedDisk } from "../world/disk.js";
@@ -43,9 +43,9 @@ export class CopyWatch extends Watch {
   /** Checksum of the rows at each index, taken from the first replica to reach it. */
   readonly #checksums = new Map<LogIndex, number>();
   /** The highest index that each node has applied, including on a store that it has since lost. */
-  readonly #reached = new Map<ReplicaNode, LogIndex>();
+  readonly #reached = new Map<SimulatedProcess, LogIndex>();
 
-  constructor(world: World, agreement: LogAgreement, onStopped: (node: ReplicaNode) => void) {
+  constructor(world: World, agreement: LogAgreement, onStopped: (node: SimulatedProcess) => void) {
     super({ world, agreement, onStopped, partitionCount: 1, corruptible: [] });
     this.#agreement = agreement;
   }
@@ -54,12 +54,12 @@ export class CopyWatch extends Watch {
    * Resets `#reached` to the applied index on disk when a node restarts with a healthy store. The store may have lost
    * unsynced writes, but no other node relied on them.
    */
-  override ready(node: ReplicaNode): void {
+  override ready(node: SimulatedProcess): void {
     super.ready(node);
     if (!node.distrusted) this.#reached.set(node, appliedOn(node.disk, PARTITION) ?? 0);
   }
 
-  override written(node: ReplicaNode, disk: SimulatedDisk, mutations: readonly Mutation[]): void {
+  override written(node: SimulatedProcess, disk: SimulatedDisk, mutations: readonly Mutation[]): void {
     super.written(node, disk, mutations);
     const changes = mutations.filter(({ family, key }) => family === PARTITION && key[0] !== LOG_START[0]);
     if (changes.length === 0 || disk.rowsNow(PARTITION, UNFINISHED_TRANSFER).length > 0) return;
@@ -82,15 +82,15 @@ export class CopyWatch extends Watch {
    * Checks the commit index on voters only. The learner's commit index legitimately decreases when its replica is
    * reopened.
    */
-  override messageHandled(node: ReplicaNode): void {
+  override messageHandled(node: SimulatedProcess): void {
     if (votes(node)) super.messageHandled(node);
   }
 
-  override corrupted(node: ReplicaNode, found: Corruption): void {
+  override corrupted(node: SimulatedProcess, found: Corruption): void {
     if (found.kind !== "quarantined" || found.cause !== FALSE_ALARM) super.corrupted(node, found);
   }
 
-  #checkRows({ nodeId, disk }: ReplicaNode, index: LogIndex): void {
+  #checkRows({ nodeId, disk }: SimulatedProcess, index: LogIndex): void {
     const rows = SCRUBBED_RANGES.flatMap((range) => disk.rowsNow(PARTITION, { ...range, limit: Infinity }));
     const checksum = checksumOf(rows);
     if (!this.#checksums.has(index)) this.#checksums.set(index, checksum);
@@ -106,7 +106,7 @@ export class CopyWatch extends Watch {
    * Checks that a replica installed by a transfer remembers every applied operation, and stores each in the record
    * where a retry would look for it (R11).
    */
-  #checkOperations({ nodeId, disk }: ReplicaNode, appliedIndex: LogIndex): void {
+  #checkOperations({ nodeId, disk }: SimulatedProcess, appliedIndex: LogIndex): void {
     const records = disk
       .rowsNow(PARTITION, { gte: OPERATIONS_START, lt: OPERATIONS_END, limit: Infinity })
       .map(({ key, value }) => ({ key, operations: decodeOperations(withoutVersion(value)) }));
@@ -123,7 +123,7 @@ export class CopyWatch extends Watch {
   }
 }
 
-function votes(node: ReplicaNode): boolean {
+function votes(node: SimulatedProcess): boolean {
   const replica = replicaOn(node);
   return replica !== undefined && isVoter(replica.consensus.configuration, node.nodeId);
 }

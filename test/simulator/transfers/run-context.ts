@@ -2,7 +2,7 @@
 import { nextBetween, type Random } from "../../../core/random.js";
 import type { PartitionReplica } from "../../../replication/partition/partition-replica.js";
 import type { ReplicaCluster } from "../log/replica-cluster.js";
-import type { ReplicaNode } from "../log/replica-node.js";
+import type { SimulatedProcess } from "../process.js";
 
 /** The run has a single partition, so that all clients and faults hit the same one. */
 export const PARTITION = 0;
@@ -10,7 +10,7 @@ export const PARTITION = 0;
 export const FAULT_MS_MAX = 8_000;
 
 /** Returns the node's replica, or undefined if the node is down or has none. */
-export function replicaOn(node: ReplicaNode): PartitionReplica | undefined {
+export function replicaOn(node: SimulatedProcess): PartitionReplica | undefined {
   return node.isUp ? node.driver.replicaOf(PARTITION) : undefined;
 }
 

@@ -5,14 +5,14 @@
 import { nextBetween, nextInteger, shuffle, type Random } from "../../../core/random.js";
 import { LogAgreement } from "../../checkers/log-agreement.js";
 import { MonotonicReads } from "../../checkers/monotonic-reads.js";
-import { countsOf, type ChaosOptions } from "../log/log-chaos.js";
+import { countsOf } from "../log/log-chaos.js";
 import { ReplicaCluster } from "../log/replica-cluster.js";
 import { describeFault, type Fault, type FaultKind } from "../faults/faults.js";
 import { Nemesis } from "../faults/nemesis.js";
 import { checkRun } from "../log/final-checks.js";
 import { History } from "../history.js";
 import { Recovery } from "../recovery.js";
-import type { SeedReport } from "../seeds/tally.js";
+import type { SeedOptions, SeedReport } from "../seeds/tally.js";
 import { drawShape, type Shape } from "../shape.js";
 import { RegisterClients } from "../log/register-clients.js";
 import { World } from "../world/world.js";
@@ -23,8 +23,6 @@ import { Learner } from "./learner.js";
 import { PARTITION, RunContext, FAULT_MS_MAX } from "./run-context.js";
 import { TransferFaults } from "./transfer-faults.js";
 
-type Options = Pick<ChaosOptions, "seed" | "without" | "log">;
-
 const CHAOS_MS = 40_000;
 const CLIENTS = 2;
 /** Number of voters. The cluster has one more node, which is the learner. */
@@ -33,7 +31,7 @@ const FAULTS: readonly FaultKind[] = ["crash", "powerCut", "isolate", "cutPair",
 const LOSSES: readonly FaultKind[] = ["lostStore", "lostStore", "olderStore", "olderDirectory"];
 
 /** Runs one seed. Throws InvariantViolation, or the error from a failed assertion in Covey itself. */
-export async function runTransfersChaos(options: Options): Promise<SeedReport> {
+export async function runTransfersChaos(options: SeedOptions): Promise<SeedReport> {
   const { seed, log = (): void => undefined } = options;
   const world = new World(seed);
   const shape = shapeOf(world.stream("shape"));
@@ -112,7 +110,7 @@ function shapeOf(random: Random): Shape {
 }
 
 /** Returns the faults scheduled at fixed times, minus the skipped ones. */
-export function faultsOf({ seed, without }: Options): Fault[] {
+export function faultsOf({ seed, without }: SeedOptions): Fault[] {
   const world = new World(seed);
   const kinds = shapeOf(world.stream("shape")).corruptible.length > 0 ? [...FAULTS, ...LOSSES] : FAULTS;
   const random = world.stream("faults");

@@ -17,6 +17,8 @@ export class Skew {
   #sinceMs = 0;
   /** Added to the wall clock. Changing it makes the clock jump. */
   wallOffsetMs: number;
+  /** Also added to the wall clock, while it has the wrong date. */
+  errorMs = 0;
 
   constructor(world: World, options: { readonly wallOffsetMs: number; readonly rate: number }) {
     this.#world = world;
@@ -84,7 +86,7 @@ export class SimulatedClock implements Clock {
   }
 
   wallMs(): number {
-    return Math.floor(EPOCH_MS + this.#skew.elapsedMs + this.#skew.wallOffsetMs);
+    return Math.floor(EPOCH_MS + this.#skew.elapsedMs + this.#skew.wallOffsetMs + this.#skew.errorMs);
   }
 
   monotonicMs(): number {

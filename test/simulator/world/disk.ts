@@ -32,6 +32,9 @@ export class SimulatedDisk {
   readonly #flips: FlippedBits;
   #memory: MemoryStore;
   #clock: SimulatedClock | undefined;
+  #onFailure: ((cause: unknown) => void) | undefined;
+  /** Called once, at the next write. */
+  onNextWrite: (() => void) | undefined;
   /** Multiplier for sync latency. */
   slowness = 1;
   /** Extra read latency. `readMs` applies before the data is read, and `lateMs` after. */
@@ -61,6 +64,10 @@ export class SimulatedDisk {
     return this.#memory.rowsNow(family, range);
   }
 
+  rowsOfKind(family: Family, kind: number, limit = Infinity): Row[] {
+    return this.rowsNow(family, { gte: Uint8Array.of(kind), lt: Uint8Array.of(kind + 1), limit });
+  }
+
   /** Like `rowsNow`, but with bit flips undone. */
   rowsWritten(family: Family, range: Range): Row[] {
     const rows = this.#memory.rowsNow(family, range);
@@ -85,12 +92,19 @@ export class SimulatedDisk {
       this.#memory.replaceStored(family, { key: row.key, value: this.#flips.originalOf(family, row) });
   }
 
-  open(clock: SimulatedClock): Store {
+  /** `onFailure` is called if a write fails. */
+  open(clock: SimulatedClock, onFailure?: (cause: unknown) => void): Store {
     this.#clock = clock;
+    this.#onFailure = onFailure;
     return new SimulatedStore(this.#memory, {
       late: () => this.#lateReply(clock),
       gather: this.#options.lateness ? () => this.#gather(clock) : undefined,
-      written: (mutations) => this.#onWritten(this, mutations),
+      written: (mutations) => {
+        if (clock.stopped) return;
+        this.onNextWrite?.();
+        this.onNextWrite = undefined;
+        this.#onWritten(this, mutations);
+      },
       verify: (family, rows) => this.#verify(family, rows),
     });
   }
@@ -149,6 +163,7 @@ export class SimulatedDisk {
     return {
       partitionCount: this.#options.partitionCount,
       onWrite: ({ durable }) => this.#onWrite(durable),
+      onFailure: (cause) => this.#onFailure?.(cause),
       onRead: () => this.#sleep(this.readMs + nextBetween(this.#random, 0.01, 0.3)),
     };
   }

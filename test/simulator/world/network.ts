@@ -30,7 +30,7 @@ interface Endpoint {
 /** The callbacks that a node registers with the network. */
 export interface Listener extends TransportListener {
   /** Called after each message is delivered. */
-  afterMessage(): void;
+  afterMessage?(): void;
 }
 
 export interface Envelope {
@@ -114,6 +114,10 @@ export class Network {
   /** Returns true if the link is cut in either direction. */
   isCut(a: NodeId, b: NodeId): boolean {
     return this.#cuts.has(`${a}>${b}`) || this.#cuts.has(`${b}>${a}`);
+  }
+
+  isCutOneWay(from: NodeId, to: NodeId): boolean {
+    return this.#cuts.has(`${from}>${to}`);
   }
 
   /** Makes both ends of a cut link notice the cut immediately. */
@@ -228,7 +232,7 @@ export class Network {
     this.tap?.(from, to, message);
     endpoint.clock.deliver(() => {
       endpoint.listener.onMessage(from, message);
-      endpoint.listener.afterMessage();
+      endpoint.listener.afterMessage?.();
     });
   }
 

@@ -2,7 +2,7 @@
  * Runs a whole cluster in one process under virtual time. Every timer, message and disk operation is an event on one
  * heap. All randomness comes from the seed, so runs are reproducible.
  *
- * Simulated code may use promises, because a real `setImmediate` drains the microtask queue after every event.
+ * Simulated code may use promises, because the microtask queue is drained after every event.
  */
 import { createHash } from "node:crypto";
 import { SeededRandom, type Random } from "../../../core/random.js";
@@ -19,7 +19,12 @@ interface Event {
 /** Maximum number of events per run, which stops a livelocked cluster. A normal one-minute run needs fewer. */
 const EVENTS_MAX = 5_000_000;
 
+/** The real event loop gets a turn this often, so that the process stays responsive. */
+const EVENTS_PER_TURN = 10_000;
+
 const realTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+/** A tick that is requested from a microtask runs when no microtask is left. That is much cheaper than a turn. */
+const drained = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve));
 
 export class World {
   readonly seed: number;
@@ -80,8 +85,10 @@ export class World {
 
   /** Runs events until virtual time reaches `untilMs` or `done` returns true. Throws any error passed to `fail`. */
   async run(untilMs: number, done: () => boolean = () => false): Promise<void> {
+    // From here on, this function runs as a microtask.
+    await Promise.resolve();
     for (;;) {
-      await realTurn();
+      await (this.#events % EVENTS_PER_TURN === 0 ? realTurn() : drained());
       if (this.#failure !== undefined) throw this.#failure;
       if (done()) return;
       const event = this.#pop(untilMs);

@@ -1,0 +1,23 @@
+/** The whole system. `npm run sim all` runs fresh seeds and shrinks a failure. */
+import { test } from "vitest";
+import { runTestSeeds } from "./seeds/test-seeds.js";
+import { WORKLOADS } from "./simulations.js";
+
+test("workloads that run together find no violation", async () => {
+  const faults = [
+    "stop",
+    "emptyDirectory",
+    "wrongDate",
+    "wrongDateEverywhere",
+    "storeAway",
+    "lostObject",
+    "unsafeRecovery",
+  ];
+  const happened = [
+    ...WORKLOADS.map(({ name }) => `${name}: runs`),
+    "exports: imports",
+    "second cluster: runs",
+    ...faults,
+  ];
+  await runTestSeeds("all", 50, Object.fromEntries(happened.map((name) => [name, 0])));
+});

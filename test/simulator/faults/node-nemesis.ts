@@ -1,0 +1,129 @@
+/** Adds the faults that need whole nodes: those of operators, of dates and of the object store. */
+import type { SimulatedCluster } from "../cluster.js";
+import type { SimulatedNode } from "../node.js";
+import type { SystemWatch } from "../system-watch.js";
+import type { Fault } from "./faults.js";
+import { Nemesis } from "./nemesis.js";
+import { UnsafeRecovery } from "./unsafe-recovery.js";
+
+/** More than the 35 days for which the last backup of a deleted table is kept. */
+const WRONG_MS_MAX = 40 * 86_400_000;
+const LATE_CATALOG_MS = 2_500;
+const PATIENCE_MS = 20_000;
+
+export class NodeNemesis extends Nemesis<SimulatedNode> {
+  readonly unsafeRecovery: UnsafeRecovery;
+  readonly #cluster: SimulatedCluster;
+  readonly #corruptible: readonly number[];
+  /** What operators have begun. They finish it even after the faults have ended. */
+  readonly #procedures = new Set<Promise<unknown>>();
+  #isDirectoryMissing = false;
+
+  constructor(
+    cluster: SimulatedCluster,
+    watch: SystemWatch,
+    corruptible: readonly number[],
+    log: (line: string) => void,
+  ) {
+    super(cluster, corruptible, log);
+    this.#cluster = cluster;
+    this.#corruptible = corruptible;
+    this.unsafeRecovery = new UnsafeRecovery(cluster, watch);
+  }
+
+  override heal(): void {
+    super.heal();
+    this.#cluster.objects.heal();
+    this.#cluster.diskBytes = 2 ** 40;
+    this.#cluster.world.after(PATIENCE_MS, () => this.#acceptLosses());
+  }
+
+  async untilIdle(): Promise<void> {
+    await Promise.all(this.#procedures);
+  }
+
+  protected override inject(fault: Fault, nodes: readonly SimulatedNode[]): boolean {
+    const { objects, world } = this.#cluster;
+    const { durationMs, strength } = fault;
+    const node = nodes[0]!;
+    switch (fault.kind) {
+      case "stop":
+        return node.isUp && this.#begin(node.stop().then(() => this.restart(node, durationMs / 3)));
+      case "emptyDirectory":
+        return !this.#isDirectoryMissing && this.#begin(this.#startEmpty(durationMs));
+      case "wrongDate":
+        return this.#begin(this.#setDate([node], fault));
+      case "wrongDateEverywhere":
+        return this.#begin(this.#setDate(nodes, fault));
+      case "lateCatalog":
+        if (node.isUp) this.#cluster.learnsLate(node, strength * LATE_CATALOG_MS);
+        return node.isUp;
+      case "storeAway":
+        objects.awayUntilMs = world.nowMs + durationMs;
+        return objects.isUsed;
+      case "slowStore":
+        objects.slowUntilMs = world.nowMs + durationMs;
+        return objects.isUsed;
+      case "lostObject":
+        return objects.loseObject();
+      case "unsafeRecovery":
+        return this.#begin(this.unsafeRecovery.run(() => world.sleep(strength * 1_500)));
+      default:
+        return super.inject(fault, nodes);
+    }
+  }
+
+  /** A node with a damaged journal tail waits for all other voters (R39). If one is gone for good, an operator must step in. */
+  #acceptLosses(): void {
+    const { newest, present, nodesUp, world } = this.#cluster;
+    const isVoterGone = newest.members.some(
+      (member) => !present.some(({ nodeId }) => nodeId === member.nodeId),
+    );
+    for (const node of nodesUp.filter(
+      ({ identity, distrusted }) => isVoterGone && identity!.hasDamagedTail && !distrusted,
+    )) {
+      this.#cluster.log(`operator: accept-loss on ${node.name}`);
+      this.#begin(node.stop().then(() => (node.acceptLoss(), node.start())));
+    }
+    world.after(PATIENCE_MS, () => this.#acceptLosses());
+  }
+
+  #begin(procedure: Promise<unknown>): true {
+    this.#procedures.add(procedure);
+    procedure.catch((error: unknown) => this.#cluster.world.fail(error));
+    return true;
+  }
+
+  /**
+   * Starts a node without its volume, and later with it. The cluster may have replaced the node by then.
+   *
+   * Only the node with the damaged disk is hit, so the other replicas always have every write. Hitting any node waits for
+   * this case: a start with an empty directory fences a store that holds the last copy of a write.
+   */
+  async #startEmpty(durationMs: number): Promise<void> {
+    const node = this.#cluster.nodes[this.#corruptible[0]!]!;
+    this.#isDirectoryMissing = true;
+    node.crash({ powerCut: false });
+    const real = node.copyDirectory();
+    node.wipe();
+    void node.start();
+    await this.#cluster.world.sleep(durationMs);
+    node.crash({ powerCut: false });
+    node.wipe();
+    node.disk.restore(real.disk);
+    real.restoreIdentity();
+    void node.start();
+    this.#isDirectoryMissing = false;
+  }
+
+  /** Puts clocks days ahead or behind for a while. In half of the cases, the nodes start with these clocks. */
+  async #setDate(nodes: readonly SimulatedNode[], { strength, durationMs, atMs }: Fault): Promise<void> {
+    const errorMs = (2 * strength - 1) * WRONG_MS_MAX;
+    for (const node of nodes) {
+      if (atMs % 2 === 0) this.crash(node, { powerCut: false, awayMs: 10 });
+      node.skew.errorMs = errorMs;
+    }
+    await this.#cluster.world.sleep(durationMs);
+    for (const { skew } of nodes) skew.errorMs = 0;
+  }
+}

@@ -1,0 +1,85 @@
+/**
+ * Destroys two of a partition's three replicas, after the third has fallen behind. An operator then runs an unsafe
+ * recovery (R33), and adds two new nodes. The system group keeps its majority, so that tables and backups stay as they were.
+ */
+import { nextInteger, type Random } from "../../../core/random.js";
+import { InvariantViolation } from "../../checkers/violation.js";
+import type { SimulatedCluster } from "../cluster.js";
+import type { SimulatedNode } from "../node.js";
+import type { SystemWatch } from "../system-watch.js";
+
+const RETRY_MS = 250;
+const RECOVERED_MS = 120_000;
+
+export class UnsafeRecovery {
+  /** Called with each partition that loses its majority: at the loss, and again after the recovery. */
+  readonly onLoss = new Set<(partition: number) => void>();
+  readonly #cluster: SimulatedCluster;
+  readonly #watch: SystemWatch;
+  readonly #random: Random;
+
+  constructor(cluster: SimulatedCluster, watch: SystemWatch) {
+    this.#cluster = cluster;
+    this.#watch = watch;
+    this.#random = cluster.world.stream("unsafe recovery");
+  }
+
+  /** The survivor misses what is written during `meanwhile`. Resolves when the cluster has settled again. */
+  async run(meanwhile: () => Promise<void>): Promise<void> {
+    const cluster = this.#cluster;
+    const choice = this.#choose();
+    if (choice === undefined) return;
+    const { survivor, victims } = choice;
+    const cut = (): void => {
+      for (const victim of victims) cluster.network.cut(victim.name, survivor.name, true);
+    };
+    cut();
+    await meanwhile();
+    for (const victim of victims) {
+      victim.crash({ powerCut: true });
+      victim.isGone = true;
+      this.#watch.topologies.forget(victim);
+    }
+    const lost = victims.map(({ nodeId }) => nodeId);
+    const partitions = cluster.newest.partitions.flatMap(({ replicas }, partition) =>
+      lost.every((nodeId) => replicas.includes(nodeId)) ? partition : [],
+    );
+    cluster.log(`${lost.join(" and ")} are lost, with the majority of partitions ${partitions.join(", ")}`);
+    const tell = (): void =>
+      partitions.forEach((partition) => this.onLoss.forEach((listener) => listener(partition)));
+    this.#watch.logs.beginEra(partitions);
+    tell();
+    await this.#recover(lost);
+    tell();
+    for (const node of victims.map(() => cluster.add())) void node.start();
+    await cluster.until("the cluster settles after the recovery", () => cluster.isSettled);
+  }
+
+  #choose(): { survivor: SimulatedNode; victims: SimulatedNode[] } | undefined {
+    const { newest, nodes } = this.#cluster;
+    const choices = newest.partitions.flatMap(({ replicas }) => {
+      const holders = nodes.filter(({ nodeId }) => replicas.includes(nodeId));
+      return holders
+        .map((survivor) => ({ survivor, victims: holders.filter((node) => node !== survivor) }))
+        .filter(({ victims }) => victims.some(({ nodeId }) => !newest.voters.includes(nodeId)));
+    });
+    return choices[nextInteger(this.#random, Math.max(1, choices.length))];
+  }
+
+  async #recover(lost: readonly string[]): Promise<void> {
+    const cluster = this.#cluster;
+    const deadlineMs = cluster.world.nowMs + RECOVERED_MS;
+    while (cluster.newest.members.some(({ nodeId }) => lost.includes(nodeId))) {
+      await cluster.world.sleep(RETRY_MS);
+      const outcome = await cluster.anyNode(this.#random)?.call(async ({ services: { admin } }) => {
+        const plan = await admin.planRecovery(lost);
+        return "planId" in plan ? await admin.commitRecovery(lost, plan) : plan;
+      });
+      if (cluster.world.nowMs > deadlineMs)
+        throw new InvariantViolation(
+          "I14",
+          `the recovery ends as ${JSON.stringify(outcome)}\n${cluster.describe()}`,
+        );
+    }
+  }
+}

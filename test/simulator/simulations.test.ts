@@ -1,0 +1,81 @@
+/** Runs the first seeds of every simulation: a few in `npm test`, and more in the gate. `npm run sim` tries fresh ones. */
+import { expect, test } from "vitest";
+import { runSeed } from "./seeds/seed-run.js";
+import { runTestSeeds } from "./seeds/test-seeds.js";
+import type { Simulation } from "./simulations.js";
+import { MOVE_FAULTS } from "./topology/move-faults.js";
+
+/**
+ * Each simulation, its seeds in the gate, and what these must do on average to prove anything. A count of 0 means that it must
+ * happen at least once.
+ */
+const CASES: readonly (readonly [Simulation, seeds: number, work: Readonly<Record<string, number>>])[] = [
+  [
+    "derived",
+    16,
+    { "indexes: ok": 50, "indexes: index changes": 0, "indexes: expired items": 0, "keys: rotations": 0 },
+  ],
+  [
+    "synchronous",
+    6,
+    { "synchronous: index reads checked": 50, "synchronous: late": 0, "synchronous: index changes": 0 },
+  ],
+  ["transactions", 10, { "transactions: ok": 20, "transactions: reads": 20 }],
+  [
+    "catalog",
+    6,
+    {
+      "catalog: tables created": 1,
+      "catalog: created after waiting for the name": 0,
+      "catalog: requests to stale nodes": 0,
+    },
+  ],
+  [
+    "capacity",
+    3,
+    {
+      "capacity: operations": 5,
+      "capacity: throttled": 5,
+      "capacity: partly throttled": 5,
+      "capacity: refused retries": 5,
+    },
+  ],
+  [
+    "backups",
+    3,
+    {
+      "backups: operations": 100,
+      "backups: points": 20,
+      "backups: sums of both tables": 0,
+      "backups: backups": 1,
+      "backups: restores": 1,
+    },
+  ],
+  [
+    "topology",
+    24,
+    {
+      "membership: configurations": 10,
+      transfers: 3,
+      "membership: ended with another factor or zones": 1 / 4,
+      "membership: ended with shared machines": 1 / 8,
+      leftBehind: 1 / 4,
+    },
+  ],
+  [
+    "upgrade",
+    30,
+    { "upgrade: finished amid faults": 1 / 3, "upgrade: rollbacks": 1 / 3, "upgrade: refused starts": 1 / 3 },
+  ],
+  ["move", MOVE_FAULTS.length, { crashInMove: 0.9, "registers: ok": 20 }],
+  ["bootstrap", 100, { "nodes that formed a cluster": 1 }],
+];
+
+test.each(CASES)("%s finds no violation", async (simulation, seeds, work) => {
+  await runTestSeeds(simulation, seeds, work);
+});
+
+test.each(["all", "topology"] as const)("%s gives the same run for the same seed", async (simulation) => {
+  const run = () => runSeed({ simulation, seed: 8, without: [] });
+  expect(await run()).toEqual(await run());
+});

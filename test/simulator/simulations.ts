@@ -1,0 +1,106 @@
+/** All simulations, by the name that `npm run sim` takes. */
+import { runCacheChaos } from "./cache/cache-chaos.js";
+import type { Fault } from "./faults/faults.js";
+import { faultsOf as logFaults, runChaos } from "./log/log-chaos.js";
+import { drawPlan } from "./plan.js";
+import type { SeedOptions, SeedReport } from "./seeds/tally.js";
+import { runSystem, type SystemChoice } from "./system-run.js";
+import { runBootstrapChaos } from "./topology/bootstrap-chaos.js";
+import { runMoveFault } from "./topology/move-faults.js";
+import { faultsOf as transferFaults, runTransfersChaos } from "./transfers/transfers-chaos.js";
+import type { WorkloadKind } from "./workload.js";
+import { backups } from "./workloads/backups/backups.js";
+import { capacity } from "./workloads/capacity.js";
+import { catalog } from "./workloads/catalog/catalog.js";
+import { exportsAndImports } from "./workloads/exports.js";
+import { indexes } from "./workloads/indexes/indexes.js";
+import { keys } from "./workloads/keys.js";
+import { membership } from "./workloads/membership.js";
+import { registers } from "./workloads/registers.js";
+import { synchronous } from "./workloads/synchronous.js";
+import { transactions } from "./workloads/transactions.js";
+import { upgrade } from "./workloads/upgrade.js";
+
+/** Workloads are checked in this order. */
+export const WORKLOADS = [
+  membership,
+  upgrade,
+  registers,
+  transactions,
+  synchronous,
+  capacity,
+  catalog,
+  exportsAndImports,
+  backups,
+  indexes,
+  keys,
+];
+
+interface Entry {
+  readonly summary: string;
+  /** Throws InvariantViolation, or the error from a failed assertion in Covey itself. */
+  readonly run: (options: SeedOptions) => Promise<SeedReport>;
+  /** Returns a seed's faults. Only simulations that have this can skip faults, and so shrink a failure. */
+  readonly faultsOf?: (options: SeedOptions) => readonly Fault[];
+}
+
+/** Returns a simulation of whole nodes. */
+function simulation(
+  summary: string,
+  workloads: readonly WorkloadKind[],
+  more: Omit<SystemChoice, "workloads"> = {},
+): Entry {
+  const choice = { workloads, ...more };
+  return {
+    summary,
+    run: (options) => runSystem(choice, options),
+    faultsOf: ({ seed, without }) =>
+      drawPlan(seed, choice).faults.filter(({ number }) => without?.has(number) !== true),
+  };
+}
+
+const WITHOUT_STORE = { lostObjects: 0, smallBacklog: 0, sharedStore: 0 };
+const aimed = (summary: string, ...workloads: WorkloadKind[]): Entry =>
+  simulation(summary, workloads, { hazards: WITHOUT_STORE });
+
+const TABLE = {
+  all: simulation("the whole system: each seed picks its workloads, settings and faults", WORKLOADS, {
+    count: [2, 4],
+  }),
+  derived: simulation("global indexes, a stream and expiry", [indexes, keys], {
+    hazards: { ...WITHOUT_STORE, unsafeRecovery: 0.3, wrongClocks: 0.1 },
+  }),
+  synchronous: aimed("index reads right after writes with synchronous indexes", synchronous),
+  transactions: aimed("transactions with late and repeated steps", transactions, keys),
+  catalog: aimed("a table is deleted and recreated while a node is away", catalog),
+  capacity: aimed("throttled writes, lost responses and retries", capacity),
+  backups: simulation("backups, point-in-time recovery and restores", [backups], {
+    hazards: { unsafeRecovery: 0.25, smallBacklog: 0.25 },
+  }),
+  topology: simulation("membership changes under crashes and network faults", [membership, registers], {
+    hazards: { ...WITHOUT_STORE, damagedDisk: 0.1 },
+  }),
+  upgrade: aimed("an upgrade is finished while nodes crash, go back to the old build and join", upgrade),
+  move: { summary: "every fault at every step of a move; its seeds number these cases", run: runMoveFault },
+  log: {
+    summary: "replication under crashes, network faults and disk faults",
+    run: runChaos,
+    faultsOf: logFaults,
+  },
+  transfers: {
+    summary: "faults aimed at snapshot transfers",
+    run: runTransfersChaos,
+    faultsOf: transferFaults,
+  },
+  bootstrap: {
+    summary: "bootstrap with nodes that are late, cut off or wiped",
+    run: ({ seed, log }) => runBootstrapChaos(seed, log),
+  },
+  cache: {
+    summary: "the row cache under overlapping reads and writes",
+    run: ({ seed }) => runCacheChaos(seed),
+  },
+} satisfies Record<string, Entry>;
+
+export type Simulation = keyof typeof TABLE;
+export const SIMULATIONS: Readonly<Record<Simulation, Entry>> = TABLE;

@@ -1,0 +1,200 @@
+/**
+ * Clients that write to a table with global indexes, a stream and a TTL attribute, while an operator adds and deletes
+ * indexes. In the end, each index must match the table (I9), and the stream must have every change exactly once (I10).
+ */
+import type { FeedCommand } from "../../../../database/commands/feed-command.js";
+import { decodeCommand, encodeCommand } from "../../../../database/commands/write-command.js";
+import { textOfItem, textOfKey } from "../../../checkers/item-text.js";
+import { StreamChain } from "../../../checkers/stream-chain.js";
+import { InvariantViolation } from "../../../checkers/violation.js";
+import type { SimulatedNode } from "../../node.js";
+import { hasConverged } from "../../recovery.js";
+import type { Run, Workload, WorkloadKind } from "../../workload.js";
+import { ActivationCheck } from "./activation-check.js";
+import { ItemClients } from "./item-clients.js";
+import { OUTBOX_BYTES, SIMULATED_TABLE as TableName, tableWithIndexes } from "./simulated-table.js";
+import { StoredTable } from "./stored-table.js";
+import { StreamReader } from "./stream-reader.js";
+import { TableOperator } from "./table-operator.js";
+
+const POLL_MS = 25;
+/** Real nodes look for expired items less often. This makes items expire while faults are active. */
+const EXPIRE_MS = 1_000;
+/** Long enough for all items with a short TTL to expire. */
+const EXPIRED_MS = 14_000;
+const LAST_WRITE_MS = 30_000;
+const HANDED_OVER_MS = 1_000;
+/**
+ * An outbox can overshoot its limit, because in-flight writes are not counted yet and because a new leader also counts
+ * changes that were delivered but not yet deleted.
+ */
+const OUTBOX_BYTES_MAX = 5 * OUTBOX_BYTES;
+
+export const indexes: WorkloadKind = { name: "indexes", create: (run) => new Indexes(run) };
+
+class Indexes implements Workload {
+  counts = {};
+  readonly #run: Run;
+  readonly #clients: ItemClients;
+  readonly #chain = new StreamChain();
+  readonly #reader: StreamReader;
+  readonly #operator: TableOperator;
+  readonly #activations: ActivationCheck;
+  readonly #stored: StoredTable;
+  /** While set, it collects the batches of index changes that are sent. */
+  #fed: { readonly target: number; readonly run: FeedCommand }[] | undefined;
+
+  constructor(run: Run) {
+    const { cluster, nemesis } = run;
+    this.#run = run;
+    this.#clients = new ItemClients(run);
+    this.#reader = new StreamReader(run, this.#chain);
+    this.#operator = new TableOperator(run, TableName);
+    this.#activations = new ActivationCheck(run);
+    this.#stored = new StoredTable(cluster);
+    nemesis.unsafeRecovery.onLoss.add((partition) => this.#chain.recovered(this.#reader.shardOf(partition)));
+    cluster.onServices.push((node, { database: { jobs } }) => {
+      node.clock.every(EXPIRE_MS, () => void node.call(() => jobs.runnerOf(jobs.expirer).poll()));
+    });
+    cluster.disturbances.add((partitions) => ({
+      ...partitions,
+      write: (target, bytes, options) => {
+        const command = this.#fed && decodeCommand(bytes);
+        if (command?.kind === "feed") this.#fed!.push({ target, run: command });
+        return partitions.write(target, bytes, options);
+      },
+    }));
+  }
+
+  async setUp(): Promise<void> {
+    const { cluster } = this.#run;
+    await cluster.createTable(tableWithIndexes(TableName, 2));
+    const TimeToLiveSpecification = { Enabled: true, AttributeName: "due" };
+    await cluster.insist("UpdateTimeToLive", { TableName, TimeToLiveSpecification }, "ValidationException");
+    await this.#reader.findShards();
+    await this.#clients.putQuietItems();
+  }
+
+  async run(signal: AbortSignal): Promise<void> {
+    const poll = async (): Promise<void> => {
+      for (; !signal.aborted; await this.#run.world.sleep(POLL_MS)) {
+        this.#checkOutboxes();
+        this.#activations.check();
+      }
+    };
+    await Promise.all([
+      this.#clients.run(signal),
+      this.#reader.run(signal),
+      this.#operator.run(signal),
+      poll(),
+    ]);
+  }
+
+  async check(): Promise<void> {
+    const { world, watch } = this.#run;
+    await world.sleep(EXPIRED_MS);
+    await this.#untilAtRest();
+    await this.#feedLastWrites();
+    // Items may still expire.
+    do {
+      await this.#untilAtRest();
+      await this.#reader.readEverything();
+    } while (!this.#isAtRest);
+    this.#stored.checkIndexes();
+    const items = new Map(this.#stored.items().map((item) => [textOfKey(item, ["pk"]), textOfItem(item)]));
+    this.#chain.check({ items, writes: this.#clients.writes });
+    if (this.#run.has("unsafeRecovery") && this.#run.plan.workloads.length < 3 && world.random.next() < 0.5)
+      await this.#checkQuietRecovery();
+    this.counts = {
+      ...this.#clients.counts,
+      "stream records": this.#chain.count,
+      "expired items": this.#reader.expiredItems,
+      "index changes": this.#operator.changes,
+      "indexes built": this.#activations.count,
+      "unsafe recoveries": watch.logs.era,
+    };
+  }
+
+  /** Checks that no outbox grows without limit (X8). */
+  #checkOutboxes(): void {
+    const { nodesUp, options } = this.#run.cluster;
+    for (const { partition, bytes } of nodesUp.flatMap(({ database }) => database.jobs.feed.stats()))
+      if (bytes > options.partitionCount * OUTBOX_BYTES_MAX)
+        throw new InvariantViolation("X8", `${bytes} bytes wait in the outbox of partition ${partition}`);
+  }
+
+  /** Checks that the last write to each partition reaches its indexes without a later write to trigger the feed (X7). */
+  async #feedLastWrites(): Promise<void> {
+    const { cluster, world } = this.#run;
+    const random = world.stream("last writes");
+    for (const { partition } of cluster.partitions) {
+      const before = cluster.leaderOf(partition);
+      const other = cluster.partitions[partition]!.replicas.find(({ node }) => node !== before)?.node;
+      if (other === undefined || random.next() < 0.5) {
+        await this.#clients.putInto(random, partition);
+        const leader = cluster.leaderOf(partition);
+        leader?.crash({ powerCut: false });
+        void leader?.start();
+      } else {
+        // Write under an interim leader and then hand leadership back. The original leader must deliver an index change
+        // that it did not propose.
+        await this.#handOver(partition, other);
+        await this.#clients.putInto(random, partition);
+        if (before !== undefined) await this.#handOver(partition, before);
+      }
+      for (
+        const endMs = world.nowMs + LAST_WRITE_MS;
+        !cluster.isSettled || !this.#stored.isFed;
+        await world.sleep(20)
+      )
+        if (world.nowMs > endMs)
+          throw new InvariantViolation(
+            "X7",
+            `the last write to partition ${partition} does not reach its indexes`,
+          );
+      // This extra write carries the commit index to the other replicas.
+      await this.#clients.putInto(random, partition);
+    }
+  }
+
+  async #handOver(partition: number, to: SimulatedNode): Promise<void> {
+    const { cluster, world } = this.#run;
+    cluster.handOver(partition, to);
+    for (
+      const endMs = world.nowMs + HANDED_OVER_MS;
+      world.nowMs < endMs && cluster.leaderOf(partition) !== to;
+    )
+      await world.sleep(1);
+  }
+
+  /**
+   * Runs an unsafe recovery in a cluster without other writes. It loses the batches that gave some items their index rows
+   * and took them away again. Once the indexes are repaired, these batches arrive again, as if a frozen node had held them.
+   * Their targets have no record of them any more, but must still not apply them (X12).
+   */
+  async #checkQuietRecovery(): Promise<void> {
+    const { cluster, nemesis, world } = this.#run;
+    const fed = (this.#fed = []) as { target: number; run: FeedCommand }[];
+    await nemesis.unsafeRecovery.run(async () => {
+      for (const { partition } of cluster.partitions) await this.#clients.putAndDelete(partition);
+      await world.sleep(500);
+      this.#fed = undefined;
+    });
+    await this.#untilAtRest();
+    for (const { target, run } of fed.filter(({ run }) =>
+      run.changes.some(({ value }) => value !== undefined),
+    ))
+      await cluster.nodesUp[0]!.call(({ driver }) => driver.write(target, encodeCommand(run), {}));
+    await this.#untilAtRest();
+    this.#stored.checkIndexes();
+  }
+
+  get #isAtRest(): boolean {
+    const { cluster } = this.#run;
+    return cluster.isSettled && this.#stored.isFed && this.#operator.isSettled && hasConverged(cluster);
+  }
+
+  #untilAtRest(): Promise<void> {
+    return this.#run.cluster.until("the indexes are at rest", () => this.#isAtRest);
+  }
+}

@@ -1,0 +1,164 @@
+/**
+ * A node's links to its peers, on top of the simulated network. As with `PeerTransport`, a link opens only if both ends
+ * list each other and accept each other's hello, and it carries only control messages until both belong to a cluster.
+ */
+import type { ClusterId, NodeId, StoreId } from "../../../core/ids.js";
+import { validateHello, type Hello } from "../../../node/peer/hello.js";
+import { PROTOCOL_VERSION } from "../../../node/peer/peer-limits.js";
+import type { PeerNetwork, TransportOptions } from "../../../node/runtime/platform.js";
+import type { PeerMessage } from "../../../replication/messages.js";
+import type { Transport } from "../../../replication/transport.js";
+import type { SimulatedClock } from "./clock.js";
+import type { Network } from "./network.js";
+
+/** How often a node dials the peers that have refused it. */
+const REDIAL_MS = 500;
+
+export interface SimulatedTransportOptions extends TransportOptions {
+  /** The node's address in the network. */
+  readonly name: string;
+  readonly network: Network;
+  readonly clock: SimulatedClock;
+  /** Returns the transport of the process that runs at an address. */
+  readonly at: (name: string) => SimulatedTransport | undefined;
+}
+
+interface Link {
+  readonly nodeId: NodeId;
+  readonly name: string;
+  readonly other: SimulatedTransport;
+  up: boolean;
+}
+
+export class SimulatedTransport implements PeerNetwork {
+  readonly #options: SimulatedTransportOptions;
+  readonly #wire: Transport;
+  /** The open links, by the peer's address and by its id. */
+  readonly #byName = new Map<string, Link>();
+  readonly #byId = new Map<NodeId, Link>();
+  /** The addresses that the network connects this node to. */
+  readonly #connected = new Set<string>();
+  #peers: Parameters<PeerNetwork["setPeers"]>[0] = new Map();
+  #fenced: ReadonlySet<StoreId> = new Set();
+  #clusterId: ClusterId = "";
+
+  constructor(options: SimulatedTransportOptions) {
+    const { name, network, clock, listener } = options;
+    this.#options = options;
+    this.#wire = network.attach(name, clock, {
+      onMessage: (from, message) => {
+        const link = this.#byName.get(from);
+        if (link !== undefined && (link.up || message.kind === "control"))
+          listener.onMessage(link.nodeId, message);
+      },
+      onLink: (peer, up) => {
+        if (up) this.#connected.add(peer);
+        else this.#connected.delete(peer);
+        this.#refresh(peer);
+      },
+    });
+    clock.every(REDIAL_MS, () => {
+      for (const peer of this.#connected) if (!this.#byName.has(peer)) this.#refresh(peer);
+    });
+  }
+
+  send(to: NodeId, message: PeerMessage): void {
+    if (to === this.#options.self.nodeId) throw new Error("a node cannot send messages to itself");
+    const link = this.#byId.get(to);
+    if (link !== undefined && (link.up || message.kind === "control")) this.#wire.send(link.name, message);
+  }
+
+  sendBulk(to: NodeId, message: PeerMessage): void {
+    this.send(to, message);
+  }
+
+  isLinked(to: NodeId): boolean {
+    return this.#byId.get(to)?.up === true;
+  }
+
+  waitingBytes(): number {
+    return 0;
+  }
+
+  links(): ReturnType<PeerNetwork["links"]> {
+    return Array.from(this.#byId.values(), ({ nodeId, up }) => ({
+      nodeId,
+      up,
+      exchange: { lastGoodbye: undefined },
+    }));
+  }
+
+  setClusterId(clusterId: ClusterId): void {
+    this.#clusterId = clusterId;
+    this.#changed();
+  }
+
+  setFencedStores(fenced: ReadonlySet<StoreId>): void {
+    this.#fenced = fenced;
+    this.#changed();
+  }
+
+  setPeers(peers: Parameters<PeerNetwork["setPeers"]>[0]): void {
+    this.#peers = peers;
+    this.#changed();
+  }
+
+  peerAlive(): void {
+    this.#changed();
+  }
+
+  /** Makes both ends of every connection look at their link again. */
+  #changed(): void {
+    const { name, at, clock } = this.#options;
+    for (const peer of this.#connected) {
+      clock.after(0, () => this.#refresh(peer));
+      const other = at(peer);
+      if (other !== undefined) other.#options.clock.after(0, () => other.#refresh(name));
+    }
+  }
+
+  #refresh(name: string): void {
+    const { at, listener } = this.#options;
+    const before = this.#byName.get(name);
+    const other = this.#connected.has(name) ? at(name) : undefined;
+    // A hello is checked when a stream opens, and when it announces a cluster. A store that is outdated is refused only then.
+    const isSettled = before?.other === other && before?.up === true;
+    const isOpen = other !== undefined && this.#accepts(other, isSettled) && other.#accepts(this, isSettled);
+    if (before !== undefined && (!isOpen || before.other !== other)) {
+      this.#byName.delete(name);
+      this.#byId.delete(before.nodeId);
+      if (before.up) listener.onLink(before.nodeId, false);
+    }
+    if (!isOpen) return;
+    const link = this.#byName.get(name) ?? { nodeId: other.#options.self.nodeId, name, other, up: false };
+    this.#byName.set(name, link);
+    this.#byId.set(link.nodeId, link);
+    if (link.up || this.#clusterId === "" || other.#clusterId === "") return;
+    link.up = true;
+    listener.onLink(link.nodeId, true);
+  }
+
+  #accepts(other: SimulatedTransport, isSettled: boolean): boolean {
+    const { self, versions, isOutdated } = this.#options;
+    const hello = other.#helloTo(self.nodeId);
+    const peer = this.#peers.get(hello.nodeId);
+    const refusal = validateHello(hello, {
+      self: { nodeId: self.nodeId, storeId: self.storeId, clusterId: this.#clusterId, versions: versions() },
+      peer: peer && { nodeId: hello.nodeId, storeId: peer.storeId },
+      isFenced: (storeId) => this.#fenced.has(storeId),
+      isOutdated: (start) => !isSettled && isOutdated(start),
+    });
+    return refusal === undefined;
+  }
+
+  #helloTo(targetNodeId: NodeId): Hello {
+    const { nodeId, storeId, bootCount, startId, startGeneration } = this.#options.self;
+    const { min: clusterVersionMin, max: clusterVersionMax } = this.#options.versions();
+    const none = new Uint8Array();
+    return {
+      ...{ nodeId, storeId, bootCount, startId, startGeneration, clusterVersionMin, clusterVersionMax },
+      ...{ protocolVersion: PROTOCOL_VERSION, clusterId: this.#clusterId, attempt: 0, targetNodeId },
+      ...{ targetStoreId: "", proof: none, certificate: none },
+    };
+  }
+}
