@@ -3,6 +3,7 @@ import { DERIVED_DATA_MUTANTS } from "./derived-data-mutants.js";
 import { CACHE_MUTANTS } from "./cache-mutants.js";
 import { CAPACITY_MUTANTS } from "./capacity-mutants.js";
 import { CATALOG_MUTANTS } from "./catalog-mutants.js";
+import knownSeeds from "./known-seeds.json" with { type: "json" };
 import { LOG_MUTANTS } from "./log-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { REQUEST_MUTANTS } from "./request-mutants.js";
@@ -11,6 +12,8 @@ import { SYNCHRONOUS_INDEX_MUTANTS } from "./synchronous-index-mutants.js";
 import { TOPOLOGY_MUTANTS } from "./topology-mutants.js";
 import { TRANSACTION_MUTANTS } from "./transaction-mutants.js";
 import { TRANSFER_MUTANTS } from "./transfer-mutants.js";
+
+export const KNOWN_SEEDS: Readonly<Record<string, number>> = knownSeeds;
 
 export const ALL_MUTANTS: readonly Mutant[] = [
   ...LOG_MUTANTS,
@@ -25,4 +28,4 @@ export const ALL_MUTANTS: readonly Mutant[] = [
   ...CATALOG_MUTANTS,
   ...CAPACITY_MUTANTS,
   ...BACKUP_MUTANTS,
-];
+].map((mutant) => ({ ...mutant, seed: KNOWN_SEEDS[mutant.name] }));

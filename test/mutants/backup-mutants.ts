@@ -1,5 +1,5 @@
 /** Mutants of backups and point-in-time recovery. Each breaks part of the rules B1 to B17. */
-import type { Mutant, Patch } from "./mutant.js";
+import { caughtBy, patch, type Mutant } from "./mutant.js";
 
 const CHANGE_ROWS = "database/replica/change-rows.ts";
 const PARTICIPANT = "database/replica/transaction-participant.ts";
@@ -9,29 +9,22 @@ const BASE_SCAN = "database/backup/archive/base-scan.ts";
 const GARBAGE = "database/backup/archive/garbage.ts";
 const RAISE = "this.#draft.add(raiseClock(this.#clock, { clock: second }));";
 
-const patch = (file: string, from: string, to = ""): Patch => ({ file, from, to });
-
-function mutant(rule: string, name: string, seed: number, ...patches: Patch[]): Mutant {
-  return { name, rule, foundBy: "backups", seed, patches };
-}
+const mutant = caughtBy("backups");
 
 export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B1",
     "a write takes cluster time, whatever its partition's clock is",
-    15,
     patch(CHANGE_ROWS, "Math.max(clock, Math.floor(nowMs / 1_000))", "Math.floor(nowMs / 1_000)"),
   ),
   mutant(
     "B1",
     "a write does not raise its partition's clock",
-    15,
     patch(CHANGE_ROWS, "{ clock: second, changesEnd: second + 1 }", "{ changesEnd: second + 1 }"),
   ),
   mutant(
     "B2",
     "a finish takes its own second",
-    13,
     patch(
       PARTICIPANT,
       "this.#apply(record, second, this.#inputs",
@@ -41,20 +34,17 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B2",
     "a decision ignores the clocks of the prepares",
-    15,
     patch(PARTICIPANT, "Math.max(own, clock)", "own"),
   ),
-  mutant("B3", "a finish raises the clock only with change rows", 13, patch(PARTICIPANT, RAISE)),
+  mutant("B3", "a finish raises the clock only with change rows", patch(PARTICIPANT, RAISE)),
   mutant(
     "B3",
     "a finish with only checks does not raise the clock",
-    130,
     patch(PARTICIPANT, RAISE, `if (items.some(({ change }) => change)) ${RAISE}`),
   ),
   mutant(
     "B4",
     "cluster time is a node's own clock",
-    13,
     patch(
       "replication/agreed-time.ts",
       "return this.#agreed(configuration, 0);",
@@ -64,25 +54,21 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B4",
     "a mark does not wait for cluster time",
-    13,
     patch(ROUNDS, "if (waitMs > 0) await this.#pause(waitMs);"),
   ),
   mutant(
     "B5",
     "a round does not raise the clocks",
-    15,
     patch(CHANGE_ROWS, "clock: Math.max(second, trimBelow)", "clock: trimBelow"),
   ),
   mutant(
     "B6",
     "a round does not wait for locks",
-    13,
     patch(ROUNDS, "await this.#untilUnlocked(marked, second);"),
   ),
   mutant(
     "B7",
     "a round is recorded before its segments are stored",
-    13,
     patch(ROUNDS, "await segments.get(archive.id)!.finish(to, this.#signal());", "{ bytes: 0 };"),
     patch(
       ROUNDS,
@@ -93,7 +79,6 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B7",
     "change rows are deleted before their round is recorded",
-    13,
     patch(
       ROUNDS,
       "const logs = await this.#storeSegments(collected, epoch);",
@@ -103,20 +88,17 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B8",
     "a round does not notice that change rows were deleted",
-    4,
     patch(ROUNDS, "Math.max(...marked.map((state) => state.trimmed))", "0"),
     patch(ROUNDS, "collected.trimmed = Math.max(collected.trimmed, page.trimmed);"),
   ),
   mutant(
     "B9",
     "an archive starts before the partitions have adopted it",
-    13,
     patch(ARCHIVER, "await this.#adopt(table);\n    const start", "const start"),
   ),
   mutant(
     "B9",
     "the first scan begins before a round has passed its start",
-    19,
     patch(
       ARCHIVER,
       "if (archives.end < second) return",
@@ -126,26 +108,22 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B10",
     "change rows never have the old item",
-    13,
     patch(ARCHIVER, "hasOldItems: archive.bases.length === 0", "hasOldItems: false"),
     patch("database/backup/objects/read-point.ts", "if (lines.some(lacksOldItem))", "if (false)"),
   ),
   mutant(
     "B10",
     "a base ends where it started",
-    13,
     patch(BASE_SCAN, "const end = await this.#rounds.nextSecond();", "const end = start;"),
   ),
   mutant(
     "B11",
     "partitions drop a deleted table before its archive has ended",
-    19,
     patch("database/tables/table-definition.ts", " || derived?.archive !== undefined;", ";"),
   ),
   mutant(
     "B12",
     "a backup takes cluster time, without reading the clocks",
-    13,
     patch(
       ARCHIVER,
       "Math.max(await this.rounds.nextSecond(), ",
@@ -155,19 +133,12 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B12",
     "CreateBackup responds without a mark",
-    15,
     patch(ARCHIVER, "await this.rounds.mark(second);\n      return second;", "return second;"),
   ),
-  mutant(
-    "B13",
-    "garbage collection ignores pins",
-    13,
-    patch(GARBAGE, "of archives.pinsOf(archive))", "of [])"),
-  ),
+  mutant("B13", "garbage collection ignores pins", patch(GARBAGE, "of archives.pinsOf(archive))", "of [])")),
   mutant(
     "B13",
     "the log is kept from the floor, not from the start of its base",
-    34,
     patch(
       GARBAGE,
       "from >= base.logFrom && from < to",
@@ -178,7 +149,6 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B13",
     "objects are deleted before a head without them is stored",
-    21,
     patch(GARBAGE, "const catalog = await this.#rounds.storeIntactHead();"),
     patch(
       GARBAGE,
@@ -189,7 +159,6 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B14",
     "the reader skips a missing segment",
-    32,
     patch(
       "database/backup/objects/archive-objects.ts",
       "if (onGap === undefined) throw gap;\n    onGap(gap);",
@@ -198,7 +167,6 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B15",
     "a round skips the last tokens",
-    13,
     patch(
       ROUNDS,
       "if (archive === undefined) continue;",
@@ -208,7 +176,6 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B16",
     "an archive continues after an unsafe recovery",
-    70,
     patch(
       ROUNDS,
       "return recoveryEpoch < Math.max(partitionsEpoch, this.#context.lastRecovery());",
@@ -219,7 +186,6 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B17",
     "partitions accept loads after the table has become ACTIVE",
-    13,
     patch("database/replica/load-write.ts", "isLate || isComplete || "),
   ),
 ];

@@ -1,5 +1,5 @@
 /** Mutants that make cached rows diverge from the store, or that serve reads from the cache when they must not. */
-import type { Mutant } from "./mutant.js";
+import { caughtBy, patch, type Mutant } from "./mutant.js";
 
 const ARENA = "storage/cache/arena.ts";
 const CACHE = "storage/cache/row-cache.ts";
@@ -7,127 +7,127 @@ const LIST = "storage/cache/key-list.ts";
 const STORE = "storage/cache/cached-store.ts";
 const REPLICA = "replication/partition/partition-replica.ts";
 
-function mutant(
-  rule: string,
-  name: string,
-  [file, from, to]: readonly [string, string, string],
-  foundBy: Mutant["foundBy"] = "cache",
-): Mutant {
-  return { name: `cache: ${name}`, rule, patches: [{ file, from, to }], foundBy };
-}
+const byCache = caughtBy("cache");
+const byDerived = caughtBy("derived");
+const byLog = caughtBy("log");
 
 export const CACHE_MUTANTS: readonly Mutant[] = [
-  mutant("M1", "a write leaves the old row", [
-    CACHE,
-    "value !== undefined || arena",
-    "value === undefined && arena",
-  ]),
-  mutant("M1", "a deletion leaves the row", [CACHE, " || arena.find(row) !== NO_ENTRY", ""]),
-  mutant("M1", "a write to a table that is switched off leaves the old row", [
-    CACHE,
-    "arena.remove(arena.find(row));",
-    "{}",
-  ]),
-  mutant("M1", "a row that has grown too large stays as it was", [
-    ARENA,
-    "return this.remove(entry);",
-    "return;",
-  ]),
-  mutant("M1", "a row shows before the store has it", [
-    CACHE,
-    "arena.set(row, value, number)",
-    "arena.set(row, value, this.#visible)",
-  ]),
-  mutant("M1", "a range changes before the store does", [
-    CACHE,
-    "arena.set(collection, list, number)",
-    "arena.set(collection, list, this.#visible)",
-  ]),
-  mutant("M1", "a finished write vouches for later ones", [
-    CACHE,
-    "Math.max(this.#visible, number)",
-    "this.#lastMutation",
-  ]),
-  mutant("M1", "partitions share rows", [CACHE, "2 * family + 1", "1"]),
-  mutant("M1", "callers get its own memory", [CACHE, "? copyOf(bytes) : bytes", "? bytes : bytes"]),
-  mutant("M1", "memory changes while it is lent", [
-    CACHE,
-    "if (this.#deferredNotes === undefined) this",
-    "if (true) this",
-  ]),
-  mutant("M2", "a read that a write has overtaken is kept", [
-    CACHE,
-    "this.#writtenAt[row.hash % WRITTEN_SLOTS] = number;",
-    "",
-  ]),
-  mutant("M2", "a scan that a write has overtaken is kept", [
-    CACHE,
-    "this.#writtenAt[collection.hash % WRITTEN_SLOTS] = number;",
-    "",
-  ]),
-  mutant("M2", "a read counts as of its end", [
-    STORE,
-    "key, values[i], asOf)",
-    "key, values[i], this.cache.visible)",
-  ]),
-  mutant("M3", "a range deletion leaves the rows", [CACHE, "this.#clear(family, key, end);", "continue;"]),
-  mutant("M3", "a range deletion voids only its first kind", [
-    CACHE,
-    "kind <= (lt[0] ?? 0)",
-    "kind <= gte[0]",
-  ]),
-  mutant("M4", "a new row is missing from its range", [
-    LIST,
-    "if (exists) writeMark(writer, Kind.row, key);",
-    "if (exists) return undefined;",
-  ]),
-  mutant("M4", "a write into a gap closes it", [
-    LIST,
-    "if (kind === Kind.unknown) return undefined;\n    const isAtKey",
-    "const isAtKey",
-  ]),
-  mutant("M4", "a scan that stopped at its limit covers its whole range", [
-    CACHE,
-    "rows.length < range.limit",
-    "true",
-  ]),
-  mutant("M4", "a range has no end", [LIST, "writeMark(writer, Kind.unknown, lt);", "{}"]),
-  mutant("M4", "a range skips evicted rows", [
-    CACHE,
-    "if (value === undefined) return MISS;",
-    "if (value === undefined) continue;",
-  ]),
-  mutant("M4", "a range reaches beyond its collection", [
-    CACHE,
-    " || !isInOneCollection(this.#layout, range)",
-    "",
-  ]),
-  mutant("M5", "it serves reads for a failed store", [STORE, "() => this.cache.stop()", "() => undefined"]),
-  mutant(
+  byCache(
+    "M1",
+    "cache: a write leaves the old row",
+    patch(CACHE, "value !== undefined || arena", "value === undefined && arena"),
+  ),
+  byCache("M1", "cache: a deletion leaves the row", patch(CACHE, " || arena.find(row) !== NO_ENTRY", "")),
+  byCache(
+    "M1",
+    "cache: a write to a table that is switched off leaves the old row",
+    patch(CACHE, "arena.remove(arena.find(row));", "{}"),
+  ),
+  byCache(
+    "M1",
+    "cache: a row that has grown too large stays as it was",
+    patch(ARENA, "return this.remove(entry);", "return;"),
+  ),
+  byCache(
+    "M1",
+    "cache: a row shows before the store has it",
+    patch(CACHE, "arena.set(row, value, number)", "arena.set(row, value, this.#visible)"),
+  ),
+  byCache(
+    "M1",
+    "cache: a range changes before the store does",
+    patch(CACHE, "arena.set(collection, list, number)", "arena.set(collection, list, this.#visible)"),
+  ),
+  byCache(
+    "M1",
+    "cache: a finished write vouches for later ones",
+    patch(CACHE, "Math.max(this.#visible, number)", "this.#lastMutation"),
+  ),
+  byCache("M1", "cache: partitions share rows", patch(CACHE, "2 * family + 1", "1")),
+  byCache(
+    "M1",
+    "cache: callers get its own memory",
+    patch(CACHE, "? copyOf(bytes) : bytes", "? bytes : bytes"),
+  ),
+  byCache(
+    "M1",
+    "cache: memory changes while it is lent",
+    patch(CACHE, "if (this.#deferredNotes === undefined) this", "if (true) this"),
+  ),
+  byCache(
+    "M2",
+    "cache: a read that a write has overtaken is kept",
+    patch(CACHE, "this.#writtenAt[row.hash % WRITTEN_SLOTS] = number;", ""),
+  ),
+  byCache(
+    "M2",
+    "cache: a scan that a write has overtaken is kept",
+    patch(CACHE, "this.#writtenAt[collection.hash % WRITTEN_SLOTS] = number;", ""),
+  ),
+  byCache(
+    "M2",
+    "cache: a read counts as of its end",
+    patch(STORE, "key, values[i], asOf)", "key, values[i], this.cache.visible)"),
+  ),
+  byCache(
+    "M3",
+    "cache: a range deletion leaves the rows",
+    patch(CACHE, "this.#clear(family, key, end);", "continue;"),
+  ),
+  byCache(
+    "M3",
+    "cache: a range deletion voids only its first kind",
+    patch(CACHE, "kind <= (lt[0] ?? 0)", "kind <= gte[0]"),
+  ),
+  byCache(
+    "M4",
+    "cache: a new row is missing from its range",
+    patch(LIST, "if (exists) writeMark(writer, Kind.row, key);", "if (exists) return undefined;"),
+  ),
+  byCache(
+    "M4",
+    "cache: a write into a gap closes it",
+    patch(LIST, "if (kind === Kind.unknown) return undefined;\n    const isAtKey", "const isAtKey"),
+  ),
+  byCache(
+    "M4",
+    "cache: a scan that stopped at its limit covers its whole range",
+    patch(CACHE, "rows.length < range.limit", "true"),
+  ),
+  byCache("M4", "cache: a range has no end", patch(LIST, "writeMark(writer, Kind.unknown, lt);", "{}")),
+  byCache(
+    "M4",
+    "cache: a range skips evicted rows",
+    patch(CACHE, "if (value === undefined) return MISS;", "if (value === undefined) continue;"),
+  ),
+  byCache(
+    "M4",
+    "cache: a range reaches beyond its collection",
+    patch(CACHE, " || !isInOneCollection(this.#layout, range)", ""),
+  ),
+  byCache(
+    "M5",
+    "cache: it serves reads for a failed store",
+    patch(STORE, "() => this.cache.stop()", "() => undefined"),
+  ),
+  byDerived(
     "M6",
-    "an opened row is taken for its next version",
-    ["database/sealing/opened-rows.ts", " && belongsTo(note, sealed)", ""],
-    "derived",
+    "cache: an opened row is taken for its next version",
+    patch("database/sealing/opened-rows.ts", " && belongsTo(note, sealed)", ""),
   ),
-  mutant(
+  byLog(
     "M7",
-    "a replica that is behind serves reads",
-    [REPLICA, " && this.#currentReads.isCurrent(afterIndex)", ""],
-    "log",
+    "cache: a replica that is behind serves reads",
+    patch(REPLICA, " && this.#currentReads.isCurrent(afterIndex)", ""),
   ),
-  mutant(
+  byLog(
     "M7",
-    "it serves strong reads without asking the leader",
-    ["replication/requests/client-requests.ts", `consistency === "strong" || trace`, "trace"],
-    "log",
+    "cache: it serves strong reads without asking the leader",
+    patch("replication/requests/client-requests.ts", `consistency === "strong" || trace`, "trace"),
   ),
-  {
-    ...mutant(
-      "M8",
-      "a repair compares with memory",
-      ["replication/scrub/scrub-source.ts", "await disk.getMany(", "await store.getMany("],
-      "log",
-    ),
-    seed: 405,
-  },
+  byLog(
+    "M8",
+    "cache: a repair compares with memory",
+    patch("replication/scrub/scrub-source.ts", "await disk.getMany(", "await store.getMany("),
+  ),
 ];

@@ -1,39 +1,38 @@
 /** Mutants of capacity limits. Each reports a write as throttled although it may have taken effect (S21). */
-import type { Mutant, Patch } from "./mutant.js";
+import { caughtBy, patch, type Mutant } from "./mutant.js";
 
 const CAPACITY = "database/capacity/capacity.ts";
 
-const mutant = (name: string, patch: Patch): Mutant => ({
-  name,
-  rule: "S21",
-  foundBy: "capacity",
-  patches: [patch],
-});
+const mutant = caughtBy("capacity");
 
 export const CAPACITY_MUTANTS: readonly Mutant[] = [
-  mutant("a retry beyond the provisioned capacity is throttled", {
-    file: "core/errors.ts",
-    from: "return isThrottling(code) ||",
-    to: 'return code === "ThrottlingException" ||',
-  }),
-  mutant("a retried batch returns its throttled writes as unprocessed", {
-    file: CAPACITY,
-    from: "if (isRetriedWrite(batch[0]!.direction, context))",
-    to: "if (batch.length === 0)",
-  }),
-  mutant("a retried statement of a batch is throttled", {
-    file: CAPACITY,
-    from: "? errorForRetriedWrite(error) : error",
-    to: "? error : error",
-  }),
-  mutant("a retried transaction is canceled for lack of capacity", {
-    file: "database/operations/transactions/admission.ts",
-    from: "|| isRetriedWrite(first.direction, context)",
-    to: "",
-  }),
-  mutant("the repeat of a committed transaction is throttled", {
-    file: "database/transactions/transactions.ts",
-    from: 'return record?.kind === "committed";',
-    to: "return record === null;",
-  }),
+  mutant(
+    "S21",
+    "a retry beyond the provisioned capacity is throttled",
+    patch("core/errors.ts", "return isThrottling(code) ||", 'return code === "ThrottlingException" ||'),
+  ),
+  mutant(
+    "S21",
+    "a retried batch returns its throttled writes as unprocessed",
+    patch(CAPACITY, "if (isRetriedWrite(batch[0]!.direction, context))", "if (batch.length === 0)"),
+  ),
+  mutant(
+    "S21",
+    "a retried statement of a batch is throttled",
+    patch(CAPACITY, "? errorForRetriedWrite(error) : error", "? error : error"),
+  ),
+  mutant(
+    "S21",
+    "a retried transaction is canceled for lack of capacity",
+    patch("database/operations/transactions/admission.ts", "|| isRetriedWrite(first.direction, context)"),
+  ),
+  mutant(
+    "S21",
+    "the repeat of a committed transaction is throttled",
+    patch(
+      "database/transactions/transactions.ts",
+      'return record?.kind === "committed";',
+      "return record === null;",
+    ),
+  ),
 ];

@@ -1,5 +1,5 @@
 /** Mutants of stale catalog detection. Each breaks part of the rules F1 to F8. */
-import type { Mutant } from "./mutant.js";
+import { caughtBy, patch, type Mutant } from "./mutant.js";
 
 const CATALOG = "database/tables/table-catalog.ts";
 const ITEM_READ = "database/replica/item-read.ts";
@@ -8,107 +8,91 @@ const STALE = "database/operations/stale-catalog.ts";
 const PAGE_CHECK =
   "refuseDeletedSource(request, await view.get(statisticsKey(tableIdOfItemKey(request.gte))));";
 
-function mutant(rule: string, name: string, file: string, from: string, to = ""): Mutant {
-  return { name, rule, foundBy: "catalog", patches: [{ file, from, to }] };
-}
+const mutant = caughtBy("catalog");
 
 export const CATALOG_MUTANTS: readonly Mutant[] = [
   mutant(
     "F1",
     "a table is released before its partitions have closed it",
-    "database/jobs/table-sweeper.ts",
-    "const withRows = await this.#closer.close(table.id);",
-    "await this.#context.tables.release(table, { hasRows: true });\nconst withRows = await this.#closer.close(table.id);",
+    patch(
+      "database/jobs/table-sweeper.ts",
+      "const withRows = await this.#closer.close(table.id);",
+      "await this.#context.tables.release(table, { hasRows: true });\nconst withRows = await this.#closer.close(table.id);",
+    ),
   ),
   mutant(
     "F1",
     "CreateTable takes the name of a table that is not closed yet",
-    "database/operations/tables/create-table.ts",
-    "await services.untilClosed(table.name, context.deadlineMs);",
-    "await services.tables.release(deleted, { hasRows: true });",
+    patch(
+      "database/operations/tables/create-table.ts",
+      "await services.untilClosed(table.name, context.deadlineMs);",
+      "await services.tables.release(deleted, { hasRows: true });",
+    ),
   ),
   mutant(
     "F2",
     "a closed table's items are not locked until they are swept",
-    "database/machine.ts",
-    "if (hasItems) effects.push(tableLock(tableId));",
+    patch("database/machine.ts", "if (hasItems) effects.push(tableLock(tableId));"),
   ),
   mutant(
     "F2",
     "TransactGetItems ignores that the table is locked",
-    ITEM_READ,
-    "for (const key of keys) refuseLockedTable(key, view);",
+    patch(ITEM_READ, "for (const key of keys) refuseLockedTable(key, view);"),
   ),
   mutant(
     "F2",
     "a read of items ignores that the table is closed",
-    ITEM_READ,
-    "if (stored.includes(undefined))",
-    "if (false)",
+    patch(ITEM_READ, "if (stored.includes(undefined))", "if (false)"),
   ),
   mutant(
     "F2",
     "TransactGetItems ignores that the table is closed",
-    ITEM_READ,
-    "records.forEach(refuseClosedTable);",
+    patch(ITEM_READ, "records.forEach(refuseClosedTable);"),
   ),
-  mutant("F2", "a page ignores that the table is closed", PAGE_READ, PAGE_CHECK),
+  mutant("F2", "a page ignores that the table is closed", patch(PAGE_READ, PAGE_CHECK)),
   mutant(
     "F2",
     "a write ignores that the table is closed",
-    "database/replica/item-write.ts",
-    "if (isClosedTable(statistics)) return tableNotFound(statistics);",
+    patch(
+      "database/replica/item-write.ts",
+      "if (isClosedTable(statistics)) return tableNotFound(statistics);",
+    ),
   ),
-  mutant("F3", "a missing table does not refresh the catalog", STALE, '"ResourceNotFoundException",'),
-  mutant("F3", "an invalid key does not refresh the catalog", STALE, '"ValidationException",'),
+  mutant("F3", "a missing table does not refresh the catalog", patch(STALE, '"ResourceNotFoundException",')),
+  mutant("F3", "an invalid key does not refresh the catalog", patch(STALE, '"ValidationException",')),
   mutant(
     "F3",
     "a canceled transaction does not refresh the catalog",
-    STALE,
-    "CATALOG_REASONS.has(Code)",
-    "false",
+    patch(STALE, "CATALOG_REASONS.has(Code)", "false"),
   ),
   mutant(
     "F4",
     "the refusal of a retry for a closed table is logged",
-    "replication/partition/write-pipeline.ts",
-    " || evaluation.isPermanent === true",
+    patch("replication/partition/write-pipeline.ts", " || evaluation.isPermanent === true"),
   ),
   mutant(
     "F4",
     "a transaction claims its token for a closed table",
-    "database/replica/transaction-steps.ts",
-    "if (tables.some(isClosedTable))",
-    "if (false)",
+    patch("database/replica/transaction-steps.ts", "if (tables.some(isClosedTable))", "if (false)"),
   ),
   mutant(
     "F4",
     "a transaction's refusal counts for a new table too",
-    "database/transactions/transactions.ts",
-    "tableIds.join()",
-    '""',
+    patch("database/transactions/transactions.ts", "tableIds.join()", '""'),
   ),
   mutant(
     "F5",
     "DescribeTable does not refresh the catalog",
-    "database/operations/tables/describe-table.ts",
-    "describesCatalog: true,",
+    patch("database/operations/tables/describe-table.ts", "describesCatalog: true,"),
   ),
   mutant(
     "F8",
     "a late attempt at DeleteTable deletes the next table",
-    CATALOG,
-    "if (operation.operationId !== undefined)",
-    "if (false)",
+    patch(CATALOG, "if (operation.operationId !== undefined)", "if (false)"),
   ),
-  {
-    ...mutant(
-      "F8",
-      "an attempt at DeleteTable that outlasts its deadline deletes the next table",
-      CATALOG,
-      "changes, { operationId, retry, deadlineMs }",
-      "changes, { operationId, retry }",
-    ),
-    seed: 24,
-  },
+  mutant(
+    "F8",
+    "an attempt at DeleteTable that outlasts its deadline deletes the next table",
+    patch(CATALOG, "changes, { operationId, retry, deadlineMs }", "changes, { operationId, retry }"),
+  ),
 ];

@@ -3,18 +3,19 @@
  * every mutant. It prints the seed, the number of seeds tried and the checker. It fails if a mutant survives, or if the
  * unmodified code fails that seed too.
  */
+import { writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { wholeNumber } from "../simulator/seeds/seed-arguments.js";
 import { orUsage } from "../simulator/seeds/usage.js";
 import { SIMULATIONS, type Simulation } from "../simulator/simulations.js";
-import { ALL_MUTANTS } from "./all-mutants.js";
+import { ALL_MUTANTS, KNOWN_SEEDS } from "./all-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { MutantRunner } from "./mutant-runner.js";
 
 const USAGE =
-  "npm run test:long mutants -- [--seeds 1000] [--from 1] [--jobs N] [--only part-of-a-name] [--by simulation,...] [--with simulation]";
-const { range, jobs, mutants } = orUsage(USAGE, () => {
+  "npm run test:long mutants -- [--seeds 1000] [--from 1] [--jobs N] [--only part-of-a-name] [--by simulation,...] [--with simulation | --record]";
+const { range, jobs, mutants, records } = orUsage(USAGE, () => {
   const { values } = parseArgs({
     options: {
       seeds: { type: "string", default: "1000" },
@@ -23,11 +24,12 @@ const { range, jobs, mutants } = orUsage(USAGE, () => {
       only: { type: "string", default: "" },
       by: { type: "string" },
       with: { type: "string" },
+      record: { type: "boolean", default: false },
     },
   });
   const simulations = values.by?.split(",");
   const chosen = ALL_MUTANTS.filter(
-    ({ name, foundBy = "log" }) => name.includes(values.only) && simulations?.includes(foundBy) !== false,
+    ({ name, foundBy }) => name.includes(values.only) && simulations?.includes(foundBy) !== false,
   );
   const other = values.with as Simulation | undefined;
   if (other !== undefined && !Object.hasOwn(SIMULATIONS, other))
@@ -35,6 +37,7 @@ const { range, jobs, mutants } = orUsage(USAGE, () => {
   if (chosen.length === 0) throw new Error("there is no such mutant");
   return {
     range: { from: wholeNumber("--from", values.from, 0), seeds: wholeNumber("--seeds", values.seeds, 1) },
+    records: values.record && other === undefined,
     jobs: wholeNumber("--jobs", values.jobs, 1),
     // With another simulation, a mutant's known seed means nothing.
     mutants: chosen.map(({ seed, ...mutant }) =>
@@ -45,6 +48,9 @@ const { range, jobs, mutants } = orUsage(USAGE, () => {
 const runner = await MutantRunner.open(process.cwd());
 /** The unmodified code must pass this many seeds. Otherwise, catching a mutant proves nothing. */
 const CONTROL_SEEDS = 30;
+/** A mutant that one of this many first seeds catches needs no known seed. */
+const QUICK_SEEDS = 10;
+const knownSeeds = new Map(Object.entries(KNOWN_SEEDS));
 let survivors = 0;
 let unjudged = 0;
 
@@ -61,11 +67,11 @@ async function judge(mutant: Mutant): Promise<void> {
   const { seed, failure } = verdict;
   if (verdict.kind === "productFails") {
     unjudged++;
-    console.log(
-      `PRODUCT FAILS seed ${seed} (${mutant.foundBy ?? "log"}), not judged: ${label}\n${failure.message}`,
-    );
+    console.log(`PRODUCT FAILS seed ${seed} (${mutant.foundBy}), not judged: ${label}\n${failure.message}`);
     return;
   }
+  if (seed > QUICK_SEEDS) knownSeeds.set(mutant.name, seed);
+  else knownSeeds.delete(mutant.name);
   const [first = ""] = failure.message.split("\n");
   console.log(
     `seed ${String(seed).padStart(3)} (${seconds} s): ${label} | ${failure.invariant}: ${first.slice(0, 140)}`,
@@ -81,7 +87,7 @@ async function control(simulation: Mutant["foundBy"]): Promise<void> {
   console.log(`the product itself passes ${CONTROL_SEEDS} seeds (${simulation})`);
 }
 
-const simulations = new Set(mutants.map(({ foundBy = "log" }) => foundBy));
+const simulations = new Set(mutants.map(({ foundBy }) => foundBy));
 const tasks = [
   ...[...simulations].map((simulation) => () => control(simulation)),
   ...mutants.map((mutant) => () => judge(mutant)),
@@ -95,6 +101,13 @@ try {
   await Promise.all(Array.from({ length: jobs }, work));
 } finally {
   await runner.close();
+}
+if (records) {
+  const sorted = [...knownSeeds].sort(([a], [b]) => (a < b ? -1 : 1));
+  writeFileSync(
+    "test/mutants/known-seeds.json",
+    `${JSON.stringify(Object.fromEntries(sorted), undefined, 2)}\n`,
+  );
 }
 if (survivors > 0) console.log(`${survivors} mutants survived`);
 if (unjudged > 0) console.log(`${unjudged} mutants were not judged, because the product itself fails`);

@@ -112,7 +112,7 @@ export class MutantRunner {
   async firstFailure(
     directory: string,
     range: SeedRange,
-    foundBy: Mutant["foundBy"] = "log",
+    foundBy: Mutant["foundBy"],
   ): Promise<SeedOutcome | undefined> {
     const explores = foundBy === "explorer";
     const main = join(directory, `test/${explores ? "explorer" : "simulator"}/first-failure.js`);

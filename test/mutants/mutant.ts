@@ -20,13 +20,23 @@ export interface Mutant {
   /** The rule in `docs/protocol.md` that this mutant breaks. */
   readonly rule: string;
   readonly patches: readonly Patch[];
-  /** The simulation (or the explorer) that should catch this mutant. Defaults to `log`. */
-  readonly foundBy?: Simulation | "explorer";
+  /** The simulation (or the explorer) that should catch this mutant. */
+  readonly foundBy: Simulation | "explorer";
   /**
-   * A seed that is known to catch this mutant, for mutants that few seeds catch. It is tried first. If it no longer
-   * works because the simulation has changed, the runner falls back to the usual range of seeds.
+   * From known-seeds.json, for mutants that few seeds catch. It is tried first. If it no longer works because the
+   * simulation has changed, the runner falls back to the usual range of seeds.
    */
   readonly seed?: number | undefined;
+}
+
+/** Returns a function that declares mutants for one simulation. */
+export function caughtBy(foundBy: Mutant["foundBy"]) {
+  return (rule: string, name: string, ...patches: Patch[]): Mutant => ({ name, rule, foundBy, patches });
+}
+
+/** Without `to`, the patch deletes the text. */
+export function patch(file: string, from: string, to = ""): Patch {
+  return { file, from, to };
 }
 
 /** Applies a patch to `source`. Throws unless the patch matches exactly once. */

@@ -1,6 +1,6 @@
 /** Checks only that every patch still applies. `npm run test:long mutants` runs the mutants. */
 import { describe, expect, test } from "vitest";
-import { ALL_MUTANTS as all } from "./all-mutants.js";
+import { ALL_MUTANTS as all, KNOWN_SEEDS } from "./all-mutants.js";
 import { patched } from "./mutant.js";
 import { patchedSources, readSources } from "./mutant-runner.js";
 
@@ -9,6 +9,10 @@ const sources = await readSources(process.cwd());
 describe("mutants", () => {
   test.each(all)("fits the product: $name", (mutant) => {
     expect(patchedSources(sources, mutant).size).toBeGreaterThan(0);
+  });
+
+  test("exist for all known seeds", () => {
+    expect(all.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(KNOWN_SEEDS)));
   });
 
   test("must fit exactly once", () => {

@@ -1,5 +1,5 @@
 /** Mutants of transfers and of the ids that must differ across restarts. Nearly all of them reproduce past bugs. */
-import type { Mutant, Patch } from "./mutant.js";
+import { caughtBy, patch, type Mutant, type Patch } from "./mutant.js";
 
 const CATCH_UP = "replication/catch-up/catch-up.ts";
 
@@ -21,72 +21,77 @@ const CHECKS_PER_TRANSFER: readonly Patch[] = [
   },
 ];
 
-function mutant(rule: string, name: string, ...patches: Patch[]): Mutant {
-  return { name, rule, patches, foundBy: "transfers" };
-}
+const mutant = caughtBy("transfers");
 
 export const TRANSFER_MUTANTS: readonly Mutant[] = [
-  mutant("R18", "a transfer times out while its own disk stalls", ...CHECKS_PER_TRANSFER, {
-    file: CATCH_UP,
-    from: "asked.atMs = Infinity;",
-    to: "",
-  }),
-  mutant("R18", "a late reply with entries ends a transfer", ...CHECKS_PER_TRANSFER, {
-    file: CATCH_UP,
-    from: " || this.#asked.transferId !== undefined",
-    to: "",
-  }),
-  mutant("R18", "a transfer goes on from a second snapshot", {
-    file: CATCH_UP,
-    from: "chunk.appliedIndex !== this.#installing.applied.index",
-    to: "false",
-  }),
+  mutant(
+    "R18",
+    "a transfer times out while its own disk stalls",
+    ...CHECKS_PER_TRANSFER,
+    patch(CATCH_UP, "asked.atMs = Infinity;"),
+  ),
+  mutant(
+    "R18",
+    "a late reply with entries ends a transfer",
+    ...CHECKS_PER_TRANSFER,
+    patch(CATCH_UP, " || this.#asked.transferId !== undefined"),
+  ),
+  mutant(
+    "R18",
+    "a transfer goes on from a second snapshot",
+    patch(CATCH_UP, "chunk.appliedIndex !== this.#installing.applied.index", "false"),
+  ),
   mutant(
     "R18",
     "a chunk of the last transfer is taken as the reply to a request for entries",
-    { file: CATCH_UP, from: "chunk.transferId !== asked.transferId", to: "chunk.transferId !== this.lastId" },
-    {
-      file: CATCH_UP,
-      from: "this.#context.newTransferId()",
-      to: "(this.lastId = this.#context.newTransferId())",
-    },
+    patch(CATCH_UP, "chunk.transferId !== asked.transferId", "chunk.transferId !== this.lastId"),
+    patch(CATCH_UP, "this.#context.newTransferId()", "(this.lastId = this.#context.newTransferId())"),
   ),
-  mutant("R18", "a reopened replica repeats its transfer ids", {
-    file: CATCH_UP,
-    from: "this.#context.newTransferId()",
-    to: "(this.lastId = (this.lastId ?? this.#context.boot * 2 ** 21) + 1)",
-  }),
-  mutant("R11", "a transfer skips an operation between two chunks", {
-    file: "replication/catch-up/transfer-source.ts",
-    from: "indexOfLogKey(afterKey) + 1",
-    to: "indexOfLogKey(afterKey) + 2",
-  }),
-  {
-    ...mutant("R11", "a second snapshot skips the operations that were trimmed since the first", {
-      file: "replication/catch-up/transfer-source.ts",
-      from: "if (!isOperationsKey(afterKey)) return [];",
-      to: "return [];",
-    }),
-    seed: 100_187,
-  },
-  mutant("R38", "every start repeats the transfer ids", {
-    file: "replication/replication-driver.ts",
-    from: "firstIdOf(boot)",
-    to: "0",
-  }),
-  mutant("R38", "every start repeats the numbers of commit questions", {
-    file: "replication/partition/current-reads.ts",
-    from: "firstIdOf(options.boot)",
-    to: "0",
-  }),
-  mutant("R38", "every start repeats the ids of forwarded requests", {
-    file: "replication/requests/forwarding.ts",
-    from: "firstIdOf(options.boot)",
-    to: "0",
-  }),
-  mutant("R38", "every start that has lost its memory asks the same question", {
-    file: "replication/partition/voter-state-query.ts",
-    from: "boot: context.boot",
-    to: "boot: 0",
-  }),
+  mutant(
+    "R18",
+    "a reopened replica repeats its transfer ids",
+    patch(
+      CATCH_UP,
+      "this.#context.newTransferId()",
+      "(this.lastId = (this.lastId ?? this.#context.boot * 2 ** 21) + 1)",
+    ),
+  ),
+  mutant(
+    "R11",
+    "a transfer skips an operation between two chunks",
+    patch(
+      "replication/catch-up/transfer-source.ts",
+      "indexOfLogKey(afterKey) + 1",
+      "indexOfLogKey(afterKey) + 2",
+    ),
+  ),
+  mutant(
+    "R11",
+    "a second snapshot skips the operations that were trimmed since the first",
+    patch(
+      "replication/catch-up/transfer-source.ts",
+      "if (!isOperationsKey(afterKey)) return [];",
+      "return [];",
+    ),
+  ),
+  mutant(
+    "R38",
+    "every start repeats the transfer ids",
+    patch("replication/replication-driver.ts", "firstIdOf(boot)", "0"),
+  ),
+  mutant(
+    "R38",
+    "every start repeats the numbers of commit questions",
+    patch("replication/partition/current-reads.ts", "firstIdOf(options.boot)", "0"),
+  ),
+  mutant(
+    "R38",
+    "every start repeats the ids of forwarded requests",
+    patch("replication/requests/forwarding.ts", "firstIdOf(options.boot)", "0"),
+  ),
+  mutant(
+    "R38",
+    "every start that has lost its memory asks the same question",
+    patch("replication/partition/voter-state-query.ts", "boot: context.boot", "boot: 0"),
+  ),
 ];
