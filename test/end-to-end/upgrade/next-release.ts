@@ -19,7 +19,7 @@ export const NEXT_RELEASE_PATCHES: readonly Patch[] = [
   { file: "core/version.ts", from: "manifest.version;", to: `"${NEXT_RELEASE}";` },
   { file: "core/version.ts", from: `max: ${CLUSTER_VERSIONS.max} };`, to: `max: ${NEXT_VERSION} };` },
   {
-    file: "node/covey-node.ts",
+    file: "node/runtime/node-runtime.ts",
     from: "this.#topology = topology;",
     to: "this.#topology = topology; globalThis.clusterVersion = topology.clusterVersion;",
   },
