@@ -32,6 +32,12 @@ umount "$1" 2> /dev/null || umount -l "$1" 2> /dev/null
 rm -rf --one-file-system "$1"
 `;
 
+/**
+ * The flags with which `unshare` must make a mount namespace. By default, the namespace would keep the disks of other tests
+ * mounted for as long as it lives, and their power could not be restored.
+ */
+export const OWN_MOUNTS = ["--mount", "--propagation", "slave"] as const;
+
 export type FileSystem = "ext4" | "xfs";
 
 export class LoopDisk {

@@ -3,17 +3,21 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { needs } from "../../harness/requirements.js";
-import { LoopDisk } from "../../support/loop-disk.js";
+import { LoopDisk, OWN_MOUNTS } from "../../support/loop-disk.js";
 
 describe("a loop disk", needs("loop disks"), () => {
-  test("has its power back although another process still had it mounted", async () => {
+  test.each([
+    ["another process still had it mounted", ["--mount"], 1],
+    ["another test has made a mount namespace that lives on", ["--map-root-user", ...OWN_MOUNTS], 600],
+  ])("has its power back although %s", async (_, flags, seconds) => {
     const disk = new LoopDisk({ bytes: 16 * 1024 * 1024 });
     try {
-      const other = spawn("unshare", ["--mount", "sh", "-c", "echo; sleep 1"], {
+      const other = spawn("unshare", [...flags, "sh", "-c", `echo; exec sleep ${seconds}`], {
         stdio: ["ignore", "pipe", "ignore"],
       });
+      onTestFinished(() => void other.kill());
       await once(other.stdout, "data");
       disk.cutPower();
       await disk.restorePower();

@@ -7,9 +7,10 @@ import manifest from "../../../package.json" with { type: "json" };
 import { TemporaryDirectory } from "../../support/guard.js";
 import { MAIN, REPOSITORY } from "../../support/local-nodes.js";
 import { PATIENCE_MS } from "../support/patience.js";
+import { OWN_MOUNTS } from "../../support/loop-disk.js";
 
 /** The page gets its own ports and mounts, and all its processes end with its shell. */
-const UNSHARE = ["--map-root-user", "--net", "--pid", "--kill-child", "--mount-proc"];
+const UNSHARE = ["--map-root-user", ...OWN_MOUNTS, "--net", "--pid", "--kill-child", "--mount-proc"];
 const PAGE_SECONDS_MAX = 540;
 
 /** Runs a script from `scriptOf` in an empty folder. Rejects with the block that failed, and its output. */
