@@ -179,9 +179,12 @@ export class TableCatalog implements TableLookup {
     return this.#group.untilEverywhere();
   }
 
-  /** Creates a table with a new id. Throws ResourceInUseException if the name is taken, even by a DELETING table (F1). */
-  async create(table: TableProperties): Promise<void> {
-    await this.#attempt(table.name, async () => await this.#group.compareAndSet([this.creation(table)]));
+  /**
+   * Creates a table with a new id. Throws ResourceInUseException if the name is taken, even by a DELETING table (F1).
+   * A client's request passes its deadline, so that an attempt that was held does not bring back a deleted table (F8).
+   */
+  async create(table: TableProperties, deadlineMs?: number): Promise<void> {
+    await this.#attempt(table.name, () => this.#group.compareAndSet([this.creation(table)], { deadlineMs }));
   }
 
   /** Returns the change that `create` commits, for a caller that commits it with others. Refresh the catalog first. */

@@ -38,6 +38,9 @@ export class Arrivals {
   #pausesLeft = 0;
   /** Number of suspected machine suspensions. */
   #suspensions = 0;
+  /** When the last of them was noticed, and how long all of them took. */
+  #resumedMs = -Infinity;
+  #suspendedMs = 0;
   readonly #stopMarking: () => void;
   #cancelPause: () => void = () => undefined;
 
@@ -66,6 +69,15 @@ export class Arrivals {
     return this.#suspensions;
   }
 
+  /**
+   * Returns the earliest time at which a request arrived, if it seemed to arrive at `arrivedMs`. That is earlier if the
+   * machine has been suspended since, because the monotonic clock did not count that time.
+   */
+  correctedMs(arrivedMs: number): number {
+    const earliestMs = this.earliestMs();
+    return Math.min(earliestMs, arrivedMs <= this.#resumedMs ? arrivedMs - this.#suspendedMs : arrivedMs);
+  }
+
   stop(): void {
     this.#stopMarking();
     this.#cancelPause();
@@ -80,6 +92,8 @@ export class Arrivals {
     this.#leadMs = leadMs;
     if (jumpMs > JUMP_MS) {
       this.#suspensions++;
+      this.#resumedMs = nowMs;
+      this.#suspendedMs += jumpMs;
       this.#wasFrozen((this.#frozenMs ?? beforeMs) - jumpMs);
     } else if (nowMs - beforeMs > FREEZE_MS) {
       this.#wasFrozen(this.#frozenMs ?? beforeMs);

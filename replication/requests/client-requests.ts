@@ -55,8 +55,7 @@ export class ClientRequests {
     // Treat the write as a retry only if the caller supplied the id, since a newly generated id has no earlier
     // attempts.
     const mayBeOld = retry && operationId !== undefined;
-    // The caller's deadline does not show that the machine has just been suspended, but `arrivals` does.
-    const arrivedMs = Math.min(deadlineMs - requestTimeoutMs, this.options.arrivals.earliestMs());
+    const arrivedMs = this.options.arrivals.correctedMs(deadlineMs - requestTimeoutMs);
     return this.#serve({
       partition,
       operation: "write",

@@ -63,8 +63,8 @@ export class AuthorizedTables implements Tables {
     return this.#tables.refresh();
   }
 
-  create(table: TableProperties): Promise<void> {
-    return this.#checked().create(table);
+  create(table: TableProperties, deadlineMs?: number): Promise<void> {
+    return this.#checked().create(table, deadlineMs);
   }
 
   creation(table: TableProperties): SystemChange {

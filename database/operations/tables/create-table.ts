@@ -114,7 +114,7 @@ async function createWhenFree(
   services: Services,
 ): Promise<void> {
   try {
-    await services.tables.create(table);
+    await services.tables.create(table, context.deadlineMs);
   } catch (error) {
     if (!(error instanceof CoveyError) || error.code !== "ResourceInUseException") throw error;
     const old = services.tables.byName(table.name);
@@ -124,7 +124,7 @@ async function createWhenFree(
       services.sweepTable(deleted);
       await services.untilClosed(table.name, context.deadlineMs);
     }
-    await services.tables.create(table);
+    await services.tables.create(table, context.deadlineMs);
   }
 }
 

@@ -77,6 +77,11 @@ describe("a first attempt that its node holds until the operation is forgotten",
     expect(await send(1, operation, input, { ...FIRST, heldMs: 30_000 })).toBe("ServiceUnavailable");
     expect(await send(0, "DescribeTable", { TableName })).toBe("ok");
   });
+
+  it("does not create a table that has been deleted since", async () => {
+    const held = { ...FIRST, heldMs: 30_000 };
+    expect(await send(1, "CreateTable", tableRequest(TableName, "pk:S"), held)).toBe("ServiceUnavailable");
+  });
 });
 
 describe("a retry", () => {
