@@ -81,6 +81,14 @@ export function changeMembership(topology: Topology, change: MembershipChange): 
   }
 }
 
+/** Returns `nodeId`, the member that it has not finished replacing, and so on. Its successor replaces all of them. */
+export function replacedWith(topology: Topology, nodeId: NodeId | undefined): NodeId[] {
+  const replaced: NodeId[] = [];
+  for (let id = nodeId; id !== undefined && !replaced.includes(id); id = memberOf(topology, id)?.replaces)
+    replaced.push(id);
+  return replaced;
+}
+
 function join(topology: Topology, description: MemberDescription, replaces?: NodeId): Topology | Refused {
   const invalid = describeInvalidMember(description);
   if (invalid !== undefined) return refused("invalidMember", invalid);
@@ -88,14 +96,12 @@ function join(topology: Topology, description: MemberDescription, replaces?: Nod
   if (topology.fenced.includes(storeId)) {
     return refused("storeFenced", `store ${storeId} is fenced: start its node with an empty data directory`);
   }
+  const replaced = replacedWith(topology, replaces);
   for (const member of topology.members) {
     if (member.nodeId === nodeId || member.storeId === storeId) {
       return refused("alreadyMember", `${nodeId} or its store ${storeId} is already a member`);
     }
-    // If a replacement is itself replaced before it has finished, its fenced predecessor still has the name.
-    const isPredecessor =
-      member.nodeId === replaces || (replaces !== undefined && topology.fenced.includes(member.storeId));
-    if (member.name === name && !isPredecessor) {
+    if (member.name === name && !replaced.includes(member.nodeId)) {
       return refused(
         "nameTaken",
         `${member.nodeId} already has the name ${name}: replace it, or choose another name`,

@@ -4,7 +4,7 @@
  */
 import type { PartitionId, StoreId } from "../../core/ids.js";
 import { canRun, describeRange, type Build } from "../../core/version.js";
-import type { MembershipChange } from "../changes/membership-change.js";
+import { replacedWith, type MembershipChange } from "../changes/membership-change.js";
 import { commitChangesOf, planMoves } from "../changes/move-plan.js";
 import { refused, type Refused } from "../changes/refusal.js";
 import type { TopologyChange } from "../changes/topology-change.js";
@@ -59,8 +59,11 @@ export function admissionOf(
         `${namesake.nodeId} already has the name ${name}: waiting for an operator to replace it`,
       );
     }
-    const dead = machineCountOf(topology.members.filter(isDead));
-    const machines = machineCountOf(topology.members);
+    // The namesake stands for its predecessors, which may have run on other machines.
+    const predecessors = replacedWith(topology, namesake.replaces);
+    const members = topology.members.filter((member) => !predecessors.includes(member.nodeId));
+    const dead = machineCountOf(members.filter(isDead));
+    const machines = machineCountOf(members);
     if (dead * 3 > machines) {
       return refused(
         "tooFewMembers",

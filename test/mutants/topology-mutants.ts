@@ -41,8 +41,8 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     "a replacement that dies before it has finished cannot be replaced",
     patch(
       "cluster/changes/membership-change.ts",
-      "(replaces !== undefined && topology.fenced.includes(member.storeId))",
-      "false",
+      "!replaced.includes(member.nodeId)",
+      "member.nodeId !== replaces",
     ),
   ),
   byTopology(

@@ -61,7 +61,8 @@ describe("a node that wants to join", () => {
 
   it("takes the place of a replacement that died before it had finished", () => {
     const replace = (before: typeof topology, nodeId: string, dead: string[]) => {
-      const changes = admissionOf(before, describeMember(nodeId, { name: "name-b" }), context({ dead }));
+      const member = describeMember(nodeId, { name: "name-b", machine: nodeId });
+      const changes = admissionOf(before, member, context({ dead }));
       if ("kind" in changes) throw new Error(changes.reason);
       return changed(before, ...changes);
     };
