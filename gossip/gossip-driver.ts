@@ -57,6 +57,8 @@ export class GossipDriver {
   readonly #options: GossipOptions;
   readonly #config: GossipConfig;
   readonly #seeds: readonly Address[];
+  /** The IP addresses that each seed last resolved to. */
+  readonly #resolved = new Map<Address, readonly string[]>();
   readonly #schedule: SeedSchedule;
   readonly #sockets: GossipSockets;
   readonly #listeners = new Set<(event: GossipEvent) => void>();
@@ -241,7 +243,13 @@ export class GossipDriver {
       this.#exchanges.delete(exchange);
       // Replies never get a reply themselves, so the return value is ignored.
       if (reply !== undefined)
-        this.#receive(reply, { host: to.host, port: to.port, transport: "stream", asked: to });
+        this.#receive(reply, {
+          host: to.host,
+          port: to.port,
+          transport: "stream",
+          asked: to,
+          isSeed: this.#isSeed(to),
+        });
     });
     this.#exchanges.add(exchange);
   }
@@ -275,7 +283,12 @@ export class GossipDriver {
     while (this.#exchanges.size > 0) await Promise.all(this.#exchanges);
   }
 
-  async #trySeed({ host, port }: Address): Promise<void> {
+  #isSeed({ host, port }: Address): boolean {
+    return [...this.#resolved].some(([seed, hosts]) => seed.port === port && hosts.includes(host));
+  }
+
+  async #trySeed(seed: Address): Promise<void> {
+    const { host, port } = seed;
     let addresses: readonly string[];
     try {
       addresses = await this.#options.network.resolve(host);
@@ -284,6 +297,7 @@ export class GossipDriver {
       return;
     }
     if (!this.#running) return;
+    this.#resolved.set(seed, addresses);
     for (const address of addresses) {
       const isMember = this.members().some(
         (member) => isLive(member) && member.host === address && member.port === port,

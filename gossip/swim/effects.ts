@@ -41,6 +41,8 @@ export interface Source extends Address {
   readonly transport: "datagram" | "stream";
   /** Set if the packet is a reply to our own request and came from the address that we sent the request to. */
   readonly asked?: RequestTarget | undefined;
+  /** True if that address is a seed's, even if it was asked as a member. */
+  readonly isSeed?: boolean;
 }
 
 /** The target of a request: either a member at its known address, or a seed address with no node id. */

@@ -438,8 +438,8 @@ export class Swim {
       this.#askAgain(reporter.nodeId, nowMs);
       return;
     }
-    const bySeed = reporter.asked.nodeId === undefined;
-    if (!bySeed && reporter.asked.nodeId !== reporter.nodeId) return;
+    if ((reporter.asked.nodeId ?? reporter.nodeId) !== reporter.nodeId) return;
+    const bySeed = reporter.asked.nodeId === undefined || reporter.isSeed === true;
     if (!this.#reports.allows(`refused self ${reason} ${reporter.nodeId}`, nowMs)) return;
     const { nodeId, name } = holder;
     const address = addressOf(holder);

@@ -46,6 +46,11 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     ),
   ),
   byTopology(
+    "R16",
+    "a node without a topology ignores that its seeds refuse it",
+    patch("gossip/swim/swim.ts", " || reporter.isSeed === true"),
+  ),
+  byTopology(
     "R31",
     "fencing by the epoch of the whole document only",
     patch(

@@ -113,6 +113,18 @@ describe("a cluster whose topology changes", () => {
     expect(cluster.newest.voters).not.toContain("n2");
   });
 
+  test("stops a member that was dropped before it had heard that it was admitted", async () => {
+    await startWithItems();
+    const node = cluster.add();
+    cluster.network.intercept = ({ to }) => to === node.name;
+    void node.start();
+    await within(cluster.until("it is admitted", () => cluster.isMember(node)));
+    await pass(100);
+    await change({ change: "decommission", node: node.nodeId });
+    await expectSettled(3);
+    expect(node.isGone).toBe(true);
+  });
+
   test("replaces a member that lost its disk by the node that comes back under its name", async () => {
     await startWithItems();
     const node = cluster.nodes[0]!;
