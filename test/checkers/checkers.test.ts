@@ -47,9 +47,11 @@ describe("log agreement (I12)", () => {
 
   test("finds a commit index that goes back within one life, not over a restart", () => {
     const agreement = new LogAgreement();
-    agreement.committed(a, 0, 5);
-    agreement.committed({ ...a, life: 2 }, 0, 3);
-    expect(() => agreement.committed(a, 0, 4)).toThrow(/^I12: .* went back from 5 to 4/);
+    const replica = { partition: 0, commitIndex: 5 };
+    agreement.committed(a, replica);
+    agreement.committed(a, { partition: 0, commitIndex: 3 });
+    replica.commitIndex = 4;
+    expect(() => agreement.committed(a, replica)).toThrow(/^I12: .* went back from 5 to 4/);
   });
 });
 
@@ -122,7 +124,7 @@ test("requests must be served within the deadline after healing (I14)", () => {
   const probe = { what: "a write", sentMs: 100 };
   checkProgress([{ ...probe, repliedMs: 200 }], 100);
   expect(() => checkProgress([{ ...probe, repliedMs: 201 }], 100)).toThrow(/^I14: .* took 101 ms/);
-  expect(() => checkProgress([{ ...probe, repliedMs: undefined }], 100)).toThrow(/got no response/);
+  expect(() => checkProgress([{ ...probe, repliedMs: undefined }], 100)).toThrow(/did not succeed/);
 });
 
 test("one replica's eventual reads must not go back; another replica or another life may be behind", () => {

@@ -1,6 +1,6 @@
 /**
  * Checks that each partition has at most one committed entry per index, and that a replica's commit index never
- * decreases unless the node restarts (I12). During the run, every applied entry is compared with the first entry
+ * decreases while it is open (I12). During the run, every applied entry is compared with the first entry
  * applied at that index.
  */
 import { InvariantViolation } from "./violation.js";
@@ -14,7 +14,7 @@ export interface Applier {
 export class LogAgreement {
   /** Keyed by partition. The entry with index i is stored at position i - 1. */
   readonly #logs = new Map<number, { readonly bytes: Uint8Array; readonly by: string }[]>();
-  readonly #commitIndexes = new Map<string, number>();
+  readonly #commitIndexes = new WeakMap<object, number>();
 
   /** Records that a replica applied `bytes` (ballot and entry) at `index`. Throws InvariantViolation. */
   applied(by: Applier, partition: number, index: number, bytes: Uint8Array): void {
@@ -52,16 +52,16 @@ export class LogAgreement {
   /**
    * Records a replica's commit index. Call this as often as possible. Throws InvariantViolation if the index decreased.
    */
-  committed(by: Applier, partition: number, commitIndex: number): void {
-    const key = `${nameOf(by)}/${partition}`;
-    const before = this.#commitIndexes.get(key) ?? 0;
+  committed(by: Applier, replica: { readonly partition: number; readonly commitIndex: number }): void {
+    const { partition, commitIndex } = replica;
+    const before = this.#commitIndexes.get(replica) ?? 0;
     if (commitIndex < before) {
       throw new InvariantViolation(
         "I12",
         `the commit index of partition ${partition} at ${nameOf(by)} went back from ${before} to ${commitIndex}`,
       );
     }
-    this.#commitIndexes.set(key, commitIndex);
+    this.#commitIndexes.set(replica, commitIndex);
   }
 
   /** Records that an unsafe recovery discarded the entries after `index`. */

@@ -4,7 +4,7 @@ import { InvariantViolation } from "./violation.js";
 export interface Probe {
   readonly what: string;
   readonly sentMs: number;
-  /** Undefined if there was no response. */
+  /** Undefined if it failed or got no response. */
   readonly repliedMs: number | undefined;
 }
 
@@ -12,7 +12,7 @@ export function checkProgress(probes: readonly Probe[], deadlineMs: number): voi
   for (const { what, sentMs, repliedMs } of probes) {
     const tookMs = (repliedMs ?? Infinity) - sentMs;
     if (tookMs <= deadlineMs) continue;
-    const how = repliedMs === undefined ? "got no response" : `took ${tookMs.toFixed(0)} ms`;
+    const how = repliedMs === undefined ? "did not succeed" : `took ${tookMs.toFixed(0)} ms`;
     throw new InvariantViolation("I14", `after healing ${what} ${how}; the deadline is ${deadlineMs} ms`);
   }
 }

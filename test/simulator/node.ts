@@ -34,7 +34,7 @@ import { INLINE_FORMATS } from "../support/backup-dependencies.js";
 import { INLINE_COMPRESSION } from "../support/memory-objects.js";
 import { MemoryScratch } from "../support/memory-scratch.js";
 import { seededBytes } from "../support/seeded-keys.js";
-import { SimulatedProcess, type Environment } from "./process.js";
+import { isInjected, SimulatedProcess, type Environment } from "./process.js";
 import type { SimulatedClock, Skew } from "./world/clock.js";
 import type { SimulatedGossipNetwork } from "./world/gossip-network.js";
 import type { SimulatedObjectStore } from "./world/object-store.js";
@@ -372,6 +372,7 @@ export class SimulatedNode extends SimulatedProcess {
       createTransport: (options) =>
         new SimulatedTransport({
           ...{ ...options, name, clock, network: cluster.network },
+          afterMessage: () => cluster.options.observer?.messageHandled(this),
           at: (peer) => cluster.nodes.find((node) => node.name === peer)!.#parts?.runtime.transport,
         }),
       gossipNetwork: cluster.gossipNetwork.seenBy(name, clock),
@@ -453,10 +454,12 @@ export class SimulatedNode extends SimulatedProcess {
         `${this.name}: ${message} ${JSON.stringify(fields, (_, value: unknown) => (value instanceof Error ? value.message : value))}`,
       );
       const { observer } = cluster.options;
+      if (message === "ready") observer?.ready(this);
       if (message === "row differs between replicas") observer?.corrupted(this, fields as Corruption);
       if (message === "replica quarantined")
         observer?.corrupted(this, { ...fields, kind: "quarantined" } as Corruption);
-      if (/^unhandled error in|^unreadable control message/.test(message)) cluster.world.fail(fields.err);
+      if (/^unhandled error|^unreadable control message/.test(message) && !isInjected(fields.err))
+        cluster.world.fail(fields.err);
     };
     return { info: write, warn: write, error: write } as Logger;
   }

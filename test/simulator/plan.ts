@@ -20,10 +20,13 @@ const HAZARDS = {
 } as const;
 
 export type Hazard = keyof typeof HAZARDS;
+export const WITHOUT_STORE = { lostObjects: 0, smallBacklog: 0, sharedStore: 0 };
 
 /** What a workload asks of a run. If several ask for a number, the greatest counts. */
 export interface Needs {
   readonly name: string;
+  /** An `operator` has no data of its own. A `store` workload uses the object store. */
+  readonly role?: "operator" | "store";
   /** The hazards that this workload is not run with, each with the reason. */
   readonly excludes?: Partial<Record<Hazard, string>>;
   /** The length of the first phase, in which no node, link or disk fails. Defaults to none. */
@@ -115,8 +118,14 @@ function drawWorkloads(random: Random, { workloads: all, count, hazards: shares 
       workloads: all,
       hazards: hazards.filter((hazard) => all.every((needs) => allows(needs, hazard))),
     };
-  const possible = all.filter((needs) => hazards.every((hazard) => allows(needs, hazard)));
-  const chosen = shuffle(random, possible).slice(0, count[0] + nextInteger(random, count[1] - count[0] + 1));
+  const possible = shuffle(random, all).filter((needs) => hazards.every((hazard) => allows(needs, hazard)));
+  // One workload must have something to lose.
+  const hitsStore = hazards.some((hazard) => hazard in WITHOUT_STORE);
+  const first = possible.find(({ role }) => (hitsStore ? role === "store" : role !== "operator"))!;
+  const chosen = [...new Set([first, ...possible])].slice(
+    0,
+    count[0] + nextInteger(random, count[1] - count[0] + 1),
+  );
   return { workloads: all.filter((needs) => chosen.includes(needs)), hazards };
 }
 

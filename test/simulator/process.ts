@@ -6,7 +6,7 @@ import type { Corruption } from "../../replication/context/integrity.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import { DEFAULT_REPLICATION_SETTINGS, type ReplicationSettings } from "../../replication/settings.js";
 import { decodeGeneration, GENERATION_KEY } from "../../storage/directory/store-generation.js";
-import { StorageError } from "../../storage/errors.js";
+import { isDiskFailure, messageOf, StorageError } from "../../storage/errors.js";
 import type { Replay } from "../../storage/journal/journal.js";
 import type { Mutation } from "../../storage/store.js";
 import type { MemoryStore } from "../support/memory-store.js";
@@ -23,10 +23,10 @@ const COPIES_MAX = 3;
 export interface Observer {
   /** The node's process has started, and its disk can be read. */
   started(node: SimulatedProcess): void;
-  /** A `ReplicaNode` has loaded its disk but has not done anything else yet. */
+  /** The node has loaded its disk but has not done anything else yet. */
   ready(node: SimulatedProcess): void;
   written(node: SimulatedProcess, disk: SimulatedDisk, mutations: readonly Mutation[]): void;
-  /** A `ReplicaNode` has handled a message. */
+  /** The node has handled a message. */
   messageHandled(node: SimulatedProcess): void;
   /** The node has exited by itself, for example because its store failed. */
   stopped(node: SimulatedProcess): void;
@@ -64,6 +64,12 @@ export interface DirectoryCopy {
   readonly disk: MemoryStore;
   /** Puts back the files other than the store. */
   readonly restoreIdentity: () => void;
+}
+
+/** True for the errors that faults cause. The product wraps its own bugs in StorageError too. */
+export function isInjected(error: unknown): boolean {
+  const isRefused = error instanceof StorageError && /StoreOutdated|UnsupportedVersion/.test(error.code);
+  return isRefused || isDiskFailure(error) || /checksum mismatch/.test(messageOf(error));
 }
 
 export abstract class SimulatedProcess {
@@ -172,12 +178,12 @@ export abstract class SimulatedProcess {
   }
 
   /**
-   * Handles a fatal error. A storage failure stops the process (R15), and is simulated as a power cut because the
-   * kernel may have dropped unwritten pages. Any other error is a bug and fails the run.
+   * Handles a fatal error. One that a fault has caused stops the process (R15), and is simulated as a power cut because
+   * the kernel may have dropped unwritten pages. Any other error is a bug and fails the run.
    */
   protected failed(clock: SimulatedClock, error: unknown): void {
     if (clock.stopped) return;
-    if (!(error instanceof StorageError)) return this.#environment.world.fail(error);
+    if (!(error instanceof StorageError && isInjected(error))) return this.#environment.world.fail(error);
     this.crash({ powerCut: true });
     this.#environment.options.observer?.stopped(this);
   }

@@ -14,7 +14,7 @@ import type { World } from "./world/world.js";
 /** Time for paused nodes, slow disks and broken links to recover. */
 const SETTLE_MS = 10_000;
 const CLIENTS_MS = 20_000;
-/** For this long after a freeze, a node rejects requests that may have waited in a socket. */
+/** For this long after a freeze or a jump of its clock, a node rejects requests that may have waited in a socket. */
 const THAWED_MS = 500;
 const CONVERGE_MS = 30_000;
 /**
@@ -55,8 +55,8 @@ export class Recovery<Node extends SimulatedProcess> {
 
   /** Runs the second phase. Call it after all faults have ended. Throws InvariantViolation. */
   async complete(): Promise<void> {
-    const thawedMs = Math.max(...this.#cluster.nodesUp.map(({ clock }) => clock.pausedUntilMs));
-    await this.#world.run(Math.max(this.#world.nowMs, thawedMs + THAWED_MS));
+    const pausedUntilMs = this.#cluster.nodesUp.map(({ clock }) => clock.pausedUntilMs);
+    await this.#world.run(Math.max(this.#world.nowMs, ...pausedUntilMs) + THAWED_MS);
     await this.#world.run(this.#world.nowMs + CLIENTS_MS, () => this.#clients.active === 0);
     if (this.#clients.active > 0)
       throw new InvariantViolation("I14", `${this.#clients.active} clients still wait after healing`);

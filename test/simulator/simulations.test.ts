@@ -56,6 +56,8 @@ const CASES: readonly (readonly [Simulation, seeds: number, work: Readonly<Recor
     24,
     {
       "membership: configurations": 10,
+      "membership: nodes lost": 1 / 12,
+      "registers: histories checked": 8,
       transfers: 3,
       "membership: ended with another factor or zones": 1 / 4,
       "membership: ended with shared machines": 1 / 8,

@@ -2,7 +2,7 @@
 import { runCacheChaos } from "./cache/cache-chaos.js";
 import type { Fault } from "./faults/faults.js";
 import { faultsOf as logFaults, runChaos } from "./log/log-chaos.js";
-import { drawPlan } from "./plan.js";
+import { drawPlan, WITHOUT_STORE } from "./plan.js";
 import type { SeedOptions, SeedReport } from "./seeds/tally.js";
 import { runSystem, type SystemChoice } from "./system-run.js";
 import { runBootstrapChaos } from "./topology/bootstrap-chaos.js";
@@ -59,7 +59,6 @@ function simulation(
   };
 }
 
-const WITHOUT_STORE = { lostObjects: 0, smallBacklog: 0, sharedStore: 0 };
 const aimed = (summary: string, ...workloads: WorkloadKind[]): Entry =>
   simulation(summary, workloads, { hazards: WITHOUT_STORE });
 

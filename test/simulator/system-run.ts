@@ -198,6 +198,7 @@ function leftOn(node: SimulatedNode): string[] {
       .all()
       .some((table) => derivedDataOf(table).globalIndexes.some(({ state }) => state !== "active")),
     "an unfinished backup": backups.unfinished().length > 0,
+    "a job that keeps failing": database.jobs.stats().some(({ failingMs }) => failingMs > 0),
     "a bulk job": [restores, imports, exports].some((jobs) => jobs.running().length > 0),
   };
   return Object.entries(left).flatMap(([what, isLeft]) => (isLeft ? what : []));

@@ -53,10 +53,10 @@ export class SystemWatch extends Watch {
   constructor(
     world: World,
     { partitionCount, corruptible }: Pick<Shape, "partitionCount" | "corruptible">,
-    onStopped: (node: SimulatedProcess) => void,
+    hooks: Pick<ConstructorParameters<typeof Watch>[0], "onStopped" | "onTransferBegun">,
   ) {
     const agreement = new EraLogs(partitionCount);
-    super({ world, agreement, partitionCount, onStopped, corruptible: corruptible.map((i) => `n${i + 1}`) });
+    super({ world, agreement, partitionCount, ...hooks, corruptible: corruptible.map((i) => `n${i + 1}`) });
     this.logs = agreement;
     this.topologies = new TopologyWatch(world, partitionCount);
   }

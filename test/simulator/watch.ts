@@ -94,8 +94,7 @@ export class Watch implements Observer {
   messageHandled(node: SimulatedProcess): void {
     if (!node.isUp) return;
     this.guard(() => {
-      for (const { partition, consensus } of node.driver.replicas())
-        this.#agreement.committed(node, partition, consensus.commitIndex);
+      for (const { consensus } of node.driver.replicas()) this.#agreement.committed(node, consensus);
     });
   }
 

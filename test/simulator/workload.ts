@@ -44,7 +44,11 @@ export class Run {
   constructor(world: World, plan: Plan, log?: (line: string) => void) {
     this.world = world;
     this.plan = plan;
-    this.watch = new SystemWatch(world, plan.shape, (node) => this.nemesis.nodeStopped(node));
+    this.watch = new SystemWatch(world, plan.shape, {
+      onStopped: (node) => this.nemesis.nodeStopped(node),
+      // These crashes slow moves down so much that most seeds go without them.
+      onTransferBegun: (node) => world.seed % 5 === 0 && this.nemesis.transferBegun(node),
+    });
     this.cluster = new SimulatedCluster(world, { ...plan.shape, observer: this.watch, log });
     this.cluster.onTopology.add((node, topology) => this.watch.topologies.saw(node, topology));
     this.nemesis = new NodeNemesis(

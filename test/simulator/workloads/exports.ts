@@ -25,6 +25,7 @@ interface Write {
 
 export const exportsAndImports: WorkloadKind = {
   name: "exports",
+  role: "store",
   excludes: NEEDS_EVERY_WRITE,
   create: (run) => new Exports(run),
 };

@@ -27,6 +27,7 @@ const anyOf = <T>(random: Random, values: readonly T[]): T =>
 
 export const membership: WorkloadKind = {
   name: "membership",
+  role: "operator",
   excludes: { unsafeRecovery: "the recovery has an operator of its own" },
   chaosMs: 15_000,
   adjust,
@@ -74,7 +75,7 @@ class Membership implements Workload {
     await this.#run.retry("a rebalance is committed", async () => {
       for (const node of this.#lost.filter((nodeId) => this.#isUnreplaced(nodeId)))
         await this.#commit(world.random, { change: "removeDead", node });
-      return !this.#isMemberLost && (await this.#commit(world.random, { change: "rebalance" }));
+      return (await this.#commit(world.random, { change: "rebalance" })) && !this.#isMemberLost;
     });
   }
 
@@ -149,8 +150,8 @@ class Membership implements Workload {
       );
       return node && (await this.#commit(random, { change: "decommission", node: node.nodeId }));
     }
-    if (dice < 0.75) return this.#destroy(random);
-    if (dice < 0.82) return await this.#commit(random, { change: "rebalance" });
+    if (dice < 0.78) return this.#destroy(random);
+    if (dice < 0.83) return await this.#commit(random, { change: "rebalance" });
     return await cluster
       .anyNode(random)
       ?.call(({ services: { admin, topology } }) =>
@@ -158,11 +159,12 @@ class Membership implements Workload {
       );
   }
 
-  /** Destroys a node's disk, if no other data is in danger. A node with the same name replaces it, or it is removed. */
+  /** Destroys a node's disk, if every group has two other members. A node with the same name replaces it, or it is removed. */
   #destroy(random: Random): void {
     const { cluster, nemesis } = this.#run;
-    if (!cluster.isSettled || !this.#run.survivesCrash) return;
-    const victim = cluster.anyNode(random)!;
+    const victim = cluster.anyNode(random);
+    const isSafe = this.#run.survivesCrash && cluster.newest.replicationFactor >= 3 && !this.#isMemberLost;
+    if (!isSafe || victim === undefined || !cluster.isMember(victim)) return;
     cluster.log(`${victim.nodeId} is lost for good`);
     this.#lost.push(victim.nodeId);
     victim.isGone = random.next() < 0.3;

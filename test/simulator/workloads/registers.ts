@@ -5,10 +5,11 @@
 import type { Item } from "../../../core/items/attribute-value.js";
 import { nextInteger, type Random } from "../../../core/random.js";
 import { OwnWrites } from "../../checkers/own-writes.js";
+import { InvariantViolation } from "../../checkers/violation.js";
 import { tableRequest } from "../../support/tables.js";
 import { History } from "../history.js";
 import type { RegisterCommand } from "../log/register-machine.js";
-import type { SimulatedNode } from "../node.js";
+import type { Outcome, SimulatedNode } from "../node.js";
 import { NEEDS_EVERY_WRITE, type Run, type Workload, type WorkloadKind } from "../workload.js";
 import { keyIn } from "./indexes/simulated-table.js";
 
@@ -76,7 +77,9 @@ class Registers implements Workload {
       });
       this.#recordRead(key, "any node", calledMs, Item);
     }
-    this.#history.check();
+    Object.assign(this.counts, {
+      "histories checked": [...this.#history.keys].length - this.#history.check(),
+    });
   }
 
   async #write(random: Random, node: SimulatedNode, command: Command): Promise<void> {
@@ -84,11 +87,8 @@ class Registers implements Workload {
     const { key, kind } = command;
     const calledMs = world.nowMs;
     const [operation, input] = requestFor(command);
-    const { end, response, server } = await this.#run.write<{ Attributes?: Item }>(
-      random,
-      node,
-      operation,
-      input,
+    const { end, response, server } = checked(
+      await this.#run.write<{ Attributes?: Item }>(random, node, operation, input),
     );
     this.#history.counts[end]++;
     if (kind === "add") this.#history.incremented(key, end);
@@ -109,17 +109,16 @@ class Registers implements Workload {
 
   async #read(node: SimulatedNode, key: string): Promise<void> {
     const calledMs = this.#run.world.nowMs;
-    const { response } = await node.execute<{ Item?: Item }>("GetItem", {
-      ...targetOf(key),
-      ConsistentRead: true,
-    });
+    const { response } = checked(
+      await node.execute<{ Item?: Item }>("GetItem", { ...targetOf(key), ConsistentRead: true }),
+    );
     if (response !== undefined) this.#recordRead(key, node.name, calledMs, response.Item);
   }
 
   async #readOwnWrites(node: SimulatedNode, key: string): Promise<void> {
     const { server } = node;
     const least = this.#ownWrites.least(server, key);
-    const { response } = await node.execute<{ Item?: Item }>("GetItem", targetOf(key));
+    const { response } = checked(await node.execute<{ Item?: Item }>("GetItem", targetOf(key)));
     if (response !== undefined) this.#ownWrites.shown(server, key, valueOf(response.Item), least);
   }
 
@@ -134,6 +133,16 @@ class Registers implements Workload {
       result: { value: valueOf(item) },
     });
   }
+}
+
+/** All requests are valid, so only faults and load may make them fail. */
+function checked<T extends Outcome<unknown>>(outcome: T): T {
+  if (
+    outcome.error === undefined ||
+    /^(Throttling|ServiceUnavailable|InternalServer)/.test(outcome.error.code)
+  )
+    return outcome;
+  throw new InvariantViolation("I1", `a valid request got ${outcome.error.code}: ${outcome.error.message}`);
 }
 
 function targetOf(key: string) {

@@ -16,6 +16,7 @@ const NODES_MAX = 6;
 
 export const upgrade: WorkloadKind = {
   name: "upgrade",
+  role: "operator",
   excludes: {
     unsafeRecovery: "the recovery has an operator of its own",
     damagedDisk: "an older directory may run the old build, which only the other nodes can refuse",

@@ -3,7 +3,8 @@
 interface Event {
   readonly atMs: number;
   readonly order: number;
-  readonly run: () => void;
+  /** Undefined once it is canceled. */
+  run: (() => void) | undefined;
 }
 
 export class EventQueue {
@@ -16,9 +17,9 @@ export class EventQueue {
     return this.#nowMs;
   }
 
-  /** Schedules an event. `atMs` must not be in the past. */
-  at(atMs: number, run: () => void): void {
-    const event = { atMs, order: this.#order++, run };
+  /** Schedules an event. `atMs` must not be in the past. Returns a function that cancels it. */
+  at(atMs: number, run: () => void): () => void {
+    const event: Event = { atMs, order: this.#order++, run };
     const heap = this.#heap;
     let place = heap.length;
     while (place > 0) {
@@ -28,18 +29,20 @@ export class EventQueue {
       place = parent;
     }
     heap[place] = event;
+    return () => void (event.run = undefined);
   }
 
   /** Advances time to the next event and runs it. If none is due by `endMs`, advances to `endMs` and returns false. */
   runOne(endMs: number): boolean {
+    while (this.#heap.length > 0 && this.#heap[0]!.run === undefined) this.#removeFirst();
     const next = this.#heap[0];
     if (next === undefined || next.atMs > endMs) {
-      this.#nowMs = endMs;
+      this.#nowMs = Math.max(this.#nowMs, endMs);
       return false;
     }
     this.#removeFirst();
     this.#nowMs = next.atMs;
-    next.run();
+    next.run!();
     return true;
   }
 

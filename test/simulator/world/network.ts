@@ -25,6 +25,8 @@ interface Endpoint {
   readonly clock: SimulatedClock;
   readonly listener: Listener;
   readonly linked: Set<NodeId>;
+  /** The changes of links that the node has not heard of yet. A pause must not reorder them. */
+  readonly changes: [peer: NodeId, up: boolean][];
 }
 
 /** The callbacks that a node registers with the network. */
@@ -73,7 +75,7 @@ export class Network {
 
   /** Connects a node that has just started. Its links to running nodes come up after a short delay. */
   attach(nodeId: NodeId, clock: SimulatedClock, listener: Listener): Transport {
-    this.#endpoints.set(nodeId, { clock, listener, linked: new Set() });
+    this.#endpoints.set(nodeId, { clock, listener, linked: new Set(), changes: [] });
     for (const other of this.#endpoints.keys()) if (other !== nodeId) this.#connectSoon(nodeId, other);
     return {
       send: (to, message) => this.#send(nodeId, clock, to, message),
@@ -185,14 +187,18 @@ export class Network {
         const endpoint = this.#endpoints.get(self);
         if (endpoint === undefined || !this.#endpoints.has(peer) || endpoint.linked.has(peer)) continue;
         endpoint.linked.add(peer);
-        endpoint.clock.deliver(() => endpoint.listener.onLink(peer, true));
+        this.#tell(endpoint, peer, true);
       }
     });
   }
 
   #seeBroken(endpoint: Endpoint, peer: NodeId): void {
-    if (!endpoint.linked.delete(peer)) return;
-    endpoint.clock.deliver(() => endpoint.listener.onLink(peer, false));
+    if (endpoint.linked.delete(peer)) this.#tell(endpoint, peer, false);
+  }
+
+  #tell({ clock, listener, changes }: Endpoint, peer: NodeId, up: boolean): void {
+    changes.push([peer, up]);
+    clock.deliver(() => listener.onLink(...changes.shift()!));
   }
 
   #send(from: NodeId, clock: SimulatedClock, to: NodeId, message: PeerMessage): void {

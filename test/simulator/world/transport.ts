@@ -19,6 +19,7 @@ export interface SimulatedTransportOptions extends TransportOptions {
   readonly name: string;
   readonly network: Network;
   readonly clock: SimulatedClock;
+  readonly afterMessage: () => void;
   /** Returns the transport of the process that runs at an address. */
   readonly at: (name: string) => SimulatedTransport | undefined;
 }
@@ -43,9 +44,10 @@ export class SimulatedTransport implements PeerNetwork {
   #clusterId: ClusterId = "";
 
   constructor(options: SimulatedTransportOptions) {
-    const { name, network, clock, listener } = options;
+    const { name, network, clock, listener, afterMessage } = options;
     this.#options = options;
     this.#wire = network.attach(name, clock, {
+      afterMessage,
       onMessage: (from, message) => {
         const link = this.#byName.get(from);
         if (link !== undefined && (link.up || message.kind === "control"))

@@ -7,14 +7,7 @@
 import { createHash } from "node:crypto";
 import { SeededRandom, type Random } from "../../../core/random.js";
 import { tokenOf } from "../../../core/token.js";
-
-interface Event {
-  readonly atMs: number;
-  /** Breaks ties between events scheduled for the same time. */
-  readonly sequence: number;
-  readonly run: () => void;
-  cancelled: boolean;
-}
+import { EventQueue } from "./event-queue.js";
 
 /** Maximum number of events per run, which stops a livelocked cluster. A normal one-minute run needs fewer. */
 const EVENTS_MAX = 5_000_000;
@@ -29,10 +22,8 @@ const drained = (): Promise<void> => new Promise((resolve) => process.nextTick(r
 export class World {
   readonly seed: number;
   readonly random: Random;
-  #nowMs = 0;
-  #sequence = 0;
   #events = 0;
-  readonly #heap: Event[] = [];
+  readonly #queue = new EventQueue();
   readonly #trace = createHash("sha256");
   #failure: unknown;
 
@@ -47,12 +38,12 @@ export class World {
   }
 
   get nowMs(): number {
-    return this.#nowMs;
+    return this.#queue.nowMs;
   }
 
   /** Adds a line to the trace whose hash identifies the run. */
   trace(line: string): void {
-    this.#trace.update(`${this.#nowMs.toFixed(3)} ${line}\n`);
+    this.#trace.update(`${this.nowMs.toFixed(3)} ${line}\n`);
   }
 
   /** Returns the hash of the trace. Call it only once, at the end of the run. */
@@ -67,16 +58,7 @@ export class World {
 
   /** Runs `callback` after `delayMs` of virtual time. Returns a function that cancels it. */
   after(delayMs: number, callback: () => void): () => void {
-    const event: Event = {
-      atMs: this.#nowMs + Math.max(0, delayMs),
-      sequence: ++this.#sequence,
-      run: callback,
-      cancelled: false,
-    };
-    this.#push(event);
-    return () => {
-      event.cancelled = true;
-    };
+    return this.#queue.at(this.nowMs + Math.max(0, delayMs), callback);
   }
 
   sleep(delayMs: number): Promise<void> {
@@ -91,14 +73,8 @@ export class World {
       await (this.#events % EVENTS_PER_TURN === 0 ? realTurn() : drained());
       if (this.#failure !== undefined) throw this.#failure;
       if (done()) return;
-      const event = this.#pop(untilMs);
-      if (event === undefined) {
-        this.#nowMs = Math.max(this.#nowMs, untilMs);
-        return;
-      }
-      this.#nowMs = event.atMs;
-      if (++this.#events > EVENTS_MAX) throw new Error(`${EVENTS_MAX} events by ${this.#nowMs} ms`);
-      event.run();
+      if (!this.#queue.runOne(untilMs)) return;
+      if (++this.#events > EVENTS_MAX) throw new Error(`${EVENTS_MAX} events by ${this.nowMs} ms`);
     }
   }
 
@@ -109,49 +85,8 @@ export class World {
       settled = true;
     };
     promise.then(settle, settle);
-    await this.run(this.#nowMs + ms, () => settled);
+    await this.run(this.nowMs + ms, () => settled);
     if (!settled) throw new Error(`nothing came back within ${ms} ms`);
     return promise;
   }
-
-  #push(event: Event): void {
-    const heap = this.#heap;
-    let i = heap.push(event) - 1;
-    while (i > 0) {
-      const parent = (i - 1) >> 1;
-      if (before(heap[parent]!, event)) break;
-      heap[i] = heap[parent]!;
-      i = parent;
-    }
-    heap[i] = event;
-  }
-
-  #pop(untilMs: number): Event | undefined {
-    const heap = this.#heap;
-    for (;;) {
-      const first = heap[0];
-      if (first === undefined || first.atMs > untilMs) return undefined;
-      const last = heap.pop()!;
-      if (heap.length > 0) this.#sink(last);
-      if (!first.cancelled) return first;
-    }
-  }
-
-  #sink(event: Event): void {
-    const heap = this.#heap;
-    let i = 0;
-    for (;;) {
-      let child = 2 * i + 1;
-      if (child >= heap.length) break;
-      if (child + 1 < heap.length && before(heap[child + 1]!, heap[child]!)) child++;
-      if (before(event, heap[child]!)) break;
-      heap[i] = heap[child]!;
-      i = child;
-    }
-    heap[i] = event;
-  }
-}
-
-function before(a: Event, b: Event): boolean {
-  return a.atMs !== b.atMs ? a.atMs < b.atMs : a.sequence < b.sequence;
 }

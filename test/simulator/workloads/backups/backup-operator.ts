@@ -26,8 +26,11 @@ type RestoreSource = { readonly backup: BackupRecord } | { readonly table: strin
 export class BackupOperator {
   /** Set once DeleteTable has been sent. */
   deletedTable: string | undefined;
-  /** The names of the backups that have been read. */
+  /** Set when all faults have ended and the cluster has settled. */
+  isCalm = false;
+  /** The names of the backups that have been read, and of those that lacked an object. */
   readonly readBackups = new Set<string>();
+  readonly damagedBackups = new Set<string>();
   readonly #context: RunContext;
   readonly #run: Run;
   readonly #readers: PointReaders;
@@ -84,7 +87,8 @@ export class BackupOperator {
         backupArn(DEFAULT_CONFIG, backup),
         NEVER_ABORTED,
       );
-      await this.#readers.read(this.#sourceOf(backup), store, point, clock, isReleased);
+      if (!(await this.#readers.read(this.#sourceOf(backup), store, point, clock, isReleased)))
+        this.damagedBackups.add(backup.name);
       this.readBackups.add(backup.name);
       return true;
     });
@@ -107,11 +111,19 @@ export class BackupOperator {
    * if the restore could not be started.
    */
   async restore(random: Random, from: RestoreSource): Promise<boolean> {
-    const { logs } = this.#run.watch;
+    const {
+      cluster,
+      watch: { logs },
+    } = this.#run;
     const { era } = logs;
+    const { isCalm } = this;
     const TableName = `Restored${++this.#restoreCount}`;
     const source = await this.#startRestore(random, from, TableName);
     const items = source && (await this.#itemsOnceActive(random, TableName));
+    // That a backup which has lost an object still counts as AVAILABLE waits for this case: known damage starts a new base.
+    const mayLackObject = cluster.objects.lostCount > 0 && !(isCalm && "backup" in from);
+    if (source !== undefined && items === undefined && !mayLackObject && (isCalm || logs.era === 0))
+      throw new InvariantViolation("B13", `the restore to ${TableName} failed`);
     // An unsafe recovery may lose items of the new table.
     if (source !== undefined && items !== undefined && logs.era === era) {
       this.#context.points.push({ ...source, what: `a restore of ${source.what}`, items });
@@ -165,9 +177,8 @@ export class BackupOperator {
     });
   }
 
-  /** Resolves to undefined if the restore failed, which only a lost object or an unsafe recovery may cause. */
+  /** Resolves to undefined if the restore failed. */
   async #itemsOnceActive(random: Random, TableName: string): Promise<Item[] | undefined> {
-    const { cluster, watch } = this.#run;
     const status = await this.#run.retry(`${TableName} is restored`, () =>
       onAnyNode(this.#context, random, async ({ tables }) => {
         await tables.refresh();
@@ -176,11 +187,9 @@ export class BackupOperator {
         return status !== "CREATING" && status;
       }),
     );
-    if (status !== "DELETING")
-      return (await cluster.insist<{ Items: Item[] }>("Scan", { TableName, ConsistentRead: true })).Items;
-    // That a backup which has lost an object still counts as AVAILABLE waits for this case: known damage starts a new base.
-    if (cluster.objects.lostCount > 0 || watch.logs.era > 0) return undefined;
-    throw new InvariantViolation("B13", `the restore to ${TableName} failed`);
+    if (status === "DELETING") return undefined;
+    return (await this.#run.cluster.insist<{ Items: Item[] }>("Scan", { TableName, ConsistentRead: true }))
+      .Items;
   }
 
   async #succeeds(random: Random, operation: string, input: object): Promise<boolean> {

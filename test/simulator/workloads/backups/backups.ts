@@ -26,6 +26,7 @@ const JUMP_MS = 6_000;
 
 export const backups: WorkloadKind = {
   name: "backups",
+  role: "store",
   racesMs: 10_000,
   partitionCount: 4,
   chaosMs: 18_000,
@@ -114,6 +115,7 @@ class Backups implements Workload {
     const run = this.#run;
     const operator = this.#operator;
     const random = this.#random;
+    operator.isCalm = true;
     const deleted = await run.retry("the catalog is read", () =>
       onAnyNode(this.#context, random, async ({ tables }) => {
         await tables.refresh();
@@ -144,7 +146,7 @@ class Backups implements Workload {
       .filter(({ state }) => state === "available")
       .map(async (backup) => {
         await run.retry(`${backup.name} is read`, () => operator.readBackup(random, backup));
-        if (run.cluster.objects.lostCount === 0)
+        if (!operator.damagedBackups.has(backup.name))
           await run.retry(
             `${backup.name} is restored`,
             async () => operator.isDeleted(backup) || (await operator.restore(random, { backup })),

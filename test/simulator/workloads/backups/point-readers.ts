@@ -87,7 +87,7 @@ export class PointReaders {
 
   /**
    * Reads a point and adds it to the run's points. A missing object is a violation unless the store has lost one, or
-   * `isReleased` says that nothing keeps the point any more.
+   * `isReleased` says that nothing keeps the point any more. Resolves to true if none was missing.
    */
   async read(
     source: Omit<ReadPoint, "second" | "items">,
@@ -95,7 +95,7 @@ export class PointReaders {
     point: Point,
     clock: ReadOptions["clock"],
     isReleased = (): boolean => false,
-  ): Promise<void> {
+  ): Promise<boolean> {
     const items: Item[] = [];
     try {
       const options = { scratch: new MemoryScratch(), clock, signal: NEVER_ABORTED };
@@ -103,16 +103,17 @@ export class PointReaders {
         items.push(...page.items.map((json) => decodeItem(json)));
     } catch (error) {
       if (!(error instanceof DamagedObjectError)) throw error;
-      if (isReleased()) return;
+      if (isReleased()) return false;
       if (this.#context.run.cluster.objects.lostCount === 0)
         throw new InvariantViolation(
           "B13",
           `${source.what} of ${source.table} at ${point.second}: ${error.message}`,
         );
       this.damagedCount++;
-      return;
+      return false;
     }
     this.#context.points.push({ ...source, second: point.second, items });
+    return true;
   }
 }
 

@@ -91,8 +91,9 @@ class Indexes implements Workload {
   }
 
   async check(): Promise<void> {
-    const { world, watch } = this.#run;
+    const { cluster, world, watch } = this.#run;
     await world.sleep(EXPIRED_MS);
+    await cluster.until("the items that are due have expired", () => !this.#stored.hasOverdueItems);
     await this.#untilAtRest();
     await this.#feedLastWrites();
     // Items may still expire.

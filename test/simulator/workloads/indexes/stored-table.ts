@@ -78,6 +78,12 @@ export class StoredTable {
     );
   }
 
+  /** True if an item's TTL has passed on every clock. */
+  get hasOverdueItems(): boolean {
+    const nowMs = Math.min(...this.#cluster.nodesUp.map(({ clock }) => clock.wallMs()));
+    return this.items().some((item) => (expirySecond(item, "due") ?? Infinity) * 1_000 < nowMs);
+  }
+
   /** Checks that the global indexes and the TTL index match the items (I9). */
   checkIndexes(): void {
     const table = this.#table;
