@@ -150,6 +150,7 @@ function drawNodeFaults(random: Random, hazards: readonly Hazard[], chaosMs: num
   const faults = given("unsafeRecovery", "unsafeRecovery").map((kind) =>
     fault(kind, nextBetween(random, 0, chaosMs / 2)),
   );
+  if (random.next() < 0.25) faults.push(fault("returnToStandIn", nextBetween(random, 0, chaosMs / 5)));
   for (let atMs = 0; kinds.length > 0 && (atMs += nextBetween(random, 0, 2 * NODE_FAULT_MS)) < chaosMs;)
     faults.push(fault(kinds[nextInteger(random, kinds.length)]!, atMs));
   return faults;

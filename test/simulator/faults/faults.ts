@@ -57,6 +57,8 @@ export const FAULT_KINDS = [
 type NodeFaultKind =
   /** A node is stopped gracefully, and started again. */
   | "stop"
+  /** A node is declared dead, and returns while it can reach a partition's stand-in but not its other replicas. */
+  | "returnToStandIn"
   /** A node starts with an empty directory, and later with its real one. */
   | "emptyDirectory"
   /** The clock of one node, or of all, is up to 40 days off for a while. */

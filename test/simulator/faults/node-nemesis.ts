@@ -3,12 +3,15 @@ import type { SimulatedCluster } from "../cluster.js";
 import type { SimulatedNode } from "../node.js";
 import type { SystemWatch } from "../system-watch.js";
 import type { Fault } from "./faults.js";
+import { between } from "./links.js";
 import { Nemesis } from "./nemesis.js";
 import { UnsafeRecovery } from "./unsafe-recovery.js";
 
 /** More than the 35 days for which the last backup of a deleted table is kept. */
 const WRONG_MS_MAX = 40 * 86_400_000;
 const LATE_CATALOG_MS = 2_500;
+/** Long enough for quick gossip to declare a node dead, and for a stand-in to fetch its hints. */
+const DEAD_MS = 4_500;
 const PATIENCE_MS = 20_000;
 
 export class NodeNemesis extends Nemesis<SimulatedNode> {
@@ -49,6 +52,14 @@ export class NodeNemesis extends Nemesis<SimulatedNode> {
     switch (fault.kind) {
       case "stop":
         return node.isUp && this.#begin(node.stop().then(() => this.restart(node, durationMs / 3)));
+      case "returnToStandIn": {
+        const { replicas } = this.#cluster.newest.partitions[0]!;
+        const [away, ...others] = nodes.filter(({ nodeId }) => replicas.includes(nodeId));
+        if (away === undefined || nodes.length === replicas.length) return false;
+        this.crash(away, { powerCut: false, awayMs: DEAD_MS });
+        world.after(DEAD_MS - 1, () => this.cut(between([away], others), DEAD_MS));
+        return true;
+      }
       case "emptyDirectory":
         return !this.#isDirectoryMissing && this.#begin(this.#startEmpty(durationMs));
       case "wrongDate":

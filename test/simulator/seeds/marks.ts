@@ -10,6 +10,10 @@ const EXPLAINED: Readonly<Record<string, string>> = {
   "a campaign would undo a committed entry":
     "it needs an acknowledged write that is lost, as after covey accept-loss",
   "a decision is too large for one entry": "it needs a transaction of many megabytes",
+  "a node learns from gossip that its directory is an older copy":
+    "it needs two processes on copies of one directory, as in the tests of gossip",
+  "a transfer continues inside a record of operations":
+    "it needs a repeated request while the log is trimmed, which the simulation transfers aims at",
   "an unsafe recovery replaces the system group":
     "the checks need tables and backups that are never rolled back",
 };

@@ -14,6 +14,8 @@ import { NEEDS_EVERY_WRITE, type Run, type Workload, type WorkloadKind } from ".
 const TableName = "Exported";
 const TableArn = `arn:aws:dynamodb:us-east-1:000000000000:table/${TableName}`;
 const S3Bucket = "exports";
+/** A node that is frozen for this long loses its job to another node. */
+const TAKEN_OVER_MS = 35_000;
 
 /** The members of the descriptions of exports and imports that the checks use. */
 type Description = Partial<Record<`${"Export" | "Import"}${"Arn" | "Status"}` | "FailureMessage", string>>;
@@ -81,16 +83,16 @@ class Exports implements Workload {
 
   /** Exports the table and imports the result. Resolves to false if the export could not be started. */
   async #copy(random: Random): Promise<boolean> {
-    const { cluster, world } = this.#run;
+    const { cluster, nemesis, world } = this.#run;
     const name = `Imported${++this.#lastNumber}`;
     const calledMs = world.nowMs;
     const request = { TableArn, S3Bucket, S3Prefix: name };
-    const { response } = await cluster.send<{ ExportDescription: Description }>(
-      random,
-      "ExportTableToPointInTime",
-      request,
-    );
+    const node = cluster.anyNode(random);
+    const { response } =
+      (await node?.send<{ ExportDescription: Description }>("ExportTableToPointInTime", request)) ?? {};
     if (response === undefined) return false;
+    if (node!.isUp && !nemesis.isHealed && random.next() < 0.05)
+      node!.clock.pauseUntil(world.nowMs + TAKEN_OVER_MS);
     const respondedMs = world.nowMs;
     const { ExportArn } = response.ExportDescription;
     const failure = await this.#failureOf("Export", { ExportArn });
