@@ -1,4 +1,5 @@
 /** Shorthand for defining tables in tests. */
+import type { CreateTableInput } from "@aws-sdk/client-dynamodb";
 import type { SingleNode } from "./single-node.js";
 
 interface TableMembers {
@@ -23,7 +24,7 @@ export async function createTable(
   await node.run("CreateTable", tableRequest(name, key, more));
 }
 
-export function tableRequest(name: string, key: string, more: TableMembers = {}): object {
+export function tableRequest(name: string, key: string, more: TableMembers = {}): CreateTableInput {
   const attributes = key.split(" ").map((part) => part.split(":") as [string, string]);
   const definitions = new Map(attributes);
   const hash = { AttributeName: attributes[0]![0], KeyType: "HASH" };
@@ -56,7 +57,7 @@ export function tableRequest(name: string, key: string, more: TableMembers = {})
     ...(indexes.length > 0 && { LocalSecondaryIndexes: indexes }),
     ...(globalIndexes.length > 0 && { GlobalSecondaryIndexes: globalIndexes }),
     ...more.request,
-  };
+  } as CreateTableInput;
 }
 
 /** Parses a global index description into its CreateTable or UpdateTable form and its typed key attributes. */

@@ -8,7 +8,7 @@ import { readHead } from "../../../database/backup/records/head.js";
 import { RecordKind } from "../../../core/record-kind.js";
 import { runFor, runThrough, runUntil } from "../../support/run-clock.js";
 import { SingleNode } from "../../support/single-node.js";
-import { createTable } from "../../support/tables.js";
+import { createTable, tableRequest } from "../../support/tables.js";
 
 const { signal } = new AbortController();
 const started: SingleNode[] = [];
@@ -18,12 +18,7 @@ async function startNode(tuning: Partial<ArchiveTuning> = {}) {
   const node = new SingleNode({ partitionCount: 2, backup: { tuning, pageBytes: 200 } });
   started.push(node);
   node.database.start();
-  await node.run("CreateTable", {
-    TableName: "Orders",
-    KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
-    AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
-    BillingMode: "PAY_PER_REQUEST",
-  });
+  await node.run("CreateTable", tableRequest("Orders", "id:S"));
   const { clock } = node;
   const { archives, archiver, stores, scratch, changes } = node.database.backup;
   const table = () => node.tables.described("Orders").table;

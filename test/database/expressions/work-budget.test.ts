@@ -2,6 +2,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { TIME_SLICE_MS } from "../../../replication/time-slice.js";
 import { SingleNode } from "../../support/single-node.js";
+import { tableRequest } from "../../support/tables.js";
 
 const TableName = "things";
 const TOO_MUCH = /need too much work/;
@@ -20,18 +21,7 @@ const query = (times: number): object => ({
 
 async function withItems(count: number): Promise<SingleNode> {
   const node = new SingleNode();
-  await node.run("CreateTable", {
-    TableName,
-    BillingMode: "PAY_PER_REQUEST",
-    AttributeDefinitions: [
-      { AttributeName: "id", AttributeType: "S" },
-      { AttributeName: "n", AttributeType: "N" },
-    ],
-    KeySchema: [
-      { AttributeName: "id", KeyType: "HASH" },
-      { AttributeName: "n", KeyType: "RANGE" },
-    ],
-  });
+  await node.run("CreateTable", tableRequest(TableName, "id:S n:N"));
   for (let i = 0; i < count; i++)
     await node.run("PutItem", { TableName, Item: { ...keyOf(i), a: mapEndingIn("1"), b: mapEndingIn("2") } });
   return node;

@@ -16,6 +16,7 @@ import { IS_LONG } from "../../harness/mode.js";
 import { sdkClient } from "../support/message-table.js";
 import { PATIENCE_MS, until } from "../support/patience.js";
 import { useNodes } from "../support/use-nodes.js";
+import { tableRequest } from "../../support/tables.js";
 
 const NAMES = Array.from({ length: 100 }, (_, i) => `table-${i}`);
 
@@ -82,14 +83,7 @@ it(
 );
 
 function create(client: DynamoDBClient, TableName: string): Promise<unknown> {
-  return client.send(
-    new CreateTableCommand({
-      TableName,
-      AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
-      KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
-      BillingMode: "PAY_PER_REQUEST",
-    }),
-  );
+  return client.send(new CreateTableCommand(tableRequest(TableName, "id:S")));
 }
 
 /** Runs `action` on all tables concurrently, spread over the nodes. Resolves to the elapsed milliseconds. */

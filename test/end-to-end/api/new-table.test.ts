@@ -6,6 +6,7 @@
 import { expect, it } from "vitest";
 import { attempt } from "../support/one-attempt.js";
 import { useNodes } from "../support/use-nodes.js";
+import { tableRequest } from "../../support/tables.js";
 
 const TABLES = 5;
 const WRITES = 40;
@@ -21,12 +22,7 @@ it("waits for the table, and is not refused for good", async () => {
     const TableName = `table-${table}`;
     const thaw = nodes().freeze([2]);
     const thawed = new Promise<void>((resolve) => setTimeout(() => resolve(thaw()), FROZEN_MS));
-    const created = await attempt(endpoint, "CreateTable", {
-      TableName,
-      BillingMode: "PAY_PER_REQUEST",
-      AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
-      KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
-    });
+    const created = await attempt(endpoint, "CreateTable", tableRequest(TableName, "id:S"));
     expect(created.kind).toBe("ok");
     const put = async (i: number): Promise<void> => {
       const invocationId = `${table}/${i}`;

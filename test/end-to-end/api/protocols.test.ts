@@ -177,7 +177,7 @@ const REQUESTS: readonly (readonly [operation: UnaryOperation, input: Json])[] =
   ["GetResourcePolicy", { ResourceArn: TABLES + T }],
   ["DeleteResourcePolicy", { ResourceArn: TABLES + T, ExpectedRevisionId: "1" }],
   ["DeleteResourcePolicy", { ResourceArn: TABLES + T }],
-  ["CreateTable", tableRequest(T, "pk:S") as Json],
+  ["CreateTable", tableRequest(T, "pk:S") as object as Json],
   ["CreateTable", { ...tableRequest(`${T}2`, "pk:S"), BillingMode: "PROVISIONED" }],
 ];
 
@@ -230,7 +230,7 @@ describe("HTTP, gRPC's unary calls and its pipeline", () => {
     for (const [table] of ways) {
       await http(
         "CreateTable",
-        tableRequest(table, "pk:S sk:N", { localIndexes: ["byV v:N KEYS_ONLY"] }) as Json,
+        tableRequest(table, "pk:S sk:N", { localIndexes: ["byV v:N KEYS_ONLY"] }) as object as Json,
       );
     }
   });

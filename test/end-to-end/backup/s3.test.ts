@@ -12,6 +12,7 @@ import { until } from "../support/patience.js";
 import { Program } from "../support/program.js";
 import { useNodes } from "../support/use-nodes.js";
 import { enableRecovery, itemsAt, itemsOfBackup, untilAvailable, untilRestorable } from "./harness.js";
+import { tableRequest } from "../../support/tables.js";
 
 const TableName = "orders";
 const item = (id: string) => ({ id: { S: id } });
@@ -42,12 +43,7 @@ describe("nodes with S3 as their store", needs("seaweedfs"), () => {
   it("restore a backup and a point in time from before the secret was replaced", async () => {
     const db = balancedClient(nodes().http);
     onTestFinished(() => db.destroy());
-    await db.createTable({
-      TableName,
-      KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
-      AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
-      BillingMode: "PAY_PER_REQUEST",
-    });
+    await db.createTable(tableRequest(TableName, "id:S"));
     await db.putItem({ TableName, Item: item("a") });
     await enableRecovery(db, TableName);
     const arn = (await db.createBackup({ TableName, BackupName: "first" })).BackupDetails!.BackupArn!;

@@ -9,6 +9,7 @@ import { MAIN } from "../../support/local-nodes.js";
 import { until } from "../support/patience.js";
 import { Program } from "../support/program.js";
 import { enableRecovery, itemsAt, untilRestorable, useBackupCluster, windowOf } from "./harness.js";
+import { tableRequest } from "../../support/tables.js";
 
 const TableName = "orders";
 const cluster = useBackupCluster({ environment: { COVEY_PARTITIONS: "4" } });
@@ -27,12 +28,7 @@ async function restorableIds(): Promise<string[]> {
 
 it("the doctor names a table without a backup, until it has one", async () => {
   const { db, store } = cluster();
-  await db.createTable({
-    TableName,
-    KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
-    AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
-    BillingMode: "PAY_PER_REQUEST",
-  });
+  await db.createTable(tableRequest(TableName, "id:S"));
   await put("a");
   expect(await covey("doctor")).toMatch(/^WARNING +backups +There is no backup of orders/m);
   expect(readdirSync(store)).toEqual([]);

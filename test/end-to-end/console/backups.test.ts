@@ -10,6 +10,7 @@ import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { needs } from "../../harness/requirements.js";
 import { click, confirm } from "./dialogs.js";
 import { expectAccessible, MARKUP, saveScreenshots, useConsole } from "./harness.js";
+import { tableRequest } from "../../support/tables.js";
 
 type Status = RouteOutput<"backupStatus">;
 
@@ -27,12 +28,7 @@ describe("backups in the console", needs("chromium"), () => {
   it("turns on recovery, restores a time and a backup, and deletes the backup", async () => {
     const db = new DynamoDB(covey.sdkConfig);
     onTestFinished(() => db.destroy());
-    await db.createTable({
-      TableName: "orders",
-      BillingMode: "PAY_PER_REQUEST",
-      KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
-      AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
-    });
+    await db.createTable(tableRequest("orders", "id:S"));
     const put = (id: string) => db.putItem({ TableName: "orders", Item: { id: { S: id } } });
     const count = (TableName: string) => db.scan({ TableName }).then(({ Count }) => Count);
     await put("early");

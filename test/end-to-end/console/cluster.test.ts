@@ -6,6 +6,7 @@ import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { IS_LONG } from "../../harness/mode.js";
 import { needs } from "../../harness/requirements.js";
 import { expectAccessible, MARKUP, saveScreenshots, useConsole } from "./harness.js";
+import { tableRequest } from "../../support/tables.js";
 
 const TableName = "visits";
 const HEALTHY = "All 4 nodes are up and all data is available.";
@@ -28,14 +29,7 @@ for (const isSecured of IS_LONG ? [true, false] : [true])
     }
 
     beforeAll(async () => {
-      await covey.sdk.send(
-        new CreateTableCommand({
-          TableName,
-          BillingMode: "PAY_PER_REQUEST",
-          AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
-          KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
-        }),
-      );
+      await covey.sdk.send(new CreateTableCommand(tableRequest(TableName, "id:S")));
       await waitUntilTableExists({ client: covey.sdk, minDelay: 1, maxWaitTime: 120 }, { TableName });
     });
 

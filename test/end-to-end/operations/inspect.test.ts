@@ -31,6 +31,7 @@ import { policy } from "../../support/policies.js";
 import { until } from "../support/patience.js";
 import { Program } from "../support/program.js";
 import { useNodes } from "../support/use-nodes.js";
+import { tableRequest } from "../../support/tables.js";
 
 const PARTITIONS = 8;
 const HOT = "garden";
@@ -54,14 +55,7 @@ async function covey(...args: string[]) {
 }
 
 async function createTable(TableName: string): Promise<void> {
-  await sdks[0]!.send(
-    new CreateTableCommand({
-      TableName,
-      KeySchema: [{ AttributeName: "chat_id", KeyType: "HASH" }],
-      AttributeDefinitions: [{ AttributeName: "chat_id", AttributeType: "S" }],
-      BillingMode: "PAY_PER_REQUEST",
-    }),
-  );
+  await sdks[0]!.send(new CreateTableCommand(tableRequest(TableName, "chat_id:S")));
 }
 
 /** Sends 100 reads through all nodes and both protocols. Ten are for the hot key; no other key repeats. */

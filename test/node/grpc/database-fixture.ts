@@ -2,6 +2,7 @@
 import { SingleNode } from "../../support/single-node.js";
 import type { Execution } from "./fake-database.js";
 import { nodeView, startFixture, type Fixture } from "./grpc-fixture.js";
+import { tableRequest } from "../../support/tables.js";
 
 export interface DatabaseFixture extends Fixture {
   /** The default implementation of `database.respond`. */
@@ -10,12 +11,7 @@ export interface DatabaseFixture extends Fixture {
 
 export async function startDatabaseFixture(): Promise<DatabaseFixture> {
   const node = new SingleNode();
-  await node.run("CreateTable", {
-    TableName: "accounts",
-    BillingMode: "PAY_PER_REQUEST",
-    AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
-    KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
-  });
+  await node.run("CreateTable", tableRequest("accounts", "id:S"));
   const fixture = await startFixture({ nodeId: "a", shutdownGraceMs: 50 });
   fixture.cluster.topologyView = {
     clusterId: "c1",

@@ -2,6 +2,7 @@ import { Registry } from "prom-client";
 import { beforeEach, describe, expect, it } from "vitest";
 import { TableMetrics } from "../../../node/metrics/table-metrics.js";
 import { SingleNode } from "../../support/single-node.js";
+import { tableRequest } from "../../support/tables.js";
 
 const HOUR_MS = 3_600_000;
 
@@ -26,12 +27,7 @@ describe("metrics by table", () => {
 
   it("count requests, errors and units of tables that exist", async () => {
     const node = new SingleNode({ meter: metrics });
-    await node.run("CreateTable", {
-      TableName: "chat",
-      BillingMode: "PAY_PER_REQUEST",
-      AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
-      KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
-    });
+    await node.run("CreateTable", tableRequest("chat", "id:S"));
     const large = "x".repeat(2_000);
     const put = (table: string, more: object = {}) =>
       node.run("PutItem", { TableName: table, Item: { id: { S: "a" }, text: { S: large } }, ...more });

@@ -278,8 +278,10 @@ class SimulatedStore implements Store {
     return this.#memory.approximateBytes(family, range);
   }
 
-  close(): Promise<void> {
-    return this.#memory.close();
+  /** Like the real store, it finishes the writes that were requested before. */
+  async close(): Promise<void> {
+    await this.#lastTurn;
+    await this.#memory.close();
   }
 
   async #one(
