@@ -6,6 +6,8 @@
  *
  * Voters are on different machines (S17). A vote that moves within a machine is added before the old one is removed, so
  * that machine has two votes between the two changes. The other order would make the group depend on both other machines.
+ * A voter that is lost for good is removed first. It would only raise the majority, so that the group could not survive
+ * the loss of its successor.
  *
  * Source: Ongaro, "Consensus: Bridging Theory and Practice", section 4.1, and the author's 2015 post to raft-dev, "bug
  * in single-server membership changes".
@@ -57,7 +59,13 @@ export function nextVoterChange(
   );
   // If many voters leave at once, one has to go before there is room for the next.
   const hasRoom = topology.voters.length < TOPOLOGY_LIMITS.voters;
-  if (voters.length < wanted && hasRoom) return candidate && { kind: "addVoter", nodeId: candidate.nodeId };
+  if (voters.length < wanted && hasRoom) {
+    const lost = topology.members.find(
+      ({ nodeId, storeId }) => isVoter(nodeId) && topology.fenced.includes(storeId),
+    );
+    if (candidate && lost && voters.length > 0) return { kind: "removeVoter", nodeId: lost.nodeId };
+    return candidate && { kind: "addVoter", nodeId: candidate.nodeId };
+  }
   const leaving = topology.voters.find((nodeId) => !staying.some((member) => member.nodeId === nodeId));
   if (leaving !== undefined) return { kind: "removeVoter", nodeId: leaving };
   const inZone = (zone: string): number => voters.filter((voter) => voter.zone === zone).length;

@@ -24,9 +24,11 @@ function follow(topology: Topology): string[] {
   }
 }
 
-test("a voter that leaves is made good first and goes afterwards", () => {
-  const topology = changed(topologyOf(["a", "b", "c", "d"]), { kind: "removeDead", nodeId: "b" });
-  expect(follow(topology)).toEqual(["addVoter d", "removeVoter b"]);
+test("a voter that leaves is removed after its successor is added, and a lost one before", () => {
+  const stepsOf = (kind: "decommission" | "removeDead") =>
+    follow(changed(topologyOf([..."abcd"]), { kind, nodeId: "b" }));
+  expect(stepsOf("decommission")).toEqual(["addVoter d", "removeVoter b"]);
+  expect(stepsOf("removeDead")).toEqual(["removeVoter b", "addVoter d"]);
 });
 
 test("voters become three with the third node and five with the seventh, in as many zones as there are", () => {

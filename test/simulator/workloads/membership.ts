@@ -65,6 +65,11 @@ class Membership implements Workload {
   async run(signal: AbortSignal): Promise<void> {
     const { cluster, nemesis, world } = this.#run;
     ambushMoves(this.#run);
+    // A machine whose disk has failed may lose the next one too, just as it gets its vote back.
+    cluster.onTopology.add((node, { voters }) => {
+      const isSuccessor = this.#lost.at(-1) === node.name && voters.at(-1) === node.nodeId;
+      if (isSuccessor && !nemesis.isHealed) world.after(0, () => this.#lose(world.random, node));
+    });
     await this.#run.clients({ name: "membership operator", pauseMs: 3_000, signal }, async (random) => {
       if (!nemesis.isHealed && random.next() < 0.3) await this.#changeSettings(random);
       if (!nemesis.isHealed) await this.#changeMembers(random);
@@ -161,10 +166,14 @@ class Membership implements Workload {
 
   /** Destroys a node's disk, if every group has two other members. A node with the same name replaces it, or it is removed. */
   #destroy(random: Random): void {
-    const { cluster, nemesis } = this.#run;
+    const { cluster } = this.#run;
     const victim = cluster.anyNode(random);
     const isSafe = this.#run.survivesCrash && cluster.newest.replicationFactor >= 3 && !this.#isMemberLost;
-    if (!isSafe || victim === undefined || !cluster.isMember(victim)) return;
+    if (isSafe && victim !== undefined && cluster.isMember(victim)) this.#lose(random, victim);
+  }
+
+  #lose(random: Random, victim: SimulatedNode): void {
+    const { cluster, nemesis } = this.#run;
     cluster.log(`${victim.nodeId} is lost for good`);
     this.#lost.push(victim.nodeId);
     victim.isGone = random.next() < 0.3;
