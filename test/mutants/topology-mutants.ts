@@ -12,6 +12,7 @@ const TOPOLOGY = "cluster/topology/topology-driver.ts";
 
 const byUpgrade = caughtBy("upgrade");
 const byAll = caughtBy("all");
+const byMove = caughtBy("move");
 const byTopology = caughtBy("topology");
 const byBootstrap = caughtBy("bootstrap");
 
@@ -59,7 +60,7 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
       "return [...topology.partitions.map((partition) => ({ ...configurationOf(partition), epoch: topology.epoch })), systemConfigurationOf(topology)];",
     ),
   ),
-  byTopology(
+  byMove(
     "R31",
     "replicas hear each other whatever configuration they have",
     patch(NODE, "if (message.epoch === epoch) {", "if (message.epoch > 0) {"),
@@ -73,7 +74,7 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
       "return stable(partition, next, target);",
     ),
   ),
-  byTopology(
+  byMove(
     "R30",
     "the next step follows before the last one is on disk in every quorum and was opened",
     patch(
@@ -109,6 +110,11 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
       "voters: [replicas],\n        learners: next",
       "voters: [[...new Set([...replicas, ...next])]],\n        learners: next",
     ),
+  ),
+  byTopology(
+    "R29",
+    "a lost voter is removed after its successor is added",
+    patch("cluster/changes/voters.ts", "candidate && lost &&", "false &&"),
   ),
   byTopology(
     "R29",

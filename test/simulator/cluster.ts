@@ -132,13 +132,8 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
 
   /** Polls until `isDone`. Rejects with InvariantViolation if that takes more than `limitMs`. */
   async until(what: string, isDone: () => boolean, limitMs = 180_000): Promise<void> {
-    const startMs = this.world.nowMs;
-    while (!isDone()) {
-      const waitedMs = this.world.nowMs - startMs;
-      if (waitedMs > limitMs)
-        throw new InvariantViolation("I14", `no end to waiting until ${what}\n${this.describe()}`);
-      await this.world.sleep(Math.min(250, 10 + waitedMs / 10));
-    }
+    if (!(await this.world.poll(limitMs, isDone)))
+      throw new InvariantViolation("I14", `no end to waiting until ${what}\n${this.describe()}`);
   }
 
   /** Sends a request to a random node, as `SimulatedNode.send` does. */

@@ -118,7 +118,9 @@ function drawWorkloads(random: Random, { workloads: all, count, hazards: shares 
       workloads: all,
       hazards: hazards.filter((hazard) => all.every((needs) => allows(needs, hazard))),
     };
-  const possible = shuffle(random, [...all]).filter((needs) => hazards.every((hazard) => allows(needs, hazard)));
+  const possible = shuffle(random, [...all]).filter((needs) =>
+    hazards.every((hazard) => allows(needs, hazard)),
+  );
   // One workload must have something to lose.
   const hitsStore = hazards.some((hazard) => hazard in WITHOUT_STORE);
   const first = possible.find(({ role }) => (hitsStore ? role === "store" : role !== "operator"))!;

@@ -78,14 +78,9 @@ export class Recovery<Node extends SimulatedProcess> {
 
   /** Checks that, once writes stop, replicas converge and all hints drain (I6, I7). */
   async #converge(isDone: () => boolean): Promise<void> {
-    const reached = async (done: () => boolean): Promise<boolean> => {
-      const deadlineMs = this.#world.nowMs + CONVERGE_MS;
-      while (!done() && this.#world.nowMs < deadlineMs) await this.#world.run(this.#world.nowMs + 200);
-      return done();
-    };
-    if (!(await reached(isDone)))
+    if (!(await this.#reaches(CONVERGE_MS, isDone)))
       throw new InvariantViolation("I6", `replicas do not converge: ${this.#describe()}`);
-    if (!(await reached(() => this.#hints.every(({ entries }) => entries === 0))))
+    if (!(await this.#reaches(CONVERGE_MS, () => this.#hints.every(({ entries }) => entries === 0))))
       checkHintsDrained(this.#hints);
   }
 
@@ -96,9 +91,7 @@ export class Recovery<Node extends SimulatedProcess> {
       partitions
         .flatMap(({ partition, replicas }) => replicas.map(({ node }) => flippedOn(node.disk, partition)))
         .reduce((sum, rows) => sum + rows, 0);
-    const deadlineMs = this.#world.nowMs + SCRUBBED_MS;
-    while (wrong() > 0 && this.#world.nowMs < deadlineMs) await this.#world.run(this.#world.nowMs + 200);
-    if (wrong() > 0)
+    if (!(await this.#reaches(SCRUBBED_MS, () => wrong() === 0)))
       throw new InvariantViolation("I6", `rows with flipped bits are not healed: ${this.#describeFlips()}`);
     await this.#converge(() => hasConverged(this.#cluster));
   }
@@ -167,12 +160,14 @@ export class Recovery<Node extends SimulatedProcess> {
       await this.#wait(this.#clients.readEverything(node, partition));
   }
 
+  #reaches(limitMs: number, isDone: () => boolean): Promise<boolean> {
+    return this.#world.within(2 * limitMs, this.#world.poll(limitMs, isDone));
+  }
+
   /** Runs the simulation until `work` settles. Returns undefined on timeout. */
   async #wait<T>(work: Promise<T>): Promise<T | undefined> {
     let done = false;
-    const finish = (): void => {
-      done = true;
-    };
+    const finish = () => (done = true);
     work.then(finish, finish);
     await this.#world.run(this.#world.nowMs + CLIENTS_MS, () => done);
     return done ? await work : undefined;

@@ -78,7 +78,7 @@ export class NodeNemesis extends Nemesis<SimulatedNode> {
       case "lostObject":
         return objects.loseObject();
       case "unsafeRecovery":
-        return this.#begin(this.unsafeRecovery.run(() => world.sleep(strength * 1_500)));
+        return this.#begin(this.unsafeRecovery.run(() => world.sleep(strength * 4_000)));
       default:
         return super.inject(fault, nodes);
     }

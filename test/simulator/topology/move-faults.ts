@@ -1,9 +1,10 @@
 /**
  * Runs a move that replaces all three replicas of a partition, and crashes a node at or shortly after each step (R30).
  * The victim is the node driving the move, an outgoing replica, an incoming replica, or all three. The move must finish
- * on its own, without losing data or ever having two majorities.
+ * on its own, without losing data or ever having two majorities. In the last cases, two outgoing replicas stay at older epochs instead, and are then cut off together (R31).
  */
-import { sameNodes } from "../../../ring/topology.js";
+import { sameNodes, type Topology } from "../../../ring/topology.js";
+import { between } from "../faults/links.js";
 import type { SeedOptions, SeedReport } from "../seeds/tally.js";
 import { runSystem } from "../system-run.js";
 import type { Run, WorkloadKind } from "../workload.js";
@@ -15,18 +16,22 @@ const STEPS = [0, 1, 2, 3] as const;
 /** Delay between the step first taking effect on any node and the crash. */
 const DELAYS_MS = [0, 4, 30, 120] as const;
 
-interface MoveFault {
-  readonly victim: (typeof VICTIMS)[number];
-  readonly step: number;
-  readonly delayMs: number;
-}
+type Crash = { readonly victim: (typeof VICTIMS)[number]; readonly step: number; readonly delayMs: number };
+/** The last steps that the two replicas hear of. */
+type MoveFault = Crash | { readonly deafAt: readonly number[] };
 
 /** All cases, indexed by case number. */
-export const MOVE_FAULTS: readonly MoveFault[] = VICTIMS.flatMap((victim) =>
-  STEPS.flatMap((step) => DELAYS_MS.map((delayMs) => ({ victim, step, delayMs }))),
-);
+export const MOVE_FAULTS: readonly MoveFault[] = [
+  ...VICTIMS.flatMap((victim) =>
+    STEPS.flatMap((step) => DELAYS_MS.map((delayMs) => ({ victim, step, delayMs }))),
+  ),
+  { deafAt: [1, 1] },
+  { deafAt: [1, 2] },
+  { deafAt: [2, 2] },
+];
 
 const AWAY_MS = 800;
+const DEAF_MS = 8_000;
 
 /** Runs one case. Numbers past the last case wrap around, with a different random seed. Throws InvariantViolation. */
 export function runMoveFault(options: SeedOptions): Promise<SeedReport> {
@@ -38,19 +43,23 @@ export function runMoveFault(options: SeedOptions): Promise<SeedReport> {
     chaosMs: 0,
     adjust: (plan) => {
       const shape = { nodeCount: 6, replicationFactor: 3, partitionCount: 2, corruptible: [], buggify: true };
-      return { ...plan, shape, hazards: [], faults: [], chaosMs: 500 };
+      return { ...plan, shape, hazards: [], faults: [], chaosMs: "deafAt" in fault ? DEAF_MS : 500 };
     },
     create: (run) => ({ counts: {}, setUp: nothing, run: () => move(run, fault), check: nothing }),
   };
   return runSystem({ workloads: [mover, registers] }, options);
 }
 
-async function move({ cluster, nemesis, world }: Run, { victim, step, delayMs }: MoveFault): Promise<void> {
+async function move({ cluster, nemesis, world }: Run, fault: MoveFault): Promise<void> {
   const before = cluster.newest.partitions[0]!.replicas;
   const after = cluster.nodes.map(({ nodeId }) => nodeId).filter((nodeId) => !before.includes(nodeId));
   let planEpoch = Infinity;
-  let isStruck = false;
-  const strike = (): void => {
+  const atStep = (step: number, delayMs: number, action: () => void): void => {
+    const listener = (_: unknown, { epoch }: Topology): unknown =>
+      epoch >= planEpoch + step && cluster.onTopology.delete(listener) && world.after(delayMs, action);
+    cluster.onTopology.add(listener);
+  };
+  const strike = ({ victim }: Crash): void => {
     const driver = cluster.leaderOf(cluster.options.partitionCount);
     const [source, target] = [cluster.nodeOf(before[0]!), cluster.nodeOf(after[0]!)];
     const roles = {
@@ -66,11 +75,18 @@ async function move({ cluster, nemesis, world }: Run, { victim, step, delayMs }:
       world.after(AWAY_MS, () => void node.start());
     }
   };
-  cluster.onTopology.add((_, { epoch }) => {
-    if (isStruck || epoch < planEpoch + step) return;
-    isStruck = true;
-    world.after(delayMs, strike);
-  });
+  if ("deafAt" in fault) {
+    // The system group keeps its majority and its leader, n1.
+    const deaf = new Set<string>();
+    for (const [i, name] of before.toSorted().slice(1).entries())
+      atStep(fault.deafAt[i]!, 250, () => deaf.add(name));
+    const side = (isDeaf: boolean) => cluster.nodes.filter(({ name }) => deaf.has(name) === isDeaf);
+    atStep(3, 0, () => nemesis.cut(between(side(true), side(false)), DEAF_MS));
+    cluster.network.intercept = ({ to, message }) => {
+      const isTopology = message.kind === "control" || ("partition" in message && message.partition === 2);
+      return isTopology && deaf.has(to) && !nemesis.isHealed;
+    };
+  } else atStep(fault.step, fault.delayMs, () => strike(fault));
   await world.sleep(300);
   // The node that handles this request may be the one that crashes, so the response may be lost.
   await cluster.nodes[5]!.call(({ services }) =>

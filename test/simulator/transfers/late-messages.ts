@@ -4,6 +4,7 @@
  * forged.
  */
 import { nextBetween, nextInteger } from "../../../core/random.js";
+import { RecordKind } from "../../../core/record-kind.js";
 import type { PeerMessage } from "../../../replication/messages.js";
 import type { Envelope } from "../world/network.js";
 import { PARTITION, FAULT_MS_MAX, type RunContext } from "./run-context.js";
@@ -49,8 +50,9 @@ export class LateMessages {
     const route = routeOf(from, to, message.kind);
     const earlier = this.#sent.get(route) ?? [];
     this.#sent.set(route, earlier);
-    this.#repeatRequest(envelope, earlier);
+    const isHeld = this.#repeatRequest(envelope, earlier);
     earlier.push(envelope);
+    if (isHeld) return true;
     if (this.#context.shouldInject("doubled", 0.02, route)) this.#deliver(envelope, 5);
     if (this.#context.shouldInject("doubledLate", 0.02, route)) this.#deliver(envelope, FAULT_MS_MAX);
     if (!this.#context.shouldInject("held", 0.005, route)) return false;
@@ -83,16 +85,26 @@ export class LateMessages {
       this.#deliver(this.#oneOf(alike), 0.1);
   }
 
-  #repeatRequest({ from, to, message }: Envelope, earlier: readonly Envelope[]): void {
-    const { network } = this.#context.cluster;
+  /** Returns true if the request is held back. */
+  #repeatRequest(request: Envelope, earlier: readonly Envelope[]): boolean {
+    const { from, to, message } = request;
+    const { network, world } = this.#context.cluster;
     const route = routeOf(from, to, message.kind);
     if (message.kind === "transferRequest" && message.afterKey !== undefined) {
       // Replay the opening requests of the last two transfers. The older request makes the source drop its current
       // snapshot, and the newer one makes it open a new snapshot mid-transfer.
-      if (!this.#context.shouldInject("firstRequestsAgain", 0.03, route)) return;
+      // In some seeds this happens while rows are sent, and so late that the new snapshot has other rows.
+      const delayMs = world.seed % 4 === 0 && message.afterKey[0] === RecordKind.item ? 1_000 : 0;
+      if (!this.#context.shouldInject("firstRequestsAgain", delayMs > 0 ? 0.3 : 0.03, route)) return false;
       const firsts = earlier.filter(({ message: m }) => m.kind === message.kind && m.afterKey === undefined);
-      for (const envelope of firsts.slice(-2)) network.deliverLater(envelope, 0);
-    } else if (message.kind === "prepare" && message.ballot.round > 0) {
+      for (const envelope of firsts.slice(-2)) network.deliverLater(envelope, delayMs);
+      if (delayMs === 0) return false;
+      network.deliverLater(request, delayMs);
+      // The transfer must be able to finish.
+      this.#context.calmUntilMs = world.nowMs + 2 * delayMs;
+      return true;
+    }
+    if (message.kind === "prepare" && message.ballot.round > 0) {
       const { round, boot } = message.ballot;
       for (const envelope of earlier) {
         const old = envelope.message;
@@ -101,6 +113,7 @@ export class LateMessages {
         this.#deliver(envelope, this.#context.random.next() < 0.5 ? 1 : 500);
       }
     }
+    return false;
   }
 
   #deliver(envelope: Envelope, withinMs: number): void {

@@ -21,6 +21,8 @@ export class RunContext {
   readonly faultCounts: Record<string, number> = {};
   /** Once true, no new faults start. */
   isOver = false;
+  /** No fault starts before this time. */
+  calmUntilMs = 0;
   readonly #log: (line: string) => void;
   readonly #weights = new Map<string, number>();
 
@@ -35,6 +37,7 @@ export class RunContext {
    * often interrupts a scenario that another has set up.
    */
   shouldInject(kind: string, probability: number, where: string): boolean {
+    if (this.cluster.world.nowMs < this.calmUntilMs) return false;
     if (!this.#weights.has(kind)) this.#weights.set(kind, this.random.next() < 0.3 ? 0 : 1);
     if (this.random.next() >= probability * this.#weights.get(kind)!) return false;
     this.count(kind, where);

@@ -2,6 +2,7 @@
  * Clients that run transactions, whose steps are late, lost or repeated. The history must be strictly serializable, and
  * no item may stay locked.
  */
+import type { Item } from "../../../core/items/attribute-value.js";
 import { nextBetween, nextInteger, shuffle, type Random } from "../../../core/random.js";
 import { TaskRunner } from "../../../database/jobs/runner/task-runner.js";
 import { TransactionSweeper } from "../../../database/jobs/transaction-sweeper.js";
@@ -67,6 +68,7 @@ class Transactions implements Workload {
   async run(signal: AbortSignal): Promise<void> {
     const { cluster, world } = this.#run;
     if (this.#random.next() < 0.5) this.#run.repeat("forget early", FORGET_MS, () => this.#forgetEarly());
+    if (this.#random.next() < 0.3) this.#run.start(this.#flicker());
     signal.addEventListener("abort", () => this.#clients.stop());
     await Promise.all(
       Array.from({ length: CLIENTS }, (_, i) => this.#clients.run(world.stream(`transaction client ${i}`))),
@@ -76,13 +78,47 @@ class Transactions implements Workload {
 
   async check(): Promise<void> {
     const { cluster, world } = this.#run;
-    for (const endMs = world.nowMs + FREE_MS; this.#isAnyLocked; await world.sleep(50))
-      if (world.nowMs > endMs) throw new InvariantViolation("T8", "items stay locked");
+    if (!(await world.poll(FREE_MS, () => !this.#isAnyLocked)))
+      throw new InvariantViolation("T8", "items stay locked");
     await this.#clients.check(this.#random);
     await this.#checkTokenMisuse();
     const lockedMs = this.#run.survivesCrash ? await this.#checkLocksOfDeadCoordinator() : 0;
     this.counts = { ...this.#clients.counts, "coordinators killed with locks": Math.sign(lockedMs) };
     await cluster.until("the cluster settles", () => cluster.isSettled);
+  }
+
+  /** Before the first fault, an item comes and goes while another says whether it is there. Readers must see them agree (T16). */
+  async #flicker(): Promise<void> {
+    const { cluster, world, plan } = this.#run;
+    const stop = new AbortController();
+    world.after(plan.racesMs, () => stop.abort());
+    const [item, flag] = [0, 1].map((i) => ({
+      TableName: TABLE,
+      Key: { pk: { S: keyIn(i, plan.shape.partitionCount) } },
+    }));
+    const write = (random: Random) => {
+      const isThere = random.next() < 0.5;
+      const Put = { TableName: TABLE, Item: { ...flag!.Key, isThere: { BOOL: isThere } } };
+      return cluster.send(random, "TransactWriteItems", {
+        TransactItems: [{ Put }, isThere ? { Put: { TableName: TABLE, Item: item!.Key } } : { Delete: item }],
+      });
+    };
+    const read = async (random: Random): Promise<void> => {
+      const { response } = await cluster.send<{ Responses: { Item?: Item }[] }>(random, "TransactGetItems", {
+        TransactItems: [{ Get: item }, { Get: flag }],
+      });
+      const [found, said] = response?.Responses ?? [];
+      if (said?.Item?.["isThere"]?.BOOL === true && found?.Item === undefined)
+        throw new InvariantViolation(
+          "T16",
+          "a snapshot lacks an item that was written together with another",
+        );
+    };
+    const options = { pauseMs: 20, signal: stop.signal };
+    await Promise.all([
+      this.#run.clients({ ...options, name: "flickering writer" }, write),
+      this.#run.clients({ ...options, name: "flickering reader", count: 6 }, read),
+    ]);
   }
 
   get #isAnyLocked(): boolean {

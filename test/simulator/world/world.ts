@@ -65,6 +65,17 @@ export class World {
     return new Promise((resolve) => this.after(delayMs, resolve));
   }
 
+  /** Resolves to true when `isDone`, or to false after `limitMs`. It runs no events itself, as `run` does. */
+  async poll(limitMs: number, isDone: () => boolean): Promise<boolean> {
+    for (
+      const startMs = this.nowMs;
+      !isDone();
+      await this.sleep(Math.min(250, 10 + (this.nowMs - startMs) / 10))
+    )
+      if (this.nowMs - startMs > limitMs) return false;
+    return true;
+  }
+
   /** Runs events until virtual time reaches `untilMs` or `done` returns true. Throws any error passed to `fail`. */
   async run(untilMs: number, done: () => boolean = () => false): Promise<void> {
     // From here on, this function runs as a microtask.

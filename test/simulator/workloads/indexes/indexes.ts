@@ -2,6 +2,7 @@
  * Clients that write to a table with global indexes, a stream and a TTL attribute, while an operator adds and deletes
  * indexes. In the end, each index must match the table (I9), and the stream must have every change exactly once (I10).
  */
+import { CoveyError } from "../../../../core/errors.js";
 import type { FeedCommand } from "../../../../database/commands/feed-command.js";
 import { decodeCommand, encodeCommand } from "../../../../database/commands/write-command.js";
 import { textOfItem, textOfKey } from "../../../checkers/item-text.js";
@@ -43,6 +44,7 @@ class Indexes implements Workload {
   readonly #stored: StoredTable;
   /** While set, it collects the batches of index changes that are sent. */
   #fed: { readonly target: number; readonly run: FeedCommand }[] | undefined;
+  #isFeedBlocked = false;
 
   constructor(run: Run) {
     const { cluster, nemesis } = run;
@@ -58,9 +60,11 @@ class Indexes implements Workload {
     });
     cluster.disturbances.add((partitions) => ({
       ...partitions,
-      write: (target, bytes, options) => {
+      write: async (target, bytes, options) => {
         const command = this.#fed && decodeCommand(bytes);
         if (command?.kind === "feed") this.#fed!.push({ target, run: command });
+        if (command?.kind === "feed" && this.#isFeedBlocked)
+          throw new CoveyError("ServiceUnavailable", "no majority");
         return partitions.write(target, bytes, options);
       },
     }));
@@ -95,6 +99,7 @@ class Indexes implements Workload {
     await world.sleep(EXPIRED_MS);
     await cluster.until("the items that are due have expired", () => !this.#stored.hasOverdueItems);
     await this.#untilAtRest();
+    await this.#checkFullOutbox();
     await this.#feedLastWrites();
     // Items may still expire.
     do {
@@ -104,7 +109,7 @@ class Indexes implements Workload {
     this.#stored.checkIndexes();
     const items = new Map(this.#stored.items().map((item) => [textOfKey(item, ["pk"]), textOfItem(item)]));
     this.#chain.check({ items, writes: this.#clients.writes });
-    if (this.#run.has("unsafeRecovery") && this.#run.plan.workloads.length < 3 && world.random.next() < 0.5)
+    if (this.#run.has("unsafeRecovery") && this.#run.plan.workloads.length < 3)
       await this.#checkQuietRecovery();
     this.counts = {
       ...this.#clients.counts,
@@ -122,6 +127,15 @@ class Indexes implements Workload {
     for (const { partition, bytes } of nodesUp.flatMap(({ database }) => database.jobs.feed.stats()))
       if (bytes > options.partitionCount * OUTBOX_BYTES_MAX)
         throw new InvariantViolation("X8", `${bytes} bytes wait in the outbox of partition ${partition}`);
+  }
+
+  /** Checks that writes are refused when no index change is delivered (X8). */
+  async #checkFullOutbox(): Promise<void> {
+    if (this.#stored.indexNames.length === 0) return;
+    [this.#fed, this.#isFeedBlocked] = [[], true];
+    if (!(await this.#clients.putUntilRefused(this.#run.world.random)))
+      throw new InvariantViolation("X8", "an outbox takes any number of writes");
+    [this.#fed, this.#isFeedBlocked] = [undefined, false];
   }
 
   /** Checks that the last write to each partition reaches its indexes without a later write to trigger the feed (X7). */
@@ -143,16 +157,8 @@ class Indexes implements Workload {
         await this.#clients.putInto(random, partition);
         if (before !== undefined) await this.#handOver(partition, before);
       }
-      for (
-        const endMs = world.nowMs + LAST_WRITE_MS;
-        !cluster.isSettled || !this.#stored.isFed;
-        await world.sleep(20)
-      )
-        if (world.nowMs > endMs)
-          throw new InvariantViolation(
-            "X7",
-            `the last write to partition ${partition} does not reach its indexes`,
-          );
+      if (!(await world.poll(LAST_WRITE_MS, () => cluster.isSettled && this.#stored.isFed)))
+        throw new InvariantViolation("X7", `the last write to partition ${partition} is not indexed`);
       // This extra write carries the commit index to the other replicas.
       await this.#clients.putInto(random, partition);
     }
@@ -161,16 +167,12 @@ class Indexes implements Workload {
   async #handOver(partition: number, to: SimulatedNode): Promise<void> {
     const { cluster, world } = this.#run;
     cluster.handOver(partition, to);
-    for (
-      const endMs = world.nowMs + HANDED_OVER_MS;
-      world.nowMs < endMs && cluster.leaderOf(partition) !== to;
-    )
-      await world.sleep(1);
+    await world.poll(HANDED_OVER_MS, () => cluster.leaderOf(partition) === to);
   }
 
   /**
-   * Runs an unsafe recovery in a cluster without other writes. It loses the batches that gave some items their index rows
-   * and took them away again. Once the indexes are repaired, these batches arrive again, as if a frozen node had held them.
+   * Runs an unsafe recovery in a cluster without other writes. It loses the deletion of an index, and the batches that
+   * gave some items their index rows and took them away again. Once the indexes are repaired, these batches arrive again, as if a frozen node had held them.
    * Their targets have no record of them any more, but must still not apply them (X12).
    */
   async #checkQuietRecovery(): Promise<void> {
@@ -178,7 +180,12 @@ class Indexes implements Workload {
     const fed = (this.#fed = []) as { target: number; run: FeedCommand }[];
     await nemesis.unsafeRecovery.run(async () => {
       for (const { partition } of cluster.partitions) await this.#clients.putAndDelete(partition);
+      const [, IndexName] = this.#stored.indexNames;
+      const input = { TableName, GlobalSecondaryIndexUpdates: [{ Delete: { IndexName } }] };
+      if (IndexName !== undefined)
+        await cluster.insist("UpdateTable", input, "ResourceNotFoundException", "ResourceInUseException");
       await world.sleep(500);
+      await world.poll(10_000, () => !this.#stored.indexNames.includes(IndexName!));
       this.#fed = undefined;
     });
     await this.#untilAtRest();

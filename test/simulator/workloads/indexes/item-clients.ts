@@ -35,7 +35,7 @@ export class ItemClients {
       await this.#run.cluster.insist("PutItem", { TableName, Item: { pk: { S: pk }, ...IN_EVERY_INDEX } });
   }
 
-  /** Puts an item of the partition that appears in every index, and deletes it again. */
+  /** Puts an item of the partition that appears in every index, and deletes it again. Then puts one that stays. */
   async putAndDelete(partition: number): Promise<void> {
     const { cluster, world } = this.#run;
     const Key = { pk: { S: keyIn(partition, cluster.options.partitionCount) } };
@@ -45,6 +45,8 @@ export class ItemClients {
     });
     await world.sleep(50);
     await cluster.insist("DeleteItem", { TableName, Key });
+    const unique = { color: { S: `color${this.#version}` }, size: { N: String(this.#version) } };
+    await cluster.insist("PutItem", { TableName, Item: { pk: { S: QUIET_KEYS[partition] }, ...unique } });
   }
 
   /** Writes an item to the partition. It retries, because a lagging index can throttle writes for a while. */
@@ -54,6 +56,13 @@ export class ItemClients {
       const node = cluster.anyNode(random);
       return node && (await this.#put(random, node, keyIn(partition, cluster.options.partitionCount)));
     });
+  }
+
+  /** Writes one item again and again. Resolves to false unless one of the writes is refused. */
+  async putUntilRefused(random: Random): Promise<boolean> {
+    for (let i = 0; i < 500; i++)
+      if (!(await this.#put(random, this.#run.cluster.nodesUp[0]!, "k0"))) return true;
+    return false;
   }
 
   run(signal: AbortSignal): Promise<void> {

@@ -52,8 +52,10 @@ export function anyKey(random: Random): string {
 /** Returns a random item. `version` makes its value unique. */
 export function anyItem(random: Random, pk: string, version: number, second: number): Item {
   const dice = (probability: number): boolean => random.next() < probability;
-  const color = COLORS[nextInteger(random, COLORS.length)]!;
-  const size = String(nextInteger(random, 3));
+  // A wrong index row with a unique key stays, because no later write replaces it.
+  const unique = dice(0.4) ? String(version) : "";
+  const color = COLORS[nextInteger(random, COLORS.length)]! + unique;
+  const size = unique || String(nextInteger(random, 3));
   const attributes: [string, AttributeValue | undefined][] = [
     ["pk", { S: pk }],
     ["v", { N: String(version) }],

@@ -78,6 +78,10 @@ export class StoredTable {
     );
   }
 
+  get indexNames(): string[] {
+    return derivedDataOf(this.#table).globalIndexes.map(({ name }) => name);
+  }
+
   /** True if an item's TTL has passed on every clock. */
   get hasOverdueItems(): boolean {
     const nowMs = Math.min(...this.#cluster.nodesUp.map(({ clock }) => clock.wallMs()));
