@@ -42,6 +42,8 @@ const FLIP_PLACES: readonly FlipPlace[] = [
 export interface ClusterOptions extends ProcessOptions {
   /** The number of nodes that form the cluster. */
   readonly nodeCount: number;
+  /** Only this many of the first nodes are seeds. By default, all are. */
+  readonly seedCount?: number;
   /** Defaults to 3. */
   readonly replicationFactor?: number;
   /** The nodes are dealt to this many machines in turn. By default, each has its own. */
@@ -223,7 +225,7 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
     const given = {
       ...{ ...DEFAULTS, name, host, zone, replicationFactor, partitions: partitionCount },
       machine: `machine-${number % machineCount}`,
-      seeds: this.present.map((seed) => `${seed.host}:${DEFAULTS.gossipPort}`),
+      seeds: this.present.slice(0, options.seedCount).map((seed) => `${seed.host}:${DEFAULTS.gossipPort}`),
       expect: mayForm ? nodeCount : 0,
       requestTimeoutMs: node.settings.requestTimeoutMs,
       cacheBytes: options.cacheBytes ?? cacheBytesOf(this.world.seed),

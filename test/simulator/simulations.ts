@@ -93,7 +93,7 @@ const TABLE = {
   },
   bootstrap: {
     summary: "bootstrap with nodes that are late, cut off or wiped",
-    run: ({ seed, log }) => runBootstrapChaos(seed, log),
+    run: runBootstrapChaos,
   },
   cache: {
     summary: "the row cache under overlapping reads and writes",
