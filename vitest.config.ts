@@ -7,11 +7,12 @@ import { RELEASE } from "./test/support/release.js";
 
 /** CPU-bound tests without real timers or sockets. The tier decides how many seeds they run. */
 const SIMULATIONS = [
-  "test/{simulator,explorer}/**/*.test.ts",
+  "test/simulator/**/*.test.ts",
   "test/cluster/bootstrap/bootstrap.test.ts",
-  "test/mutants/mutant-runner.test.ts",
   "test/ring/placement.test.ts",
 ];
+/** CPU-bound tests that have no short version. */
+const SEARCHES = ["test/explorer/**/*.test.ts", "test/mutants/mutant-runner.test.ts"];
 
 /** Tests of the code that works with disks, sockets and processes, and the slowest tests of the layers below it. */
 const INTEGRATION = [
@@ -35,6 +36,12 @@ const WITH_REAL_NODES = {
   // Skip the ballast file, or every new node would write and sync 128 MiB.
   env: { COVEY_BALLAST_SIZE: "0" },
 };
+
+const cpuBound = (name: string, include: string[]) => ({
+  extends: true as const,
+  plugins: process.env["TEST_BUILT"] === "1" ? [builtModules(import.meta.dirname)] : [],
+  test: { name, include, execArgv: HEAP_FLAGS, testTimeout: 1_800_000 },
+});
 
 export default defineConfig({
   test: {
@@ -62,15 +69,12 @@ export default defineConfig({
         test: {
           name: "unit",
           include: ["test/**/*.test.ts"],
-          exclude: [...INTEGRATION, ...SIMULATIONS, ...SMOKE, ...END_TO_END, ...LONG],
+          exclude: [...INTEGRATION, ...SIMULATIONS, ...SEARCHES, ...SMOKE, ...END_TO_END, ...LONG],
         },
       },
       { extends: true, test: { name: "integration", include: INTEGRATION } },
-      {
-        extends: true,
-        plugins: process.env["TEST_BUILT"] === "1" ? [builtModules(import.meta.dirname)] : [],
-        test: { name: "simulations", execArgv: HEAP_FLAGS, include: SIMULATIONS, testTimeout: 1_800_000 },
-      },
+      cpuBound("simulations", SIMULATIONS),
+      cpuBound("searches", SEARCHES),
       { extends: true, test: { name: "smoke", include: SMOKE, ...WITH_REAL_NODES } },
       {
         extends: true,

@@ -10,7 +10,7 @@ import { TemporaryDirectory } from "../support/guard.js";
 
 const PROJECTS = {
   quick: ["unit", "integration", "simulations", "smoke"],
-  gate: ["simulations", "end-to-end"],
+  gate: ["simulations", "searches", "end-to-end"],
 };
 /** The path of a Unix socket has at most 103 bytes on some systems, and Chromium puts one 80 bytes below this folder. */
 const PARENT_LENGTH_MAX = 20;

@@ -1,5 +1,6 @@
 /** Runs the first seeds of every simulation: a few in `npm test`, and more in the gate. `npm run sim` tries fresh ones. */
 import { expect, test } from "vitest";
+import { TIER } from "../harness/mode.js";
 import { runSeed } from "./seeds/seed-run.js";
 import { runTestSeeds } from "./seeds/test-seeds.js";
 import type { Simulation } from "./simulations.js";
@@ -77,7 +78,8 @@ test.each(CASES)("%s finds no violation", async (simulation, seeds, work) => {
   await runTestSeeds(simulation, seeds, work);
 });
 
-test.each(["all", "topology"] as const)("%s gives the same run for the same seed", async (simulation) => {
+const REPEATED: readonly Simulation[] = TIER === "quick" ? ["topology"] : ["topology", "all"];
+test.each(REPEATED)("%s gives the same run for the same seed", async (simulation) => {
   const run = () => runSeed({ simulation, seed: 8, without: [] });
   expect(await run()).toEqual(await run());
 });
