@@ -23,7 +23,7 @@ import { TableCloser } from "./table-closer.js";
 const PARTITION_CONCURRENCY = 8;
 /** For all tables together. Thousands of scans at once take gigabytes of the store's memory. */
 const SWEEPS_AT_ONCE = 16;
-/** How long after a table's deletion other nodes take over its sweep. */
+/** How long after a table's deletion other nodes take over its sweep. They do not wait for a time that is far ahead. */
 const TAKE_OVER_MS = 30_000;
 
 interface SweepTask extends TableTask {
@@ -52,7 +52,7 @@ export class TableSweeper implements Job<SweepTask> {
     const { tables, clock } = this.#context;
     return tables
       .deleted()
-      .filter(({ deletedAtMs }) => clock.wallMs() - deletedAtMs > TAKE_OVER_MS)
+      .filter(({ deletedAtMs }) => Math.abs(clock.wallMs() - deletedAtMs) > TAKE_OVER_MS)
       .map((table) => this.taskFor(table));
   }
 

@@ -95,4 +95,9 @@ export const CATALOG_MUTANTS: readonly Mutant[] = [
     "an attempt at DeleteTable that outlasts its deadline deletes the next table",
     patch(CATALOG, "changes, { operationId, retry, deadlineMs }", "changes, { operationId, retry }"),
   ),
+  caughtBy("all")(
+    "F1",
+    "nobody takes over a deletion whose time is ahead",
+    patch("database/jobs/table-sweeper.ts", "Math.abs(", "("),
+  ),
 ];

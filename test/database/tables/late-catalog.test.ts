@@ -104,6 +104,17 @@ test("a slow DeleteTable spares a new table of the same name", async () => {
   expect(await getItem(n2)).toEqual({ Item: Key });
 });
 
+test("other nodes finish a DeleteTable whose node is lost, even if its clock was ahead", async () => {
+  await run(n2, "CreateTable", TABLE);
+  n1.skew.errorMs = 86_400_000;
+  await pass(1_000);
+  stallCatalog();
+  void send(n1, "DeleteTable", { TableName });
+  await until(() => n2.tables.deleted().length > 0);
+  n1.crash({ powerCut: false });
+  await untilForgotten();
+});
+
 test("a slow CreateTable does not bring its table back after it was deleted", async () => {
   const resume = stallCatalog();
   const created = send(n1, "CreateTable", TABLE);
