@@ -27,7 +27,7 @@ export class Freshness {
    */
   #confirmed = { monotonicMs: -Infinity, wallMs: -Infinity };
   /** Waiting callers, in arrival order. */
-  readonly #waiting = new Set<() => void>();
+  readonly #waiting = new Set<(error?: CoveyError) => void>();
   /** Set while refreshes are running. */
   #stopTicking: (() => void) | undefined;
   #ticksWithoutSuccess = 0;
@@ -39,10 +39,16 @@ export class Freshness {
     this.#clock = clock;
   }
 
-  /** Resolves when the copy has everything committed before the call, or the node is cut off. Never rejects. */
+  /**
+   * Resolves when the copy has everything committed before the call, or the node is cut off. Rejects with
+   * CoveyError if the node stops first. After `stop`, it tries one refresh.
+   */
   current(): Promise<void> {
+    if (this.#isStopped) return this.#refresh().then(() => undefined);
     if (this.#hasGivenUp) return Promise.resolve();
-    const confirmed = new Promise<void>((resolve) => this.#waiting.add(resolve));
+    const confirmed = new Promise<void>((resolve, reject) =>
+      this.#waiting.add((error) => (error ? reject(error) : resolve())),
+    );
     this.#start();
     return confirmed;
   }
@@ -61,11 +67,11 @@ export class Freshness {
   stop(): void {
     this.#isStopped = true;
     this.#stopTicking?.();
-    this.#release([...this.#waiting]);
+    this.#release([...this.#waiting], new CoveyError("ServiceUnavailable", "this node is stopping"));
   }
 
   get #hasGivenUp(): boolean {
-    return this.#isStopped || this.#ticksWithoutSuccess >= CUT_OFF_TICKS;
+    return this.#ticksWithoutSuccess >= CUT_OFF_TICKS;
   }
 
   #start(): void {
@@ -99,10 +105,10 @@ export class Freshness {
     this.#stopTicking = undefined;
   }
 
-  #release(waiters: readonly (() => void)[]): void {
-    for (const resolve of waiters) {
-      this.#waiting.delete(resolve);
-      resolve();
+  #release(waiters: readonly ((error?: CoveyError) => void)[], error?: CoveyError): void {
+    for (const settle of waiters) {
+      this.#waiting.delete(settle);
+      settle(error);
     }
   }
 }

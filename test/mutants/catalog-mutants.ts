@@ -9,6 +9,7 @@ const PAGE_CHECK =
   "refuseDeletedSource(request, await view.get(statisticsKey(tableIdOfItemKey(request.gte))));";
 
 const mutant = caughtBy("catalog");
+const byAll = caughtBy("all");
 
 export const CATALOG_MUTANTS: readonly Mutant[] = [
   mutant(
@@ -95,7 +96,12 @@ export const CATALOG_MUTANTS: readonly Mutant[] = [
     "an attempt at DeleteTable that outlasts its deadline deletes the next table",
     patch(CATALOG, "changes, { operationId, retry, deadlineMs }", "changes, { operationId, retry }"),
   ),
-  caughtBy("all")(
+  byAll(
+    "F5",
+    "a node that stops uses its old catalog",
+    patch("replication/system-group/freshness.ts", "settle(error);", "settle();"),
+  ),
+  byAll(
     "F1",
     "nobody takes over a deletion whose time is ahead",
     patch("database/jobs/table-sweeper.ts", "Math.abs(", "("),

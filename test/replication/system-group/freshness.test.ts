@@ -45,6 +45,13 @@ test("a copy in use is renewed in the background, and an old one makes callers w
   expect(await isPending(freshness.recent())).toBe(true);
 });
 
+test("a node that stops refuses its callers, and does not let them use the old copy", async () => {
+  const waiting = freshness.current();
+  freshness.stop();
+  await expect(waiting).rejects.toThrow("this node is stopping");
+  expect(await isPending(freshness.recent())).toBe(true);
+});
+
 test("a suspended machine notices by its wall clock", async () => {
   void freshness.current();
   await succeed();
