@@ -7,6 +7,7 @@ import type { NodeContext } from "./context/node-context.js";
 import { withLostState, isBlank, restorePartition } from "./log/restore.js";
 import type { PartitionMachine } from "./machine.js";
 import type { OnApplied } from "./partition/applied-state.js";
+import { isCorrupt } from "./log/records.js";
 import { PartitionReplica } from "./partition/partition-replica.js";
 
 /** Covers every key in a column family, since the first byte is the record kind. */
@@ -116,11 +117,17 @@ export class OpenReplicas {
       (partition) =>
         partition !== this.#systemPartition && !this.#replicas.has(partition) && !this.#empty.has(partition),
     );
-    const rows = await Promise.all(
-      others.map((partition) => store.scan(partition, { ...WHOLE_FAMILY, limit: 1 })),
+    const hasData = await Promise.all(
+      others.map((partition) =>
+        store.scan(partition, { ...WHOLE_FAMILY, limit: 1 }).then(
+          (rows) => rows.length > 0,
+          // Corrupt data that nobody needs must be deleted like any other, and must not stop the node.
+          (error: unknown) => isCorrupt(error) || Promise.reject(error as Error),
+        ),
+      ),
     );
-    for (const [i, partition] of others.entries()) if (rows[i]!.length === 0) this.#empty.add(partition);
-    return others.filter((_, i) => rows[i]!.length > 0);
+    for (const [i, partition] of others.entries()) if (!hasData[i]) this.#empty.add(partition);
+    return others.filter((_, i) => hasData[i]);
   }
 
   /** Deletes the data of a partition that this node does not hold. Must not be called during `reconfigure`. */
