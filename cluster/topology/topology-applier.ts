@@ -36,6 +36,7 @@ export class TopologyApplier {
   #offered: Topology | undefined;
   #newestEpoch: Epoch;
   #work: Promise<void> = Promise.resolve();
+  #isStopped = false;
 
   constructor(options: TopologyApplierOptions) {
     this.#options = options;
@@ -67,9 +68,15 @@ export class TopologyApplier {
     if (!waiting) void this.run(() => this.#applyOffered());
   }
 
+  /** Ignores later topologies and tasks. Resolves when the queued ones have ended, so that the store can be closed. */
+  stop(): Promise<void> {
+    this.#isStopped = true;
+    return this.#work;
+  }
+
   /** Runs `task` serially with other tasks and with topology updates. */
   run(task: () => Promise<void>): Promise<void> {
-    this.#work = this.#work.then(task).catch(this.#options.fail);
+    if (!this.#isStopped) this.#work = this.#work.then(task).catch(this.#options.fail);
     return this.#work;
   }
 

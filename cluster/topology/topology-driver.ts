@@ -258,7 +258,7 @@ export class TopologyDriver {
   async stop(): Promise<void> {
     for (const stop of this.#stops.splice(0)) stop();
     this.moves.stop();
-    await this.#applier.run(() => Promise.resolve());
+    await this.#applier.stop();
   }
 
   /** Handles a control message on `TOPOLOGY_TOPIC`. Throws FormatError if it is malformed. */
