@@ -84,6 +84,19 @@ export default tseslint.config(
     },
   },
   {
+    files: ["test/simulator/{workloads,faults}/**/*.ts"],
+    languageOptions: { parser: tseslint.parser },
+    rules: {
+      "no-restricted-globals": [
+        "error",
+        ...["Date", "performance", "setTimeout", "setInterval", "setImmediate"].map((name) => ({
+          name,
+          message: "Use world.nowMs, world.sleep or world.after.",
+        })),
+      ],
+    },
+  },
+  {
     // Protocols and rules are pure, synchronous functions that return the actions to take.
     files: pure.map((folder) => `${folder}/**/*.ts`),
     rules: { "no-restricted-syntax": ["error", ...noWorld, ...noWaiting] },

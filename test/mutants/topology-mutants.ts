@@ -11,7 +11,6 @@ const APPLIER = "cluster/topology/topology-applier.ts";
 const TOPOLOGY = "cluster/topology/topology-driver.ts";
 
 const byUpgrade = caughtBy("upgrade");
-const byAll = caughtBy("all");
 const byMove = caughtBy("move");
 const byTopology = caughtBy("topology");
 const byBootstrap = caughtBy("bootstrap");
@@ -37,7 +36,7 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     "the cluster version is raised without the members that do not reply",
     patch(UPGRADE, "if (silent.length === 0) return", "if (silent.length >= 0) return"),
   ),
-  byAll(
+  byTopology(
     "R32",
     "a replacement that dies before it has finished cannot be replaced",
     patch(

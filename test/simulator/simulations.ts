@@ -80,7 +80,10 @@ const TABLE = {
     hazards: { ...WITHOUT_STORE, damagedDisk: 0.1 },
   }),
   upgrade: aimed("an upgrade is finished while nodes crash, go back to the old build and join", upgrade),
-  move: { summary: "every fault at every step of a move; its seeds number these cases", run: runMoveFault },
+  move: {
+    summary: "every fault at every step of a move; consecutive seeds go through these cases",
+    run: runMoveFault,
+  },
   log: {
     summary: "replication under crashes, network faults and disk faults",
     run: runChaos,

@@ -97,7 +97,8 @@ export class Run {
 
   /**
    * Sends a write. While its outcome is unknown, it may retry it through other nodes, as an SDK does. If a retry definitely
-   * fails, then none of the attempts took effect (R11). `server` names the process that responded.
+   * fails, then none of the attempts took effect (R11). `server` names the process that responded. Rejects
+   * with InvariantViolation if the request is refused as invalid.
    */
   async write<Response = ApiResponse>(
     random: Random,
@@ -110,6 +111,11 @@ export class Run {
     for (let node = first, retries = 0; ; retries++) {
       const { server } = node;
       const outcome = await node.execute<Response>(operation, input, { operationId, retry: retries > 0 });
+      if (outcome.error?.code === "ValidationException")
+        throw new InvariantViolation(
+          "F3",
+          `${operation} at ${node.name} is invalid: ${outcome.error.message}`,
+        );
       this.world.trace(`${operationId} ${operation} ${outcome.end}`);
       const isRetried =
         outcome.end === "unknown" && retries < RETRIES_MAX && this.world.nowMs < endMs && random.next() < 0.7;

@@ -61,7 +61,8 @@ export class Nemesis<Node extends SimulatedProcess = SimulatedProcess> implement
           .flatMap((number) => this.#cluster.nodes[number] ?? [])
           .filter(({ isGone }) => !isGone);
         const bit = nodes.length >= (NODES_NEEDED[fault.kind] ?? 1) && this.inject(fault, nodes);
-        this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${describe(fault)}${bit ? "" : " (had no effect)"}`);
+        const shown = describe({ ...fault, nodes: nodes.map((node) => this.#cluster.nodes.indexOf(node)) });
+        this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${shown}${bit ? "" : " (had no effect)"}`);
         if (bit) this.count(fault.kind);
       });
     }

@@ -44,10 +44,10 @@ export async function runMany(
   const progress = setInterval(() => console.error(`${tally.seeds} of ${seeds} seeds passed`), PROGRESS_MS);
   try {
     const failed = await firstFailure(simulation, range, pool, tally);
-    if (failed !== undefined) console.log(`seed ${failed.seed} failed\n${failed.failure.message}`);
     const took = ((Date.now() - startedMs) / 1_000).toFixed(1);
     console.log(`${simulation}: seeds ${from} to ${from + seeds - 1}: ${tally.seeds} passed in ${took} s`);
-    for (const line of tally.lines) console.log(line);
+    if (failed !== undefined) console.log(`seed ${failed.seed} failed\n${failed.failure.message}`);
+    else console.log(tally.lines.join("\n"));
     if (simulation === "all" && tally.seeds >= MARKS_SEEDS_MIN) console.log(describeMarks(tally).join("\n"));
     return failed;
   } finally {

@@ -56,7 +56,14 @@ export class ReportTally {
   }
 
   get lines(): string[] {
-    return [list(this.#sums), `faults: ${list(this.#faults)}`, `hash: ${this.hash}`];
+    // A name like "backups: restores" goes on the line of its workload.
+    const lines = new Map<string, Map<string, number>>();
+    for (const [name, times] of [...this.#sums].sort()) {
+      const [what, workload = "total"] = name.split(": ").reverse();
+      lines.set(workload, (lines.get(workload) ?? new Map<string, number>()).set(what!, times));
+    }
+    lines.set("faults", this.#faults);
+    return [...Array.from(lines, ([name, counts]) => `${name}: ${list(counts)}`), `hash: ${this.hash}`];
   }
 }
 
