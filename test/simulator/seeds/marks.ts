@@ -10,6 +10,8 @@ const EXPLAINED: Readonly<Record<string, string>> = {
   "a campaign would undo a committed entry":
     "it needs an acknowledged write that is lost, as after covey accept-loss",
   "a decision is too large for one entry": "it needs a transaction of many megabytes",
+  "a new leader drops the end of its own log":
+    "adopting a newer log has already cut it, at the first entry that differs",
   "a node learns from gossip that its directory is an older copy":
     "it needs two processes on copies of one directory, as in the tests of gossip",
   "a transfer continues inside a record of operations":

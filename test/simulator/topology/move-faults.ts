@@ -1,7 +1,8 @@
 /**
  * Runs a move that replaces all three replicas of a partition, and crashes a node at or shortly after each step (R30).
  * The victim is the node driving the move, an outgoing replica, an incoming replica, or all three. The move must finish
- * on its own, without losing data or ever having two majorities. In the last cases, two outgoing replicas stay at older epochs instead, and are then cut off together (R31).
+ * on its own, without losing data or ever having two majorities. In the last cases, two outgoing replicas stay at older
+ * epochs instead, and are then cut off together (R31).
  */
 import { sameNodes, type Topology } from "../../../ring/topology.js";
 import { between } from "../faults/links.js";
