@@ -121,7 +121,7 @@ export class OpenReplicas {
       others.map((partition) =>
         store.scan(partition, { ...WHOLE_FAMILY, limit: 1 }).then(
           (rows) => rows.length > 0,
-          // Corrupt data that nobody needs must be deleted like any other, and must not stop the node.
+          // Treat a corrupt block as leftover data, so that it gets deleted instead of stopping the node.
           (error: unknown) => isCorrupt(error) || Promise.reject(error as Error),
         ),
       ),

@@ -81,7 +81,7 @@ export function changeMembership(topology: Topology, change: MembershipChange): 
   }
 }
 
-/** Returns `nodeId`, the member that it has not finished replacing, and so on. Its successor replaces all of them. */
+/** Returns `nodeId` and its chain of unfinished replacements. A node that replaces `nodeId` replaces them all. */
 export function replacedWith(topology: Topology, nodeId: NodeId | undefined): NodeId[] {
   const replaced: NodeId[] = [];
   for (let id = nodeId; id !== undefined && !replaced.includes(id); id = memberOf(topology, id)?.replaces)

@@ -6,8 +6,8 @@
  *
  * Voters are on different machines (S17). A vote that moves within a machine is added before the old one is removed, so
  * that machine has two votes between the two changes. The other order would make the group depend on both other machines.
- * A voter that is lost for good is removed first. It would only raise the majority, so that the group could not survive
- * the loss of its successor.
+ * A voter that is lost for good is removed first. Otherwise it would count toward the quorum size, and losing its
+ * successor too would cost the group its majority.
  *
  * Source: Ongaro, "Consensus: Bridging Theory and Practice", section 4.1, and the author's 2015 post to raft-dev, "bug
  * in single-server membership changes".

@@ -59,7 +59,7 @@ export function admissionOf(
         `${namesake.nodeId} already has the name ${name}: waiting for an operator to replace it`,
       );
     }
-    // The namesake stands for its predecessors, which may have run on other machines.
+    // Do not count the members that the namesake was replacing. They may have run on other machines.
     const predecessors = replacedWith(topology, namesake.replaces);
     const members = topology.members.filter((member) => !predecessors.includes(member.nodeId));
     const dead = machineCountOf(members.filter(isDead));

@@ -23,7 +23,7 @@ import { TableCloser } from "./table-closer.js";
 const PARTITION_CONCURRENCY = 8;
 /** For all tables together. Thousands of scans at once take gigabytes of the store's memory. */
 const SWEEPS_AT_ONCE = 16;
-/** How long after a table's deletion other nodes take over its sweep. They do not wait for a time that is far ahead. */
+/** How long after a table's deletion other nodes take over its sweep. They also do if the deletion time is this far in the future. */
 const TAKE_OVER_MS = 30_000;
 
 interface SweepTask extends TableTask {

@@ -41,7 +41,7 @@ export interface Source extends Address {
   readonly transport: "datagram" | "stream";
   /** Set if the packet is a reply to our own request and came from the address that we sent the request to. */
   readonly asked?: RequestTarget | undefined;
-  /** True if that address is a seed's, even if it was asked as a member. */
+  /** True if the reply came from a seed's address, even if we contacted that node as an ordinary member. */
   readonly isSeed?: boolean;
 }
 

@@ -38,7 +38,7 @@ export class Arrivals {
   #pausesLeft = 0;
   /** Number of suspected machine suspensions. */
   #suspensions = 0;
-  /** When the last of them was noticed, and how long all of them took. */
+  /** When the last suspension was detected, and the total time spent suspended. */
   #resumedMs = -Infinity;
   #suspendedMs = 0;
   readonly #stopMarking: () => void;
@@ -70,8 +70,8 @@ export class Arrivals {
   }
 
   /**
-   * Returns the earliest time at which a request arrived, if it seemed to arrive at `arrivedMs`. That is earlier if the
-   * machine has been suspended since, because the monotonic clock did not count that time.
+   * Corrects a request's arrival time for freezes and suspensions. If the machine has been suspended since `arrivedMs`,
+   * the result is earlier, because the monotonic clock did not count that time.
    */
   correctedMs(arrivedMs: number): number {
     const earliestMs = this.earliestMs();

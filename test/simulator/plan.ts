@@ -121,7 +121,7 @@ function drawWorkloads(random: Random, { workloads: all, count, hazards: shares 
   const possible = shuffle(random, [...all]).filter((needs) =>
     hazards.every((hazard) => allows(needs, hazard)),
   );
-  // One workload must have something to lose.
+  // Always include a workload that the faults can affect: one that writes data, or one that uses the object store.
   const hitsStore = hazards.some((hazard) => hazard in WITHOUT_STORE);
   const first = possible.find(({ role }) => (hitsStore ? role === "store" : role !== "operator"))!;
   const chosen = [...new Set([first, ...possible])].slice(

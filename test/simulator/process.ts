@@ -66,7 +66,7 @@ export interface DirectoryCopy {
   readonly restoreIdentity: () => void;
 }
 
-/** True for the errors that faults cause. The product wraps its own bugs in StorageError too. */
+/** True if an injected fault caused the error. Being a StorageError is not enough, because bugs get wrapped in one too. */
 export function isInjected(error: unknown): boolean {
   const isRefused = error instanceof StorageError && /StoreOutdated|UnsupportedVersion/.test(error.code);
   return isRefused || isDiskFailure(error) || /checksum mismatch/.test(messageOf(error));

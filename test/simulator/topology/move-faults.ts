@@ -18,7 +18,7 @@ const STEPS = [0, 1, 2, 3] as const;
 const DELAYS_MS = [0, 4, 30, 120] as const;
 
 type Crash = { readonly victim: (typeof VICTIMS)[number]; readonly step: number; readonly delayMs: number };
-/** The last steps that the two replicas hear of. */
+/** `deafAt` gives the step after which each of the two replicas stops receiving topology updates. */
 type MoveFault = Crash | { readonly deafAt: readonly number[] };
 
 /** All cases, indexed by case number. */

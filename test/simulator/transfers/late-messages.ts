@@ -93,14 +93,14 @@ export class LateMessages {
     if (message.kind === "transferRequest" && message.afterKey !== undefined) {
       // Replay the opening requests of the last two transfers. The older request makes the source drop its current
       // snapshot, and the newer one makes it open a new snapshot mid-transfer.
-      // In some seeds this happens while rows are sent, and so late that the new snapshot has other rows.
+      // Some seeds delay the replay while items are being copied, so that the second snapshot contains newer writes.
       const delayMs = world.seed % 4 === 0 && message.afterKey[0] === RecordKind.item ? 1_000 : 0;
       if (!this.#context.shouldInject("firstRequestsAgain", delayMs > 0 ? 0.3 : 0.03, route)) return false;
       const firsts = earlier.filter(({ message: m }) => m.kind === message.kind && m.afterKey === undefined);
       for (const envelope of firsts.slice(-2)) network.deliverLater(envelope, delayMs);
       if (delayMs === 0) return false;
       network.deliverLater(request, delayMs);
-      // The transfer must be able to finish.
+      // Pause other faults so that this transfer can finish.
       this.#context.calmUntilMs = world.nowMs + 2 * delayMs;
       return true;
     }

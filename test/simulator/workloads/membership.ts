@@ -65,7 +65,7 @@ class Membership implements Workload {
   async run(signal: AbortSignal): Promise<void> {
     const { cluster, nemesis, world } = this.#run;
     ambushMoves(this.#run);
-    // A machine whose disk has failed may lose the next one too, just as it gets its vote back.
+    // Destroy a replacement node's disk too, right after it becomes a voter.
     cluster.onTopology.add((node, { voters }) => {
       const isSuccessor = this.#lost.at(-1) === node.name && voters.at(-1) === node.nodeId;
       if (isSuccessor && !nemesis.isHealed) world.after(0, () => this.#lose(world.random, node));

@@ -87,7 +87,7 @@ class Transactions implements Workload {
     await cluster.until("the cluster settles", () => cluster.isSettled);
   }
 
-  /** Before the first fault, an item comes and goes while another says whether it is there. Readers must see them agree (T16). */
+  /** Until the first fault, creates and deletes an item together with a flag. A snapshot with the flag set must have the item (T16). */
   async #flicker(): Promise<void> {
     const { cluster, world, plan } = this.#run;
     const stop = new AbortController();

@@ -278,7 +278,7 @@ class SimulatedStore implements Store {
     return this.#memory.approximateBytes(family, range);
   }
 
-  /** Like the real store, it finishes the writes that were requested before. */
+  /** Like the real store, it finishes pending writes first. */
   async close(): Promise<void> {
     await this.#lastTurn;
     await this.#memory.close();

@@ -25,7 +25,7 @@ interface Endpoint {
   readonly clock: SimulatedClock;
   readonly listener: Listener;
   readonly linked: Set<NodeId>;
-  /** The changes of links that the node has not heard of yet. A pause must not reorder them. */
+  /** Link events not yet delivered to the node. The queue keeps them in order across a pause. */
   readonly changes: [peer: NodeId, up: boolean][];
 }
 

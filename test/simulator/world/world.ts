@@ -65,7 +65,7 @@ export class World {
     return new Promise((resolve) => this.after(delayMs, resolve));
   }
 
-  /** Resolves to true when `isDone`, or to false after `limitMs`. It runs no events itself, as `run` does. */
+  /** Resolves to true when `isDone`, or to false after `limitMs`. Unlike `run`, it does not advance the simulation. */
   async poll(limitMs: number, isDone: () => boolean): Promise<boolean> {
     for (
       const startMs = this.nowMs;

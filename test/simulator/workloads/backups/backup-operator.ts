@@ -120,7 +120,7 @@ export class BackupOperator {
     const TableName = `Restored${++this.#restoreCount}`;
     const source = await this.#startRestore(random, from, TableName);
     const items = source && (await this.#itemsOnceActive(random, TableName));
-    // That a backup which has lost an object still counts as AVAILABLE waits for this case: known damage starts a new base.
+    // A backup that has lost an object still counts as AVAILABLE. This is tolerated until known damage starts a new base.
     const mayLackObject = cluster.objects.lostCount > 0 && !(isCalm && "backup" in from);
     if (source !== undefined && items === undefined && !mayLackObject && (isCalm || logs.era === 0))
       throw new InvariantViolation("B13", `the restore to ${TableName} failed`);

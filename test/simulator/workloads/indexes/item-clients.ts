@@ -58,7 +58,7 @@ export class ItemClients {
     });
   }
 
-  /** Writes one item again and again. Resolves to false unless one of the writes is refused. */
+  /** Writes one item again and again. Resolves to true as soon as a write does not succeed. */
   async putUntilRefused(random: Random): Promise<boolean> {
     for (let i = 0; i < 500; i++)
       if (!(await this.#put(random, this.#run.cluster.nodesUp[0]!, "k0"))) return true;

@@ -52,7 +52,7 @@ export function anyKey(random: Random): string {
 /** Returns a random item. `version` makes its value unique. */
 export function anyItem(random: Random, pk: string, version: number, second: number): Item {
   const dice = (probability: number): boolean => random.next() < probability;
-  // A wrong index row with a unique key stays, because no later write replaces it.
+  // Use some unique index keys, so that later writes cannot hide a stale index row by overwriting it.
   const unique = dice(0.4) ? String(version) : "";
   const color = COLORS[nextInteger(random, COLORS.length)]! + unique;
   const size = unique || String(nextInteger(random, 3));
