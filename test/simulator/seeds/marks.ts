@@ -12,6 +12,8 @@ const EXPLAINED: Readonly<Record<string, string>> = {
   "a decision is too large for one entry": "it needs a transaction of many megabytes",
   "a new leader drops the end of its own log":
     "adopting a newer log has already cut it, at the first entry that differs",
+  "a node finds that its bulk job was taken over":
+    "jobs are taken over, but the frozen owner's request times out, and its retry no longer gets the job",
   "a node learns from gossip that its directory is an older copy":
     "it needs two processes on copies of one directory, as in the tests of gossip",
   "a transfer continues inside a record of operations":
