@@ -33,6 +33,8 @@ interface Shard {
   /** Sorted by sequence number, which is also the order in which they were first seen. */
   readonly records: SeenRecord[];
   readonly bySequenceNumber: Map<string, SeenRecord>;
+  /** The keys of the records that the survivor had in place of lost ones. Those records are not checked. */
+  readonly divergedKeys: Set<string>;
 }
 
 export class StreamChain {
@@ -92,7 +94,7 @@ export class StreamChain {
     readonly writes: readonly WrittenValue[];
   }): void {
     const images = new Map<string, Set<string>>();
-    const isRecovered = new Set<string>();
+    const isRecovered = new Set([...this.#shards.values()].flatMap(({ divergedKeys }) => [...divergedKeys]));
     const last = new Map<string, string | undefined>();
     for (const [shardId, { recoveredAt, records }] of this.#shards) {
       const latest = new Map<string, SeenRecord>();
@@ -127,14 +129,17 @@ export class StreamChain {
   #see(shardId: string, shard: Shard, record: SeenRecord): void {
     const { sequenceNumber } = record;
     const known = shard.bySequenceNumber.get(sequenceNumber);
-    if (known !== undefined) {
-      if (textOf(known) !== textOf(record))
-        throw violation(
-          shardId,
-          `shows ${sequenceNumber} as ${textOf(record)}, and before as ${textOf(known)}`,
-        );
-      return;
-    }
+    if (known !== undefined && textOf(known) === textOf(record)) return;
+    // The survivor of an unsafe recovery may have entries that it never committed, in the places of lost ones (R33).
+    const lost = shard.records[shard.recoveredAt - 1]?.sequenceNumber ?? "";
+    const isOfLostEpoch = recoveryEpochOf(sequenceNumber) === recoveryEpochOf(lost);
+    if (isOfLostEpoch && (sequenceNumber <= lost || shard.divergedKeys.size > 0))
+      return void shard.divergedKeys.add(record.key);
+    if (known !== undefined)
+      throw violation(
+        shardId,
+        `shows ${sequenceNumber} as ${textOf(record)}, and before as ${textOf(known)}`,
+      );
     const newest = shard.records.at(-1)?.sequenceNumber;
     if (newest !== undefined && newest > sequenceNumber)
       throw violation(shardId, `shows ${sequenceNumber} for the first time, and has shown ${newest} before`);
@@ -145,7 +150,10 @@ export class StreamChain {
   #shardOf(shardId: string): Shard {
     let shard = this.#shards.get(shardId);
     if (shard === undefined)
-      this.#shards.set(shardId, (shard = { recoveredAt: 0, records: [], bySequenceNumber: new Map() }));
+      this.#shards.set(
+        shardId,
+        (shard = { recoveredAt: 0, records: [], bySequenceNumber: new Map(), divergedKeys: new Set() }),
+      );
     return shard;
   }
 }

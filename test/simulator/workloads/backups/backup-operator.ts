@@ -73,6 +73,10 @@ export class BackupOperator {
     await this.#succeeds(random, "DeleteBackup", { BackupArn: backupArn(DEFAULT_CONFIG, backup) });
   }
 
+  isUnconfirmed({ name, origin }: BackupRecord): boolean {
+    return origin === "user" && this.#requests.get(name)!.respondedMs === Infinity;
+  }
+
   /** True if DeleteBackup has been sent. */
   isDeleted({ name }: BackupRecord): boolean {
     return this.#deletedBackups.has(name);

@@ -263,7 +263,12 @@ class Backups implements Workload {
     if (this.#clocks === "skewed") checkRealTime(eras[0]!, this.#calmUntilMs);
     if (eras.length === 1) checkLedger(eras[0]!, bank.ledger.values(), deletedTable);
     const sums = checkPoints(points, eras);
-    const failed = backups.find(({ state }) => state === "failed");
+    // A CreateBackup that races with DeleteTable may fail, as long as it has not reported success.
+    const failed = backups.find(
+      (backup) =>
+        backup.state === "failed" &&
+        !(backup.tableName === deletedTable && this.#operator.isUnconfirmed(backup)),
+    );
     if (failed !== undefined && !this.#mayHaveGaps)
       throw new InvariantViolation("B11", `${failed.name} failed: ${failed.failure!.reason}`);
     this.counts = {
