@@ -74,6 +74,14 @@ describe("a stream (I10)", () => {
     chain.recovered("s");
     read(undefined, first, record(2, "a", "c", 7));
     chain.check({ items: new Map([["k", "c"]]), writes: [{ key: "k", value: "b", end: "ok" }] });
+    expect(() => read(1, record(2, "a", "d", 7))).toThrow(/and before as/);
+  });
+
+  test("may show the survivor's own entries in the places of lost ones", () => {
+    read(undefined, first, second);
     expect(() => read(1, record(2, "a", "c"))).toThrow(/and before as/);
+    chain.recovered("s");
+    read(undefined, first, record(2, "a", "c"));
+    chain.check({ items: new Map([["k", "c"]]), writes: [{ key: "k", value: "b", end: "ok" }] });
   });
 });
