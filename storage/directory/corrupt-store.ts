@@ -30,11 +30,15 @@ export async function corruptionMark(directory: string): Promise<string | undefi
   return (await unlessMissing(readFile(join(directory, MARK_NAME), "utf8")))?.trim();
 }
 
-/** Moves the database aside, replacing any that was set aside earlier, so that the next open creates a new one. */
+/**
+ * Moves the database aside, so that the next open creates a new one. If an earlier one is still there, its rebuild has not
+ * finished, so it is kept inside this one. Safe to repeat after a crash.
+ */
 export async function setAside(directory: string, sync: FileSync): Promise<void> {
   const aside = join(directory, ASIDE_NAME);
-  await rm(aside, { recursive: true, force: true });
-  await rename(join(directory, DATABASE_NAME), aside);
+  const database = join(directory, DATABASE_NAME);
+  await unlessMissing(rename(aside, join(database, ASIDE_NAME)));
+  await unlessMissing(rename(database, aside));
   // Move the journal too. It holds the latest writes, and the new store would overwrite them.
   await unlessMissing(rename(join(directory, JOURNAL_NAME), join(aside, JOURNAL_NAME)));
   await syncDirectory(directory, sync);

@@ -46,13 +46,15 @@ it("is remembered when a compaction finds it, with what RocksDB said, and keeps 
   expect(existsSync(join(directory, "rocksdb.corrupt"))).toBe(false);
 });
 
-it("that was set aside gives its place to the next one", async () => {
+it("that was set aside is kept when the next one is, or when a crash repeats that", async () => {
   for (let i = 0; i < 2; i++) {
     await (await openStore(directory)).close();
     markCorrupt(directory, "for a reason");
     await setAside(directory, systemFileSync);
   }
+  await setAside(directory, systemFileSync);
   expect(await corruptionMark(directory)).toBeUndefined();
+  expect(existsSync(join(directory, "rocksdb.corrupt", "rocksdb.corrupt", "CURRENT"))).toBe(true);
   const names = await readdir(directory);
   expect(names).toContain("rocksdb.corrupt");
   expect(names).not.toContain("rocksdb");
