@@ -115,6 +115,10 @@ export class Roster implements Peers {
   /** Processes a claim about another member. */
   consider(claim: Claim, nowMs: number): Admission {
     const admission = this.#table.admit(claim, this.#identity.record.status.clusterId, nowMs);
+    if (admission.kind === "nameConflict" && this.#displaces(claim, admission.holder)) {
+      this.#forget(admission.holder);
+      return this.consider(claim, nowMs);
+    }
     if (admission.kind === "admitted") {
       this.#admitted(admission.before, admission.after, claim.accusers, nowMs);
     } else if (admission.kind === "known") {
@@ -164,6 +168,12 @@ export class Roster implements Peers {
     const fenced = this.members().filter(({ nodeId, storeId }) => nodeId !== self && stores.has(storeId));
     for (const member of fenced) this.#forget(member);
     return fenced;
+  }
+
+  /** A node of this cluster takes its name back from one that has no cluster, such as itself without its volume (R35). */
+  #displaces({ record }: Claim, holder: Member): boolean {
+    const own = this.#identity.record.status.clusterId;
+    return own !== "" && record.status.clusterId === own && holder.status.clusterId === "";
   }
 
   #isSame(claim: Claim, member: Member): boolean {

@@ -336,6 +336,14 @@ describe("clusters and names", () => {
     expect(swim.members()).toHaveLength(1);
   });
 
+  test("a node of the cluster takes its name back from a node without a cluster, and keeps it", () => {
+    const swim = swimOf(red);
+    const member = recordOf(3, { status: { clusterId: "red" } });
+    const empty = recordOf(4, { name: member.name });
+    for (const record of [empty, member, empty]) hear(swim, record, { kind: "gossip" }, [claimOf(record)]);
+    expect(swim.members().map(({ nodeId }) => nodeId)).toEqual([red.nodeId, member.nodeId]);
+  });
+
   test("a known member yields to another process with the same id only when that process replies", () => {
     const twin = recordOf(1, { incarnation: 50, port: 9 });
     const swim = swimOf();
