@@ -134,6 +134,8 @@ export class TransactionWrite {
     const results = this.#evaluate(actions, undefined, record?.kind === "prepared");
     if (results === undefined) return TOO_EARLY;
     reached("a prepare arrives twice", record?.kind === "prepared");
+    // Even a duplicate can be refused, if its table was deleted or its outbox has filled up since the original.
+    if (!results.every(isPositive)) return refused(results);
     // This is a duplicate prepare, so grant it again. The items have been locked since the original and cannot have
     // changed.
     if (record?.kind === "prepared")
@@ -144,7 +146,6 @@ export class TransactionWrite {
         clock: record.clock,
         results,
       });
-    if (!results.every(isPositive)) return refused(results);
     const { index } = this.#context.position;
     const changes = new Map(this.#draft.effects.map((effect) => [bytesToMapKey(effect.key), effect]));
     const items = actions.map(({ write: { key } }): PreparedItem => {

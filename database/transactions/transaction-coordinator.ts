@@ -13,7 +13,13 @@ import {
   withoutItems,
   type TransactionResult,
 } from "../commands/transaction-result.js";
-import type { Attempt, Commit, CommittedRecord, PrepareLocation } from "../records/transaction-record.js";
+import {
+  sameAttempt,
+  type Attempt,
+  type Commit,
+  type CommittedRecord,
+  type PrepareLocation,
+} from "../records/transaction-record.js";
 import type { Attempts } from "./attempts.js";
 import type { CallOptions, ParticipantClient, Settled } from "./participant-client.js";
 
@@ -57,6 +63,7 @@ export class TransactionCoordinator {
   readonly #attempts: Attempts;
   readonly #parts: readonly Part[];
   readonly #decider: PartitionId;
+  readonly #ownAttempts: Attempt[] = [];
 
   constructor(
     request: TransactionRequest,
@@ -118,6 +125,7 @@ export class TransactionCoordinator {
   /** Makes one two-phase attempt. Returns `undefined` if the caller should make another. */
   async #runTwoPhase(claim: Promise<void> | undefined): Promise<TransactionOutcome | undefined> {
     const attempt = this.#attempts.next();
+    this.#ownAttempts.push(attempt);
     const results = await Promise.all(this.#parts.map((part) => this.#prepare(part, attempt)));
     await claim?.catch(async (error: unknown) => {
       await this.#drop(attempt);
@@ -285,12 +293,14 @@ export class TransactionCoordinator {
   }
 
   /**
-   * Handles another attempt that is in progress with the same token. Throws TransactionInProgressException unless this
-   * request is a retry. On a retry the client has abandoned the other attempt, so it is canceled unless it has already
-   * committed.
+   * Handles another attempt that is in progress with the same token. Throws TransactionInProgressException unless that
+   * attempt is abandoned: either this request is a retry, or it made the attempt itself and could not drop it. An
+   * abandoned attempt is canceled unless it has already committed.
    */
   async #settleOtherAttempt(attempt: Attempt): Promise<TransactionOutcome | undefined> {
-    if (this.#context.retry !== true) throw inProgress();
+    const isAbandoned =
+      this.#context.retry === true || this.#ownAttempts.some((own) => sameAttempt(own, attempt));
+    if (!isAbandoned) throw inProgress();
     const other = { token: this.#request.token, attempt };
     const settled = await this.#orUnknown(this.#participants.settle(this.#decider, other, this.#options));
     if (settled.kind === "committed") return await this.#committedBefore({ ...settled, attempt });

@@ -127,4 +127,13 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     "a finish drops what does not fit in its entry",
     patch(REPLICA, 'if (left !== "done") {', "if (false) {"),
   ),
+  caughtBy("all")(
+    "T3",
+    "a repeated prepare is granted although an action is refused",
+    patch(
+      REPLICA,
+      "if (!results.every(isPositive)) return refused(results);",
+      "if (!record && !results.every(isPositive)) return refused(results);",
+    ),
+  ),
 ];

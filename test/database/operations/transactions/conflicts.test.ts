@@ -1,5 +1,6 @@
 /** Tests the responses that the AWS SDK receives when it accesses items locked by a transaction. */
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { unknownOutcome } from "../../../../core/errors.js";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
 import type { SdkNode } from "../../../support/sdk-node.js";
 import {
@@ -92,6 +93,43 @@ describe("while a transaction is prepared", () => {
     await finish();
     await sdk.run("TransactWriteItems", held);
     expect(await balances(sdk)).toEqual({ a: 11, b: 10, c: 11, d: 11, e: 11, f: 11 });
+  });
+});
+
+it("a prepare that is repeated after its table was deleted is refused", async () => {
+  const sdk = await startAccounts();
+  const { partitions, tables } = sdk.node;
+  const write = partitions.write.bind(partitions);
+  vi.spyOn(partitions, "write").mockImplementation(async (partition, bytes, options) => {
+    const command = decodeCommand(bytes);
+    const result = await write(partition, bytes, options);
+    if (command.kind !== "transaction" || command.step !== "prepare" || !command.isDecider) return result;
+    await tables.change(TableName, ({ table }) => ({ ...table, deletedAtMs: Date.now() }));
+    return await write(partition, bytes, { ...options, operationId: "again" });
+  });
+  await expect(
+    sdk.run("TransactWriteItems", { TransactItems: IDS.map((id) => add(id, 1)) }),
+  ).rejects.toMatchObject({
+    name: "ResourceNotFoundException",
+  });
+});
+
+describe("after an attempt has been canceled", () => {
+  it("the request cleans up a prepare that it could not drop, and succeeds", async () => {
+    const sdk = await startAccounts();
+    const { partitions } = sdk.node;
+    const write = partitions.write.bind(partitions);
+    const attempts = new Set<number>();
+    // The first attempt's decision is lost, and so are its drops.
+    vi.spyOn(partitions, "write").mockImplementation((partition, bytes, options) => {
+      const command = decodeCommand(bytes);
+      if (command.kind !== "transaction") return write(partition, bytes, options);
+      if (command.step === "prepare") attempts.add(command.attempt.number);
+      const isLost = attempts.size === 1 && (command.step === "decide" || command.step === "finish");
+      return isLost ? Promise.reject(unknownOutcome(partition, "lost")) : write(partition, bytes, options);
+    });
+    await sdk.run("TransactWriteItems", { TransactItems: IDS.map((id) => add(id, 1)) });
+    expect(await balances(sdk)).toEqual({ a: 11, b: 11, c: 11, d: 11, e: 11, f: 11 });
   });
 });
 
