@@ -5,17 +5,13 @@ import type { Entry } from "../../../client/dynamodb/batch-write.js";
 import { tagsOf, until, untilActive } from "../../../client/dynamodb/tables.js";
 import { counted } from "../../format.js";
 import { scanPages, type Position } from "../transfer/parallel-scan.js";
+import { definitionsFor, type Index } from "./indexes.js";
 import { entryOf, type ProgressTable, type State } from "./progress-table.js";
 import { FinalError, idOf, tableOf, waiting, type Run } from "./run.js";
 
 const SEGMENTS = 8;
 /** Marks a new table as this migration's, until the table's id has been saved. */
 const OWNER_TAG = "covey-migration";
-
-type Index = Pick<
-  NonNullable<TableDescription["LocalSecondaryIndexes"]>[number],
-  "IndexName" | "KeySchema" | "Projection"
->;
 
 export function unrelatedTable({ target }: Run): FinalError {
   return new FinalError(
@@ -176,10 +172,11 @@ async function importItems(
         S3BucketSource: { S3Bucket: progress.state.bucket, S3KeyPrefix },
         InputFormat: "DYNAMODB_JSON",
         InputCompressionType: "GZIP",
+        // An import would reject the items that do not fit a global index, so these are built afterwards.
         TableCreationParameters: {
-          ...definitionOf(run, source),
+          ...definitionOf(run, { ...source, GlobalSecondaryIndexes: [] }),
           KeySchema: source.KeySchema,
-          AttributeDefinitions: source.AttributeDefinitions,
+          AttributeDefinitions: definitionsFor(source, [source]),
         },
       },
       job.signal,

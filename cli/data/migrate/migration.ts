@@ -10,6 +10,7 @@ import { setTtl, streamChange, until } from "../../../client/dynamodb/tables.js"
 import { formatDuration } from "../../format.js";
 import { Changes } from "./changes.js";
 import { checkExportable, copy, unrelatedTable } from "./copy.js";
+import { addMissingIndexes } from "./indexes.js";
 import { ProgressTable, TakenOver } from "./progress-table.js";
 import { FinalError, idOf, tableOf, waiting, type Run, type Side } from "./run.js";
 import { verify } from "./verify.js";
@@ -73,11 +74,12 @@ export class Migration {
     job.begin("applying the source's changes");
     await changes.catchUp();
     await changes.save();
+    await addMissingIndexes(run, source);
     if (settings.verify) {
       await verify(run, source, changes);
       await changes.save();
     }
-    if (isFinishing) return await this.#finish(changes);
+    if (isFinishing) return await this.#finish(changes, source);
     const next = "to switch over, stop writing to the source, and run this command with --finish";
     if (settings.verify)
       return job.note(`the target is not kept up to date until you run this command again; ${next}`);
@@ -129,7 +131,7 @@ export class Migration {
     await this.#progress.save({ stream: { arn, upToMs: startMs, positions: {} }, exportTime });
   }
 
-  async #finish(changes: Changes): Promise<void> {
+  async #finish(changes: Changes, description: TableDescription): Promise<void> {
     const { source, target, settings, job } = this.#run;
     const progress = this.#progress;
     job.begin(`waiting until the source has had no writes for ${formatDuration(settings.quietFor)}`);
@@ -149,6 +151,7 @@ export class Migration {
       job.note("turned off the source's stream");
     }
     await changes.save();
+    await addMissingIndexes(this.#run, description);
     const ttl = await this.#ttlOf(source);
     if (ttl !== undefined && (await this.#ttlOf(target)) === undefined) {
       await setTtl(target.api, target.table, ttl, job.signal);

@@ -16,11 +16,13 @@ import {
   type TableDescription,
   type Wire,
 } from "../../../client/dynamodb/api.js";
-import { BatchWriter, type Entry, type Write } from "../../../client/dynamodb/batch-write.js";
+import { BatchWriter, keyedPart, type Entry, type Write } from "../../../client/dynamodb/batch-write.js";
 import { sleep } from "../../../client/dynamodb/sleep.js";
 import { RETENTION_MS, type StreamProgress } from "../../../client/dynamodb/stream-reader.js";
 import { createTable, deleteTable, untilActive } from "../../../client/dynamodb/tables.js";
+import { Turns } from "../../../core/turns.js";
 import { scanPages, type Position } from "../transfer/parallel-scan.js";
+import { removeIndexesFor } from "./indexes.js";
 import { FinalError, idOf, tableOf, waiting, type Run } from "./run.js";
 
 /** The name of the key also tells this table from a user's. */
@@ -61,6 +63,7 @@ export class ProgressTable {
   readonly #run: Run;
   readonly #runId = randomUUID();
   readonly #freeLanes: number[];
+  readonly #indexChanges = new Turns(1);
   #batches = 0;
   #state: State | undefined;
   #savedAtMs = -Infinity;
@@ -138,7 +141,7 @@ export class ProgressTable {
     const send = async (writes: readonly Write[]): Promise<Map<Write, string>> => {
       const lane = this.#freeLanes.pop()!;
       try {
-        if (writes.length > 0) await this.#write(lane, writes);
+        if (writes.length > 0) await this.#write(lane, writes, source);
         return new Map();
       } finally {
         this.#freeLanes.push(lane);
@@ -185,7 +188,7 @@ export class ProgressTable {
     ]);
   }
 
-  async #write(lane: number, writes: readonly Write[]): Promise<void> {
+  async #write(lane: number, writes: readonly Write[], source: TableDescription): Promise<void> {
     const TableName = this.#run.target.table;
     const actions = writes.map((write) =>
       "PutRequest" in write
@@ -198,10 +201,16 @@ export class ProgressTable {
       const isInvalid =
         hasCode(error, "ValidationException") ||
         reasonsOf(error).some(({ Code }) => Code === "ValidationError");
-      if (!isInvalid || writes.length === 1) throw error;
+      if (!isInvalid) throw error;
+      if (writes.length === 1) {
+        // Only the run that still has its lane may change the target.
+        await this.#commit(lane, []);
+        await this.#indexChanges.take(() => removeIndexesFor(this.#run, source, keyedPart(writes[0]!)));
+        return await this.#commit(lane, actions);
+      }
       // Together, the items may be more than a transaction can take.
-      await this.#write(lane, writes.slice(0, writes.length >> 1));
-      await this.#write(lane, writes.slice(writes.length >> 1));
+      await this.#write(lane, writes.slice(0, writes.length >> 1), source);
+      await this.#write(lane, writes.slice(writes.length >> 1), source);
     }
   }
 

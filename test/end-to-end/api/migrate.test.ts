@@ -12,7 +12,7 @@ import { scanPages } from "../../../cli/data/transfer/parallel-scan.js";
 import type { DynamoApi, Item } from "../../../client/dynamodb/api.js";
 import { BatchWriter } from "../../../client/dynamodb/batch-write.js";
 import { sleep } from "../../../client/dynamodb/sleep.js";
-import { listTables, tagsOf } from "../../../client/dynamodb/tables.js";
+import { addIndexChange, listTables, tagsOf, untilActive } from "../../../client/dynamodb/tables.js";
 import { SystemClock } from "../../../core/system.js";
 import { IS_LONG } from "../../harness/mode.js";
 import { LocalNodes } from "../../support/local-nodes.js";
@@ -99,6 +99,12 @@ it("runs every example in the help of migrate", { timeout: 3_600_000 }, async ()
     .match(/(?<=^ {2})covey .*/gm)!
     .map((line) => line.replace("$SOURCE", source.endpoint).replace("$TARGET", target.endpoint));
   expect(others).toEqual([]);
+  // This item is older than the index by_size, and does not fit it.
+  const Key = keyOf(-1);
+  await source.api.call("PutItem", { TableName, Item: { ...Key, size: { S: "large" } } });
+  const bySize = addIndexChange({}, { name: "by_size", key: [{ name: "size", type: "N" }] });
+  await source.api.call("UpdateTable", { TableName, ...bySize });
+  await untilActive(source.api, TableName, { timeoutMs: PATIENT.timeout });
   const table = (await source.api.call("DescribeTable", { TableName })).Table!;
   const Tags = [{ Key: "team", Value: "shop" }];
   await source.api.call("TagResource", { ResourceArn: table.TableArn, Tags });
@@ -126,6 +132,12 @@ it("runs every example in the help of migrate", { timeout: 3_600_000 }, async ()
   expect(await ttl()).toEqual({ TimeToLiveStatus: "DISABLED" });
 
   await stopWriting();
+  await source.api.call("UpdateItem", {
+    TableName,
+    Key,
+    UpdateExpression: "SET copied = #size",
+    ExpressionAttributeNames: { "#size": "size" },
+  });
   const finished = await shell.run(`${finish!} --quiet-for 100ms`);
   expect(finished).toMatchObject({ status: 0, stderr: expect.stringMatching(/ready for writes\n$/) });
   expect(await itemsOf(target.api)).toEqual(await itemsOf(source.api));
@@ -137,6 +149,7 @@ it("runs every example in the help of migrate", { timeout: 3_600_000 }, async ()
   expect([KeySchema, GlobalSecondaryIndexes?.[0]?.KeySchema, LocalSecondaryIndexes?.[0]?.KeySchema]).toEqual(
     [table, table.GlobalSecondaryIndexes![0]!, table.LocalSecondaryIndexes![0]!].map((one) => one.KeySchema),
   );
+  expect(await target.api.call("Scan", { TableName, IndexName: "by_size" })).toMatchObject({ Count: 0 });
   expect(await tagsOf(target.api, TableArn!)).toEqual(Tags);
   const after = (await source.api.call("DescribeTable", { TableName })).Table!;
   expect(after.StreamSpecification?.StreamEnabled).not.toBe(true);
