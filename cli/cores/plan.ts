@@ -63,12 +63,14 @@ function configFor(sources: ConfigSources, cores: number): NodeConfig {
   }).config;
 }
 
+/** Divides the limits that are a part of the machine's memory or disk. */
 function shareOf(config: NodeConfig): NodeConfig {
-  const { memoryBytesMax, cacheBytes, cores } = config;
+  const { memoryBytesMax, cacheBytes, backupBacklogPercent, cores } = config;
   return {
     ...config,
     memoryBytesMax: Math.floor(memoryBytesMax / cores),
     cacheBytes: Math.floor(cacheBytes / cores),
+    backupBacklogPercent: backupBacklogPercent / cores,
   };
 }
 

@@ -39,6 +39,10 @@ describe("each node", () => {
     ]);
   });
 
+  it("gets its share of the disk for the backlog of backups", () => {
+    expect(plan(4, { backupBacklogPercent: "10" })[0]!.config.backupBacklogPercent).toBe(2.5);
+  });
+
   it("still runs after cores was lowered, to hand over its data", () => {
     const plans = plan(1, {}, [member(1), member(3)]);
     expect(plans.map(({ core, isSurplus }) => [core, isSurplus])).toEqual([
