@@ -299,16 +299,18 @@ export class CatchUp {
 
   /**
    * Returns the node that this learner's move says to copy from. Returns undefined if a snapshot has already lacked
-   * entries that we accepted.
+   * entries that we accepted. A source that lags must be ahead of us, or lagging replicas could copy from each other forever.
    */
   #namedSource(newest: LogIndex): NodeId | undefined {
     if (this.#shortSinceMs !== undefined) return undefined;
     const { self, transport } = this.#context;
+    const { commitIndex, configuration } = this.#replica.consensus;
+    const indexMin = Math.min(newest, Math.max(commitIndex + 1, newest - SOURCE_LAG_MAX));
     const isAble = (peer: NodeId): boolean =>
       transport.isLinked(peer) &&
       !this.#skippedPeers.has(peer) &&
-      (this.#peers.get(peer)?.commitIndex ?? newest) + SOURCE_LAG_MAX >= newest;
-    return sourceFor(self, this.#replica.consensus.configuration, isAble);
+      (this.#peers.get(peer)?.commitIndex ?? newest) >= indexMin;
+    return sourceFor(self, configuration, isAble);
   }
 
   /** Returns a stand-in that holds the next entry we need. Used when no reachable replica is ahead of us. */

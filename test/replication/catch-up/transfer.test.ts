@@ -64,6 +64,29 @@ describe("a transfer", () => {
     expect(operations).toEqual(Array.from({ length: 10 }, (_, i) => `before.${i + 1}`));
   });
 
+  test("does not come from a move's source that is as far behind as its receiver", async () => {
+    const world = new World(1);
+    const consensus = { ...DEFAULT_REPLICA_SETTINGS, tailBytesMax: 100 };
+    const settings = { logBytesKept: 100, hintBytesMax: 200, consensus };
+    const options = { nodeCount: 5, partitionCount: 1, replicationFactor: 5, settings };
+    const cluster = new ReplicaCluster(world, options);
+    cluster.configurations = cluster.configurations.map((one) => ({ ...one, sources: ["n4", "n5"] }));
+    await cluster.start();
+    const [first, behind] = [cluster.nodes[0]!, cluster.nodes.slice(3)];
+    await put(world, first, 1, "first");
+    await world.run(world.nowMs + 1_000);
+    for (const node of behind) node.crash({ powerCut: false });
+    for (let i = 2; i <= 40; i++) await put(world, first, i, `op.${i}`);
+    await world.run(world.nowMs + 3_000);
+    const copied: number[] = [];
+    cluster.network.tap = (_from, _to, message): void => {
+      if (message.kind === "transferChunk" && message.last) copied.push(message.appliedIndex);
+    };
+    for (const node of behind) void node.start();
+    await world.run(world.nowMs + 20_000);
+    expect(copied).toEqual(behind.map(() => first.driver.replicaOf(0)!.consensus.commitIndex));
+  });
+
   test("that was not finished is not made good by one from a peer that has less than this replica had", async () => {
     const { world, cluster, nodes } = await threeNodes({});
     const [a, , node] = nodes;
