@@ -69,7 +69,7 @@ export const pure = [
 
 /** Modules that pure folders may import, besides each other. */
 const pureImports = [
-  "^core/(ballot|bounded-map|byte-writer|crypto/aead|errors|ids|json-document|node-key|random|reached|token|version)[.]ts$",
+  "^core/(ballot|bounded-map|byte-writer|crypto/aead|errors|fault-tolerance|ids|json-document|node-key|random|reached|token|version)[.]ts$",
   "^replication/machine[.]ts$",
   "^node_modules/(hashring|zod)/",
   // For hashes. eslint.config.js forbids its randomness.

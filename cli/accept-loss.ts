@@ -12,6 +12,15 @@ import { StartError } from "../core/start-error.js";
 import { storageProblem } from "../node/storage-problem.js";
 import { findCores } from "./cores/plan.js";
 
+/** What the command says before it changes anything. */
+export const WARNING = `Look at the backups first: they may have what is lost here, and nothing in the object store is given up. After the next start,
+"covey backup list" shows them, and as TABLE$BeforeRecovery any later state that the store has. "covey restore" brings one back.
+
+If another node has the data, or the right volume is only not mounted, start that first. Accept the loss on one node at a time, and
+only while "/readyz" still says that it waits: two nodes with older stores can outvote one that is intact. Accepting the
+loss gives up acknowledged writes, leaves a gap in point-in-time recovery, and fails the restores and imports that are running.
+`;
+
 /**
  * Accepts data loss on a stopped node, or on all nodes of a machine. Use it only when the replicas that the node is
  * waiting for are permanently gone, because acknowledged writes may be lost.
@@ -33,7 +42,7 @@ async function acceptLossIn(path: string): Promise<string> {
     await directory.acceptLoss();
     await directory.close();
     return reason === undefined
-      ? `${path}: no data loss to accept`
+      ? `${path}: no data loss is known yet; the next start accepts any that it finds`
       : `${path}: data loss accepted (${reason})`;
   } catch (error) {
     throw storageProblem(error) ?? error;

@@ -31,10 +31,18 @@ export function addNodeCommands(program: Command, startNode: StartNode): void {
       "let the store of a stopped node vote again, although it may lack acknowledged writes that no other node has",
     )
     .requiredOption("--data <directory>", "data directory of the node (required)")
-    .action(async ({ data }: { data: string }) => {
-      const { acceptLoss } = await import("./accept-loss.js");
+    .option("--yes", "do not ask for confirmation; without a terminal, it never asks")
+    .action(async ({ data, yes }: { data: string; yes?: true }) => {
+      const { acceptLoss, WARNING } = await import("./accept-loss.js");
+      const { confirm } = await import("./confirm.js");
+      const confirmed = async (): Promise<string> => {
+        process.stdout.write(`${WARNING}\n`);
+        if (!yes && process.stdin.isTTY && !(await confirm(`Accept the loss in ${data}?`)))
+          throw new CommandError("canceled; nothing was changed");
+        return await acceptLoss(data);
+      };
       await report(
-        acceptLoss(data).then(
+        confirmed().then(
           (line) => void process.stdout.write(`${line}\n`),
           (error: unknown) => {
             throw error instanceof StartError ? new CommandError(error.message) : error;

@@ -32,8 +32,10 @@ import { AuthorizedTables } from "./operations/permissions/authorized-tables.js"
 import { type Operation, type Services } from "./operations/operation.js";
 import { severalTablesOf } from "./operations/request-tables.js";
 import { wasCatalogStale } from "./operations/stale-catalog.js";
+import { DEFAULT_STEP_DELAY_MS, ReferenceTime } from "./reference-time.js";
 import { LocalReads } from "./replica/local-reads.js";
 import { SynchronousIndexes, type IndexWaitCounters } from "./synchronous-indexes.js";
+import { lossEpochsOf } from "./tables/accepted-loss.js";
 import type { IndexMode } from "./tables/indexes-tag.js";
 import type { TableCatalog } from "./tables/table-catalog.js";
 import { NO_METER, type TableMeter } from "./tables/table-meter.js";
@@ -56,6 +58,8 @@ export interface DatabaseDependencies {
   readonly isFirstReplica?: (partition: PartitionId) => boolean;
   /** See `ExpirerOptions`. */
   readonly expiryLeadMs?: () => number;
+  /** The setting `clockStepDelay`. */
+  readonly clockStepDelayMs?: number;
   /** Dependencies for key rotation. By default there are no cluster secrets and no other members to wait for. */
   readonly keys?: Pick<JobsOptions, "secrets" | "membersBehind">;
   readonly backup: BackupDependencies;
@@ -86,6 +90,7 @@ export interface DatabaseDependencies {
 }
 
 export interface DatabaseWithJobs extends Database {
+  readonly time: ReferenceTime;
   readonly jobs: Jobs;
   readonly backup: BackupServices;
   readonly backupStatus: BackupStatus;
@@ -101,6 +106,7 @@ export function createDatabase(dependencies: DatabaseDependencies): DatabaseWith
 }
 
 class Coordinator implements DatabaseWithJobs {
+  readonly time: ReferenceTime;
   readonly jobs: Jobs;
   readonly backup: BackupServices;
   readonly backupStatus: BackupStatus;
@@ -118,21 +124,42 @@ class Coordinator implements DatabaseWithJobs {
     const { partitions, local, tables, clock, newUuid, coordinator } = dependencies;
     const config = { ...DEFAULT_CONFIG, ...dependencies.config };
     const {
-      lastRecovery = () => 0,
       isFirstReplica = () => true,
       isLinked = () => true,
       keys = { secrets: undefined, membersBehind: () => [] },
       meter = NO_METER,
+      clockStepDelayMs: stepDelayMs = DEFAULT_STEP_DELAY_MS,
       indexes = "asynchronous",
       capacityPeers = { transport: { send() {} }, keeperOf: () => coordinator.nodeId, nodeCount: () => 1 },
     } = dependencies;
     const isReachable = (nodeId: NodeId): boolean => nodeId === coordinator.nodeId || isLinked(nodeId);
     const account = dependencies.account ?? ((): Account => new Account([], this.#services.config));
-    const backup = createBackupServices(dependencies.backup, { ...dependencies, lastRecovery, account });
+    const { group, changeRows } = dependencies.backup;
+    const lastRecovery = (): Epoch => (dependencies.lastRecovery?.() ?? 0) + lossEpochsOf(group);
+    const time = (this.time = new ReferenceTime({
+      group,
+      clock,
+      clusterMs: changeRows.clusterMs,
+      stepDelayMs,
+    }));
+    const backup = createBackupServices(dependencies.backup, {
+      ...dependencies,
+      time,
+      lastRecovery,
+      account,
+    });
     this.backup = backup;
     this.#background = dependencies.background;
-    this.backupStatus = new BackupStatus(backup, tables, clock);
-    this.jobs = new Jobs({ ...dependencies, ...keys, backup, lastRecovery, isFirstReplica, isReachable });
+    this.backupStatus = new BackupStatus(backup, tables);
+    this.jobs = new Jobs({
+      ...dependencies,
+      ...keys,
+      time,
+      backup,
+      lastRecovery,
+      isFirstReplica,
+      isReachable,
+    });
     const sweeps = this.jobs.runnerOf(this.jobs.tableSweeper);
     this.#transactions = new Transactions({ partitions, newUuid, coordinator });
     this.#freshness = new Freshness(() => tables.refresh(), clock);
@@ -145,6 +172,7 @@ class Coordinator implements DatabaseWithJobs {
       partitions,
       tables,
       clock,
+      time,
       newUuid,
       localReads: new LocalReads(partitions, local, tables, slice),
       slice,

@@ -11,6 +11,7 @@ import type {
   PartitionMachine,
   PartitionView,
   WriteCommand,
+  WriteContext,
 } from "../replication/machine.js";
 import { TimeSlice } from "../replication/time-slice.js";
 import { encodeClockState, encodeOpenedPage } from "./commands/change-commands.js";
@@ -41,6 +42,7 @@ import {
   readDerivedList,
   readTableStats,
 } from "./records/table-statistics-record.js";
+import type { ReferenceTime } from "./reference-time.js";
 import { adoptWrite } from "./replica/adopt-write.js";
 import { readChangePage, readClockState, readItemPage } from "./replica/archive-read.js";
 import { ChangeRows, markWrite } from "./replica/change-rows.js";
@@ -68,8 +70,12 @@ const NOTHING_WRITTEN: Written = {
 };
 /** The refusal for a write to an item that a transaction has locked (T4). */
 const HELD = refusal("TransactionConflictException", "Transaction is ongoing for the item");
+const NOT_EXPIRED = refusal("ConditionalCheckFailedException", "The conditional request failed");
 const NO_BYTES = new Uint8Array(0);
 const DONE = encodeWriteResult(NOTHING_WRITTEN);
+
+type TimeBounds = Pick<ReferenceTime, "earliest" | "latest">;
+const AS_READ: TimeBounds = { earliest: (readingMs) => readingMs, latest: (readingMs) => readingMs };
 
 export interface MachineDependencies {
   readonly tables: TableLookup;
@@ -84,6 +90,8 @@ export interface MachineDependencies {
   readonly changeRows?: ChangeRows;
   /** Maximum bytes of a committed transaction to apply per entry (T17). Default: FINISH_BYTES_MAX. */
   readonly finishBytesMax?: number | undefined;
+  /** Returns the database's reference time. By default, agreed time is always believed. */
+  readonly time?: () => TimeBounds;
   /** See `ExpirerOptions`. */
   readonly expiryLeadMs?: () => number;
   /** Used to build ARNs. */
@@ -102,6 +110,7 @@ class DatabaseMachine implements PartitionMachine {
   readonly #changeRows: ChangeRows;
   readonly #finishBytesMax: number;
   readonly #expiryLeadMs: () => number;
+  readonly #time: () => TimeBounds;
 
   constructor({
     tables,
@@ -110,8 +119,10 @@ class DatabaseMachine implements PartitionMachine {
     changeRows,
     finishBytesMax,
     expiryLeadMs,
+    time,
     config,
   }: MachineDependencies) {
+    this.#time = time ?? (() => AS_READ);
     this.#expiryLeadMs = expiryLeadMs ?? (() => 0);
     this.#finishBytesMax = finishBytesMax ?? FINISH_BYTES_MAX;
     this.#changeRows = changeRows ?? new ChangeRows(() => clock.wallMs());
@@ -131,7 +142,7 @@ class DatabaseMachine implements PartitionMachine {
       case "close":
         return closing(command.tableIds);
       case "retain":
-        return retainWrite(command);
+        return this.#at("earliest", retainWrite(command));
       case "feed":
         return feedWrite(command, this.#tables);
       case "fence":
@@ -147,14 +158,17 @@ class DatabaseMachine implements PartitionMachine {
       case "mark":
         return markWrite(command);
       case "transaction":
-        return participantWrite(command, {
-          tables: this.#tables,
-          outboxBound: this.#outboxBound,
-          changeRows: this.#changeRows,
-          finishBytesMax: this.#finishBytesMax,
-        });
+        return this.#at(
+          "latest",
+          participantWrite(command, {
+            tables: this.#tables,
+            outboxBound: this.#outboxBound,
+            changeRows: this.#changeRows,
+            finishBytesMax: this.#finishBytesMax,
+          }),
+        );
       case "expire":
-        return this.#itemWrite({ ...command, leadMs: this.#expiryLeadMs() });
+        return this.#expireWrite(command);
       default:
         return this.#itemWrite(command);
     }
@@ -202,6 +216,32 @@ class DatabaseMachine implements PartitionMachine {
     return encodeIsDelivered(delivery === "delivered");
   }
 
+  /** Gives a command one bound of the agreed time: the earliest if it deletes old rows, the latest if it dates new ones (X21). */
+  #at(bound: keyof TimeBounds, write: WriteCommand): WriteCommand {
+    return {
+      keys: write.keys,
+      evaluate: (context) => write.evaluate({ ...context, agreedMs: () => this.#boundOf(context, bound) }),
+    };
+  }
+
+  #boundOf(context: WriteContext, bound: keyof TimeBounds): number | undefined {
+    const agreedMs = context.agreedMs();
+    return agreedMs === undefined ? undefined : this.#time()[bound](agreedMs);
+  }
+
+  /** Refuses unless the item's time has passed (X16, X21). */
+  #expireWrite(command: ExpireCommand): WriteCommand {
+    const write = this.#itemWrite(command);
+    return {
+      keys: write.keys,
+      evaluate: (context) => {
+        const nowMs = this.#boundOf(context, "earliest");
+        if (nowMs === undefined) return { kind: "tooEarly" };
+        return command.second * 1_000 <= nowMs + this.#expiryLeadMs() ? write.evaluate(context) : NOT_EXPIRED;
+      },
+    };
+  }
+
   #itemWrite(command: ItemWriteCommand | ExpireCommand): WriteCommand {
     const id = tableIdOfItemKey(command.key);
     const table = this.#tables.byId(id);
@@ -216,8 +256,9 @@ class DatabaseMachine implements PartitionMachine {
           ? evaluateItemWrite(command, table, context, this.#outboxBound)
           : HELD,
     };
-    const archive = table.derived?.archive;
-    return archive === undefined ? write : this.#changeRows.archived(write, archive);
+    if (table.derived === undefined) return write;
+    const { archive } = table.derived;
+    return this.#at("latest", archive === undefined ? write : this.#changeRows.archived(write, archive));
   }
 }
 

@@ -14,6 +14,8 @@ const main = fileURLToPath(new URL("../covey/covey.cjs", import.meta.url));
 
 // The nodes inherit this default. People test applications against this cluster, and tests read what they just wrote.
 process.env["COVEY_INDEXES"] ??= "synchronous";
+// A laptop is often off or asleep, and its items should expire again soon afterwards.
+process.env["COVEY_CLOCK_STEP_DELAY"] ??= "5m";
 
 // Ignore write errors, so that the nodes are still stopped after the terminal has closed.
 process.stdout.on("error", () => undefined);

@@ -1,6 +1,6 @@
 /** Opens and closes a node's replicas as configurations change, and manages the data left by closed replicas. */
 import type { NodeId, PartitionId } from "../core/ids.js";
-import type { Configuration } from "../ring/configuration.js";
+import { votersOf, type Configuration } from "../ring/configuration.js";
 import type { Family } from "../storage/store.js";
 import { isReplica, isVoter, replicasOf } from "./consensus/quorum.js";
 import type { NodeContext } from "./context/node-context.js";
@@ -36,6 +36,8 @@ export interface OpenReplicasOptions {
   readonly hasDamagedTail?: () => boolean;
   /** Whether an operator has allowed this start even though the store may have lost promises and entries. */
   readonly isLossAccepted?: boolean;
+  /** Whether the cluster does not know of an accepted loss yet, also from an earlier start. */
+  readonly hasUnrecordedLoss?: boolean;
 }
 
 export class OpenReplicas {
@@ -178,7 +180,11 @@ export class OpenReplicas {
     // A new learner starts with a snapshot, because the log may have been trimmed (R18).
     const waits = configuration.learners.includes(this.#context.self) && isBlank(found);
     const hasDamagedTail = !found.forgotten && this.#options.hasDamagedTail?.() === true;
-    const restored = { ...found, complete: found.complete && !waits, hasDamagedTail };
+    const hasLostLog =
+      this.#options.hasUnrecordedLoss === true &&
+      found.tail.lastIndex === 0 &&
+      votersOf(configuration).some((voter) => voter !== this.#context.self);
+    const restored = { ...found, complete: found.complete && !waits, hasDamagedTail, hasLostLog };
     const replica = new PartitionReplica({
       context: this.#context,
       partition,

@@ -7,6 +7,7 @@
  * partition also has its own epoch, which requests carry (R31). If they carried the document's epoch, every unrelated
  * change would stall all traffic.
  */
+import { toleratedLosses } from "../core/fault-tolerance.js";
 import {
   DEFAULT_ARN_SCOPE,
   type ArnScope,
@@ -16,7 +17,7 @@ import {
   type PartitionId,
   type StoreId,
 } from "../core/ids.js";
-import { CLUSTER_VERSIONS } from "../core/version.js";
+import { CLUSTER_VERSION_0_2, CLUSTER_VERSIONS } from "../core/version.js";
 import { machineCountOf, replicaCountOn } from "./machines.js";
 import { place } from "./placement.js";
 import { REPLICATION_FACTOR_MAX } from "./replication-factor.js";
@@ -94,7 +95,7 @@ export interface Topology {
   readonly partitionCount: number;
   readonly replicationFactor: number;
   readonly members: readonly TopologyMember[];
-  /** The voters of the system group: 3 or 5 (fewer in smaller clusters), changed one at a time (R29). */
+  /** The voters of the system group: 3, 5 or 7 (1 in smaller clusters), changed one at a time (R29). */
   readonly voters: readonly NodeId[];
   /** The system group's configuration epoch. Starts at 1 and increases by one with every change to `voters`. */
   readonly votersEpoch: Epoch;
@@ -140,7 +141,7 @@ export interface TopologyInputs {
 
 /** Builds the topology for epoch 1. The function is pure, so every bootstrap node builds the same one. */
 export function initialTopology(inputs: TopologyInputs): Topology {
-  const { clusterId, partitionCount, replicationFactor } = inputs;
+  const { clusterId, partitionCount, replicationFactor, clusterVersion = CLUSTER_VERSIONS.max } = inputs;
   const members = [...inputs.members]
     .sort((a, b) => (a.nodeId < b.nodeId ? -1 : 1))
     .map((member): TopologyMember => ({ ...member, state: "active" }));
@@ -149,11 +150,12 @@ export function initialTopology(inputs: TopologyInputs): Topology {
     clusterId,
     arnScope: inputs.arnScope ?? DEFAULT_ARN_SCOPE,
     epoch: 1,
-    clusterVersion: inputs.clusterVersion ?? CLUSTER_VERSIONS.max,
+    clusterVersion,
     partitionCount,
     replicationFactor,
     members,
-    voters: chooseVoters(members),
+    // Release 0.1.0 ignores the replication factor here, and all bootstrap nodes must get the same result.
+    voters: chooseVoters(members, clusterVersion < CLUSTER_VERSION_0_2 ? 1 : replicationFactor),
     votersEpoch: 1,
     fenced: [],
     partitions: placement.map((replicas) => ({ epoch: 1, replicas, phase: "stable" })),
@@ -161,19 +163,19 @@ export function initialTopology(inputs: TopologyInputs): Topology {
 }
 
 /**
- * Returns the number of system group voters for these members. It is always odd, and 5 only if they are on so many
- * machines that losing 2 is likely.
+ * Returns the number of system group voters for these members. It is odd, and enough to survive as many losses as the
+ * partitions do. It is also 5 if the members are on so many machines that losing 2 is likely.
  */
-export function voterCountFor(members: readonly MemberDescription[]): 1 | 3 | 5 {
+export function voterCountFor(members: readonly MemberDescription[], replicationFactor: number): number {
   const machines = machineCountOf(members);
-  if (machines < 3) return 1;
-  return machines < 7 ? 3 : 5;
+  const tolerated = toleratedLosses(Math.min(machines, Math.max(replicationFactor, machines < 7 ? 3 : 5)));
+  return 2 * tolerated + 1;
 }
 
 /** Chooses the initial voters, spread over as many zones as possible and preferring the lowest ids. */
-export function chooseVoters(members: readonly TopologyMember[]): NodeId[] {
+export function chooseVoters(members: readonly TopologyMember[], replicationFactor = 1): NodeId[] {
   const voters: TopologyMember[] = [];
-  const count = voterCountFor(members);
+  const count = voterCountFor(members, replicationFactor);
   while (voters.length < count) voters.push(nextVoter(voters, members)!);
   return voters.map(({ nodeId }) => nodeId);
 }

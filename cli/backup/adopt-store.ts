@@ -11,12 +11,17 @@ export interface AdoptOptions extends DataOptions {
 
 export async function adoptStore(context: DataContext, options: AdoptOptions): Promise<void> {
   if (options.endpoint !== undefined || options.profile !== undefined)
-    throw new CommandError("this command uses only the admin port: name the node with --admin");
+    throw new CommandError(
+      "this command uses only the admin port: name the node with --admin, not with --endpoint or --profile",
+    );
   const admin = new AdminClient(options.admin, Connection.of(options));
   const { store, backups } = await admin.call("backupStatus");
   if (store === undefined)
     throw new CommandError("the node has no object store: set objectStore, and restart it");
   const question = `Forget ${counted(backups.available, "backup")} and all restorable times, and start again in ${store.location}?`;
+  context.note(
+    "If the old store is only not mounted or not reachable, bring it back instead, and nothing is lost.",
+  );
   if (!options.yes && !(await context.confirm(question)))
     throw new CommandError("canceled; nothing was changed");
   const { backupsForgotten } = await admin.call("adoptStore", { forgetBackups: true });

@@ -1,5 +1,5 @@
 /** `covey backup pitr`, `create`, `list`, `describe` and `delete`. They use only the DynamoDB API. */
-import type { DynamoApi, Output } from "../../client/dynamodb/api.js";
+import type { Backup, DynamoApi } from "../../client/dynamodb/api.js";
 import { formatTime } from "../../core/format-time.js";
 import { pause } from "../../core/pause.js";
 import { CommandError } from "../command-context.js";
@@ -10,8 +10,6 @@ import { Job, type JobOptions } from "../data/transfer/job.js";
 import { counted, formatBytes } from "../format.js";
 
 const POLL_MS = { first: 50, max: 1_000 };
-
-export type Backup = NonNullable<Output<"ListBackups">["BackupSummaries"]>[number];
 
 export interface PitrOptions extends JobOptions {
   readonly days?: number;
@@ -31,6 +29,13 @@ export async function pitr(
   const read = async () =>
     (await job.api.call("DescribeContinuousBackups", { TableName }, job.signal)).ContinuousBackupsDescription
       ?.PointInTimeRecoveryDescription ?? {};
+  const days = options.days === undefined ? undefined : (await read()).RecoveryPeriodInDays;
+  if (days !== undefined && options.days! < days)
+    await confirmOrStop(
+      session,
+      options,
+      `Give up the points of table "${TableName}" that are older than ${counted(options.days!, "day")}?`,
+    );
   await job.run(async () => {
     if (state !== undefined) {
       const PointInTimeRecoverySpecification = {
@@ -103,6 +108,7 @@ export async function list(session: Session, table: string | undefined, options:
       name: backup.BackupName,
       time: formatTime(backup.BackupCreationDateTime!),
       status: backup.BackupStatus,
+      cluster: backup.CoveyClusterId ?? "this",
       ...(output === "table"
         ? { size: formatBytes(bytes), id: idOf(backup) }
         : { type: backup.BackupType, bytes, arn: backup.BackupArn }),
@@ -134,6 +140,7 @@ export async function describe(
     ["id", idOf({ BackupArn })],
     ["status", backup!.BackupStatus],
     ["type", backup!.BackupType],
+    ["cluster", (backup as Backup).CoveyClusterId ?? "this"],
     ["time", formatTime(backup!.BackupCreationDateTime!)],
     ["expires", expiry === undefined ? "never" : formatTime(expiry)],
     ["size", formatBytes(backup!.BackupSizeBytes ?? 0)],
@@ -176,10 +183,20 @@ export async function listBackups(api: DynamoApi, TableName: string | undefined)
   return backups.sort((a, b) => a.BackupCreationDateTime! - b.BackupCreationDateTime!);
 }
 
-/** Returns the ARN of the table's backup with this name, id or ARN. Throws CommandError unless there is exactly one. */
-export async function findBackup(api: DynamoApi, table: string, which: string): Promise<string> {
+/**
+ * Returns the ARN of the table's backup with this name, id or ARN. It is one of `cluster`, if that is given, and otherwise one of this
+ * cluster's if any matches. Throws CommandError unless there is exactly one.
+ */
+export async function findBackup(
+  api: DynamoApi,
+  table: string,
+  which: string,
+  cluster?: string,
+): Promise<string> {
   if (which.startsWith("arn:") && which.includes(`:table/${table}/`)) return which;
-  const found = (await listBackups(api, table)).filter((one) => [one.BackupName, idOf(one)].includes(which));
+  const named = (await listBackups(api, table)).filter((one) => [one.BackupName, idOf(one)].includes(which));
+  const preferred = named.filter(({ CoveyClusterId }) => CoveyClusterId === cluster);
+  const found = cluster !== undefined || preferred.length > 0 ? preferred : named;
   if (found.length === 1) return found[0]!.BackupArn!;
   throw new CommandError(
     found.length === 0

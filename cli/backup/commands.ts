@@ -15,7 +15,7 @@ const RECOVERY_DAYS_MAX = 35;
 
 const RESTORE_HELP = `
 With a table, it restores that table as a new one: from its point-in-time
-recovery or, if the table no longer exists, from its newest backup.
+recovery or, if the table no longer exists, from this cluster's newest backup.
 
 Without a table, it restores a lost cluster from the object store into this one:
 tables, tags, policies, identities and settings. It shows its plan first, leaves
@@ -53,6 +53,14 @@ export function addBackupCommands(
     .action((options: AdoptOptions) =>
       report(import("./handlers.js").then(({ adoptStore }) => adoptStore(context, options))),
     );
+  add(backup, "skip-last <table>", "finish deleting a table without waiting for its last backup", [
+    "covey backup skip-last orders",
+  ])
+    .addOption(yesOption())
+    .addOption(adminOption())
+    .action((table: string, options: AdoptOptions) =>
+      report(import("./handlers.js").then(({ skipLast }) => skipLast(context, table, options))),
+    );
 
   add(program, "restore [table]", "restore one table, or everything of a lost cluster", [
     "covey restore orders --to orders-before --time '10m ago'",
@@ -64,7 +72,7 @@ export function addBackupCommands(
     .option("--time <time>", 'such as 2030-01-31T14:05:00Z or "10m ago"; default: the latest')
     .option("--to <name>", "for one table: the name of the new table; default: the same name")
     .option("--backup <backup>", "for one table: the name, id or ARN of a backup")
-    .option("--cluster <id>", "which lost cluster, if the store has several")
+    .option("--cluster <id>", "restore from this other cluster in the object store")
     .option("--dry-run", "only show the plan for a lost cluster")
     .option("--no-access", "leave out the lost cluster's identities and policies")
     .addOption(yesOption())

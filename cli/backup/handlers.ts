@@ -5,3 +5,4 @@ export * as backups from "./backups.js";
 export { restoreCluster } from "./restore-cluster.js";
 export { restoreTable } from "./restore-table.js";
 export { verify } from "./verify.js";
+export { skipLast } from "./skip-last.js";

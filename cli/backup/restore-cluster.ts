@@ -90,6 +90,7 @@ class Restore {
     this.tables = plan.tables.filter(({ state }) => state === "restored");
     const taken = plan.tables.filter(({ state }) => state === "taken");
     this.problems = [
+      ...(plan.problems ?? []),
       ...taken.map(({ name }) => `table "${name}" was not restored: this cluster has another of that name`),
       ...plan.identities.problems,
     ];
@@ -213,7 +214,10 @@ function clustersText(clusters: RouteOutput<"planRestore">["clusters"]): string 
   return `${formatTable([["cluster", "last backup", "tables", ""], ...rows].map((row) => row.map(escapeControls)))}\n`;
 }
 
-function planText({ cluster, second, damaged, tables, identities }: Plan, nowMs: number): string {
+function planText(
+  { cluster, second, damaged, problems = [], tables, identities }: Plan,
+  nowMs: number,
+): string {
   const actions = {
     missing: "restore",
     restoring: "continue",
@@ -234,6 +238,7 @@ function planText({ cluster, second, damaged, tables, identities }: Plan, nowMs:
     ...damaged.map(
       (name) => `The object ${escapeControls(name)} is damaged, so the plan may use an older one.`,
     ),
+    ...problems.map((problem) => `Damage: ${escapeControls(problem)}.`),
     "",
     formatTable([["table", "action", "from", "time", "then"], ...rows].map((row) => row.map(escapeControls))),
     ...(identities.total > 0

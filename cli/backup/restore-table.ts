@@ -1,5 +1,5 @@
 /** `covey restore TABLE`: makes a new table from a backup or from a point in time. It uses only the DynamoDB API. */
-import { hasCode, type DynamoApi, type TableDescription } from "../../client/dynamodb/api.js";
+import { hasCode, type Backup, type DynamoApi, type TableDescription } from "../../client/dynamodb/api.js";
 import { findTable, isSettled } from "../../client/dynamodb/tables.js";
 import { formatTime } from "../../core/format-time.js";
 import { CommandError } from "../command-context.js";
@@ -21,20 +21,18 @@ export interface RestoreOptions extends AdminOptions {
 
 /** A backup, or a table at a Unix second, by default the latest. `items` is an estimate. */
 export type Source = { readonly items: number } & (
-  | { readonly arn: string }
+  | { readonly arn: string; readonly cluster: string | undefined }
   | { readonly table: string; readonly second: number | undefined }
 );
 
 export async function restoreTable(session: Session, table: string, options: RestoreOptions): Promise<void> {
-  if (options.cluster !== undefined || options.dryRun || !options.access)
-    throw new CommandError(
-      "--cluster, --dry-run and --no-access are for a whole cluster; leave out the table",
-    );
+  if (options.dryRun || !options.access)
+    throw new CommandError("--dry-run and --no-access are for a whole cluster; leave out the table");
   const second = options.time === undefined ? undefined : parseTime(options.time, session.clock.wallMs());
   const target = options.to ?? table;
   if ((await findTable(session.api, target)) !== undefined)
     throw new CommandError(`table "${target}" exists, and a restore makes a new table; name it with --to`);
-  const source = await sourceOf(session.api, table, options.backup, second);
+  const source = await sourceOf(session.api, table, options.backup, second, options.cluster);
 
   const job = new Job(session, options);
   let isRunning = false;
@@ -47,7 +45,8 @@ export async function restoreTable(session: Session, table: string, options: Res
     });
     isRunning = true;
     const time = formatTime(started.RestoreSummary!.RestoreDateTime!);
-    job.note(`restoring table "${table}" as of ${time}`);
+    const whose = "arn" in source && source.cluster !== undefined ? ` of cluster ${source.cluster}` : "";
+    job.note(`restoring table "${table}"${whose} as of ${time}`);
     const isRestored = await untilRestored(session, job, started, source.items);
     isRunning = false;
     if (!isRestored)
@@ -61,23 +60,30 @@ export async function restoreTable(session: Session, table: string, options: Res
   );
 }
 
-/** Decides what to restore from. `backup` is a name, an id or an ARN. Throws CommandError if there is nothing. */
+/**
+ * Decides what to restore from. `backup` is a name, an id or an ARN. Another cluster's data is used only if `backup` or
+ * `wantedCluster` names it. Throws CommandError if there is nothing.
+ */
 export async function sourceOf(
   api: DynamoApi,
   table: string,
   backup: string | undefined,
   second?: number,
+  wantedCluster?: string,
 ): Promise<Source> {
-  if (backup === undefined) {
+  if (backup === undefined && wantedCluster === undefined) {
     const existing = await findTable(api, table);
     if (existing !== undefined) return { table, second, items: existing.ItemCount ?? 0 };
   }
   const BackupArn =
-    backup === undefined ? await newestBackup(api, table, second) : await findBackup(api, table, backup);
+    backup === undefined
+      ? await newestBackup(api, table, wantedCluster, second)
+      : await findBackup(api, table, backup, wantedCluster);
   const { BackupDetails, SourceTableDetails } = (await api.call("DescribeBackup", { BackupArn }))
     .BackupDescription!;
   const items = SourceTableDetails?.ItemCount ?? 0;
-  if (second === undefined) return { arn: BackupArn, items };
+  const cluster = (BackupDetails as Backup).CoveyClusterId;
+  if (second === undefined) return { arn: BackupArn, cluster, items };
   const lastSecond = BackupDetails!.BackupCreationDateTime!;
   if (isLastPoint(BackupDetails!) && second > lastSecond)
     throw new CommandError(
@@ -85,10 +91,14 @@ export async function sourceOf(
     );
   // With an earlier time in its ARN, the last point of a lost cluster names that point.
   if (isLastPoint(BackupDetails!))
-    return { arn: BackupArn.replace(/\d{14}(?=-\w+$)/, String(second * 1_000).padStart(14, "0")), items };
+    return {
+      arn: BackupArn.replace(/\d{14}(?=-\w+$)/, String(second * 1_000).padStart(14, "0")),
+      cluster,
+      items,
+    };
   if (backup !== undefined)
     throw new CommandError("a backup has only one time; leave out --time or --backup");
-  return { arn: BackupArn, items };
+  return { arn: BackupArn, cluster, items };
 }
 
 /** Resolves to the description of the new table. */
@@ -131,9 +141,20 @@ export function untilRestored(
   });
 }
 
-/** Returns the ARN of the newest backup that has the table as of `second`, or earlier. */
-async function newestBackup(api: DynamoApi, table: string, second = Infinity): Promise<string> {
-  const backups = (await listBackups(api, table)).filter(({ BackupStatus }) => BackupStatus === "AVAILABLE");
+/** Returns the ARN of the newest backup that has the table as of `second`, or earlier. Without `cluster`, it is this cluster's. */
+async function newestBackup(
+  api: DynamoApi,
+  table: string,
+  cluster: string | undefined,
+  second = Infinity,
+): Promise<string> {
+  const all = (await listBackups(api, table)).filter(({ BackupStatus }) => BackupStatus === "AVAILABLE");
+  const backups = all.filter(({ CoveyClusterId }) => CoveyClusterId === cluster);
+  const others = new Set(all.flatMap(({ CoveyClusterId }) => CoveyClusterId ?? []));
+  if (backups.length === 0 && others.size > 0)
+    throw new CommandError(
+      `${cluster === undefined ? "this cluster" : `cluster ${cluster}`} has no backup of table "${table}"; to restore another cluster's, pass --cluster ${[...others].join(" or ")}`,
+    );
   const newest = backups.findLast((one) => one.BackupCreationDateTime! < second + 1 || isLastPoint(one));
   if (newest !== undefined) return newest.BackupArn!;
   const what = backups.length === 0 ? "" : ` from ${formatTime(second)} or earlier`;

@@ -23,6 +23,7 @@ const DEFAULTS = {
   // Container tools use names such as host.docker.internal. Nobody can register these domains for DNS rebinding.
   allowedHosts: "*.internal,*.local,*.svc,*.test",
   indexes: "synchronous",
+  clockStepDelayMs: "1s",
   // A test that polls for a new index is a client too, and should not slow down what it waits for.
   backgroundPercent: "100",
   acceptKmsKeys: "true",

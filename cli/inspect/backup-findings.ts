@@ -7,24 +7,37 @@ import { problem, runbook, warning, type Trouble } from "./trouble.js";
 export type BackupStatus = RouteOutput<"backupStatus">;
 
 const LAG_SECONDS_MAX = 300;
+const DELETION_SECONDS_MAX = 60;
+const RESTORE_TEST_LATE_SECONDS_MAX = 86_400;
 const BACKLOG_SHARE_MAX = 0.5;
 /** Maximum number of tables named in one finding, and of findings about gaps or failed jobs. */
 const NAMED_MAX = 3;
 
 /** Returns one sentence, such as "2 of 3 tables have point-in-time recovery, 6 s behind; 4 backups in /mnt/covey". */
-export function summarizeBackups({ store, tables, lagSeconds, backups, running }: BackupStatus): string {
+export function summarizeBackups({
+  store,
+  tables,
+  lagSeconds,
+  backups,
+  running,
+  restoreTest,
+}: BackupStatus): string {
   if (store === undefined) return "no object store is set";
   const recovered = tables.filter(({ recoveryDays }) => recoveryDays !== undefined).length;
   const lag =
     recovered === 0 || lagSeconds === undefined ? "" : `, ${formatDuration(lagSeconds * 1_000)} behind`;
   const jobs = running.length === 0 ? "" : `; ${counted(running.length, "job")} running`;
+  const test =
+    restoreTest?.passedAtMs === undefined
+      ? ""
+      : `; a restore test passed at ${formatTime(restoreTest.passedAtMs / 1_000)}`;
   const place = `${store.location.replace(/\/$/, "")}/${store.bucket}`;
-  return `point-in-time recovery for ${recovered} of ${counted(tables.length, "table")}${lag}; ${counted(backups.available, "backup")} in ${place}${jobs}`;
+  return `point-in-time recovery for ${recovered} of ${counted(tables.length, "table")}${lag}; ${counted(backups.available, "backup")} in ${place}${test}${jobs}`;
 }
 
 /** Returns what has gone wrong with the backups that the cluster makes. */
 export function backupTroubles(status: BackupStatus): Trouble[] {
-  const { nodes, tables, nowSecond, lagSeconds = 0 } = status;
+  const { nodes, nowSecond, lagSeconds = 0 } = status;
   const cutOff = nodes.filter(({ storeProblem }) => storeProblem !== "");
   const troubles: Trouble[] = [];
   if (cutOff.length > 0) {
@@ -43,11 +56,18 @@ export function backupTroubles(status: BackupStatus): Trouble[] {
         runbook("BackupBehind"),
       ),
     );
-  const aheadSeconds = Math.max(0, ...tables.map(({ window }) => (window.at(-1)?.to ?? 0) - nowSecond));
-  if (aheadSeconds > LAG_SECONDS_MAX)
+  const { lateSeconds = 0 } = status.restoreTest ?? {};
+  if (lateSeconds > RESTORE_TEST_LATE_SECONDS_MAX)
     troubles.push(
-      problem(
-        `Restorable times are ${formatDuration(aheadSeconds * 1_000)} in the future, because the clocks were ahead. A restore to a recent time gives older data.`,
+      warning(
+        `A restore test has been due for ${formatDuration(lateSeconds * 1_000)}, but none has passed.`,
+        runbook("BackupDamaged"),
+      ),
+    );
+  for (const { from, to } of (status.uncertain ?? []).slice(-NAMED_MAX))
+    troubles.push(
+      (to > nowSecond ? problem : warning)(
+        `No table can be restored to a time from ${formatTime(from + 1)} to ${formatTime(to)}, because the clocks were wrong. The latest restorable time still has the newest data.`,
         runbook("ClocksDiffer"),
       ),
     );
@@ -61,6 +81,7 @@ export function backupTroubles(status: BackupStatus): Trouble[] {
       );
   return [
     ...troubles,
+    ...firstFew(deletionTroubles(status, cutOff.length > 0), "deletion"),
     ...firstFew(gapTroubles(status), "gap"),
     ...firstFew(failureTroubles(status), "failure"),
   ];
@@ -83,6 +104,19 @@ export function unprotectedTables({ store, tables }: BackupStatus): Trouble[] {
   ];
 }
 
+function deletionTroubles({ deleting = [], nowSecond }: BackupStatus, isStoreAway: boolean): Trouble[] {
+  return deleting
+    .filter(
+      ({ deletedAtMs }) => isStoreAway || Math.abs(nowSecond - deletedAtMs / 1_000) > DELETION_SECONDS_MAX,
+    )
+    .map(({ name, waitsFor }) =>
+      warning(
+        `${name} is still DELETING: it waits for ${waitsFor}.`,
+        `It continues by itself once the store works. To give up that backup, run "covey backup skip-last ${name}".`,
+      ),
+    );
+}
+
 /** Gaps that still last come first, and then the newest. */
 function gapTroubles({ tables, nowSecond }: BackupStatus): Trouble[] {
   return tables
@@ -103,9 +137,10 @@ function failureTroubles({ failures, nowSecond }: BackupStatus): Trouble[] {
   return failures
     .filter(({ kind, isDamage }) => isDamage || kind === "backup" || kind === "restore")
     .sort((a, b) => Number(b.isDamage) - Number(a.isDamage))
-    .map(({ kind, table, endedAtMs, message, isDamage }) => {
+    .map(({ kind, id, table, endedAtMs, message, isDamage }) => {
       const ago = formatDuration(Math.max(0, nowSecond * 1_000 - endedAtMs));
-      const what = table === "" ? "daily check" : `${kind} of ${table}`;
+      const what =
+        table === "" ? "daily check" : `${id === "restore-test" ? "restore test" : kind} of ${table}`;
       const text = `The ${what} failed ${ago} ago: ${message}.`;
       return isDamage ? problem(text, runbook("BackupDamaged")) : warning(text, runbook("BackupFailed"));
     });

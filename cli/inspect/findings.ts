@@ -1,6 +1,7 @@
 /** The checks of `covey doctor`. Where an alert in deploy/chart/monitoring checks the same, the limit is the same. */
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { healthOf, upgradeOf } from "../../node/admin/api/summary.js";
+import { toleratedLosses } from "../../core/fault-tolerance.js";
 import { counted, formatDuration, formatPercent } from "../format.js";
 import { backupTroubles, summarizeBackups, unprotectedTables, type BackupStatus } from "./backup-findings.js";
 import { problem, runbook, warning, type Trouble } from "./trouble.js";
@@ -20,7 +21,7 @@ export interface Finding extends Trouble {
 type Nodes = Pick<RouteOutput<"nodes">, "nodes" | "total">;
 type Topology = Pick<
   RouteOutput<"topology">,
-  "lostMajority" | "progress" | "partitions" | "warnings" | "replicationFactor" | "clusterVersion"
+  "lostMajority" | "members" | "progress" | "partitions" | "warnings" | "replicationFactor" | "clusterVersion"
 >;
 type ClusterNode = Nodes["nodes"][number];
 type Reachable = ClusterNode & { readonly [Key in "details" | "load"]-?: NonNullable<ClusterNode[Key]> };
@@ -38,7 +39,11 @@ export function findingsOf(cluster: Nodes, topology: Topology, backups: BackupSt
       requestTroubles(cluster),
       `At most ${formatPercent(FAILED_SHARE_MAX)} of the requests fail or are throttled.`,
     ],
-    ["clocks", clockTroubles(up), `The clocks agree within ${formatDuration(CLOCK_OFFSET_MS_MAX)}.`],
+    [
+      "clocks",
+      [...clockTroubles(up), ...stepTroubles(up)],
+      `The clocks agree within ${formatDuration(CLOCK_OFFSET_MS_MAX)}.`,
+    ],
     [
       "disks",
       up.flatMap(diskTroubles),
@@ -58,7 +63,7 @@ export function findingsOf(cluster: Nodes, topology: Topology, backups: BackupSt
     [
       "replication",
       topology.warnings.map((message) => ({ level: "warning", message })),
-      `Every partition has ${counted(topology.replicationFactor, "replica")}.`,
+      `Every partition has ${counted(topology.replicationFactor, "replica")}. ${toleranceOf(topology)}`,
     ],
     [
       "security",
@@ -80,6 +85,12 @@ export function findingsOf(cluster: Nodes, topology: Topology, backups: BackupSt
       ...one,
     })),
   );
+}
+
+function toleranceOf({ members, partitions }: Topology): string {
+  const voterCounts = [members.filter(({ votes }) => votes), ...partitions.map(({ replicas }) => replicas)];
+  const count = toleratedLosses(Math.min(...voterCounts.map(({ length }) => length)));
+  return `The data and the system group survive the loss of ${counted(count, "machine")}.`;
 }
 
 function nodeTroubles(cluster: Nodes, topology: Topology, up: readonly Reachable[]): Trouble[] {
@@ -135,6 +146,18 @@ function clockTroubles(nodes: readonly Reachable[]): Trouble[] {
       `Synchronize it with NTP. ${runbook("ClocksDiffer")}`,
     );
   });
+}
+
+function stepTroubles(nodes: readonly Reachable[]): Trouble[] {
+  const stepMs = nodes.map(({ details }) => details.clockStepMs).find(Boolean);
+  if (stepMs === undefined) return [];
+  const what = `The clocks have jumped ${formatDuration(Math.abs(stepMs))} ${stepMs > 0 ? "ahead, or the cluster was off for that long" : "back"}.`;
+  return [
+    warning(
+      what,
+      `Check the time now: after clockStepDelay, items and streams expire by it. ${runbook("ClocksDiffer")}`,
+    ),
+  ];
 }
 
 function diskShare({ load, details }: Reachable): number {

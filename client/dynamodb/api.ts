@@ -51,6 +51,11 @@ type Signature<Name extends OperationName> = Methods[Uncapitalize<Name> & keyof 
 export type Input<Name extends OperationName> = Wire<Signature<Name>["input"]>;
 export type Output<Name extends OperationName> = Wire<Signature<Name>["output"]>;
 
+/** An entry of ListBackups. Covey adds `CoveyClusterId` to the backups that another cluster has made. */
+export type Backup = NonNullable<Output<"ListBackups">["BackupSummaries"]>[number] & {
+  CoveyClusterId?: string;
+};
+
 export interface DynamoApi {
   /** Rejects with ApiError, or with the signal's reason if it aborts. */
   call<Name extends OperationName>(

@@ -1,6 +1,7 @@
 /**
- * Changes used only by unsafe recovery (R33). They remove permanently lost nodes from a group without the consent of
+ * Changes used by unsafe recovery (R33). They remove permanently lost nodes from a group without the consent of
  * its majority. `unsafe-recovery.ts` plans them and explains why they lose no more data than necessary.
+ * An accepted loss (R42) uses two of them too.
  */
 import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
 import { refused, type Refused } from "./refusal.js";
@@ -20,6 +21,8 @@ export type RecoveryChange =
       readonly learners: readonly NodeId[];
       readonly empty: boolean;
     }
+  /** Starts a new recovery epoch in a partition that may have lost entries, so that no position is used twice (R42). */
+  | { readonly kind: "restartPositions"; readonly partition: PartitionId }
   /** Makes `nodeId` the system group's only voter. Others are added back one at a time (R29). */
   | { readonly kind: "recoverVoters"; readonly nodeId: NodeId }
   /**
@@ -39,6 +42,11 @@ export function changeByRecovery(topology: Topology, change: RecoveryChange): To
     case "recoverPartition": {
       const partition = recoverPartition(topology, change);
       if ("kind" in partition) return partition;
+      return { ...topology, partitions: topology.partitions.with(change.partition, partition) };
+    }
+    case "restartPositions": {
+      const before = topology.partitions[change.partition]!;
+      const partition = { ...before, epoch: before.epoch + 1, recoveredAt: before.epoch + 1 };
       return { ...topology, partitions: topology.partitions.with(change.partition, partition) };
     }
     case "recoverVoters":

@@ -73,6 +73,7 @@ function transform(topology: Topology, change: TopologyChange): Topology | Refus
       return { ...topology, partitions: topology.partitions.with(change.partition, result) };
     }
     case "recoverPartition":
+    case "restartPositions":
     case "recoverVoters":
     case "beginLineage":
       return changeByRecovery(topology, change);

@@ -1,4 +1,5 @@
 /** Warnings for operators about which failures a topology cannot survive, and how to fix that. */
+import { toleratedLosses } from "../../core/fault-tolerance.js";
 import type { NodeId } from "../../core/ids.js";
 import { majorityOf } from "../../ring/configuration.js";
 import { machineCountOf, sharingOf } from "../../ring/machines.js";
@@ -120,7 +121,15 @@ function idleWarnings({ members, partitions }: Topology): string[] {
  * replica warning already covers it.
  */
 function voterWarnings(topology: Topology): string[] {
-  if (machineCountOf(topology.members) === 1 || topology.voters.length >= FAULT_TOLERANT) return [];
+  const { members, voters, partitions } = topology;
+  if (machineCountOf(members) === 1) return [];
+  if (voters.length >= FAULT_TOLERANT) {
+    const wanted = toleratedLosses(Math.min(...partitions.map(({ replicas }) => replicas.length)));
+    if (toleratedLosses(voters.length) >= wanted) return [];
+    return [
+      `The partitions survive the loss of ${wanted} machines, but the system group has only ${voters.length} voters. It gets more when the other nodes are up.`,
+    ];
+  }
   const names = topology.voters.map((nodeId) => memberOf(topology, nodeId)!.name).join(" or ");
   return [
     `While ${names} is down, tables, identities and the topology cannot be changed: the system group needs 3 running machines to survive a failure.`,

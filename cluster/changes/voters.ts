@@ -47,7 +47,7 @@ export function nextVoterChange(
   const staying = stayingMembers(topology);
   const isVoter = (nodeId: NodeId): boolean => topology.voters.includes(nodeId);
   const voters = staying.filter(({ nodeId }) => isVoter(nodeId));
-  const wanted = voterCountFor(staying);
+  const wanted = voterCountFor(staying, topology.replicationFactor);
   const candidates = staying.filter(({ nodeId }) => !isVoter(nodeId) && reachable.has(nodeId));
   // Prefer a machine that has no voter at all to one whose voter is leaving.
   const voting = new Set(
@@ -76,8 +76,12 @@ export function nextVoterChange(
     sharing ?? voters.reduce((worst, voter) => (inZone(voter.zone) >= inZone(worst.zone) ? voter : worst));
   if (voters.length > wanted) return { kind: "removeVoter", nodeId: surplus.nodeId };
   // Spread the voters over the machines and zones: add one where there are fewest, and the next change removes the surplus.
+  // A full group has to do it the other way around.
   const isUneven =
     candidate !== undefined && (sharing !== undefined || inZone(surplus.zone) - inZone(candidate.zone) > 1);
   const isHealthy = voters.every(({ nodeId }) => reachable.has(nodeId));
-  return isUneven && isHealthy ? { kind: "addVoter", nodeId: candidate.nodeId } : undefined;
+  if (!isUneven || !isHealthy) return undefined;
+  return hasRoom
+    ? { kind: "addVoter", nodeId: candidate.nodeId }
+    : { kind: "removeVoter", nodeId: surplus.nodeId };
 }

@@ -15,8 +15,10 @@ import type { SystemChange, SystemGroup } from "../../replication/system-group/s
 import type { Transport } from "../../replication/transport.js";
 import { isQuorum, majorityOf } from "../../ring/configuration.js";
 import { memberOf, takesPart, type Topology } from "../../ring/topology.js";
+import { StoreClosedError } from "../../storage/errors.js";
 import type { Store } from "../../storage/store.js";
-import { admissionOf, unsupportedBuild, type JoinContext } from "./admission.js";
+import { admissionOf, adviceFor, unsupportedBuild, type JoinContext } from "./admission.js";
+import { checkFences, type FenceCheckOptions } from "./fence-check.js";
 import type { RunningAs } from "./member-updates.js";
 import { Moves } from "./moves.js";
 import { hasNewMoves, MoveProgress } from "./move-progress.js";
@@ -46,7 +48,7 @@ const ADMISSIONS_MAX = 100;
 /** Minimum interval between messages sent to the same peer about an epoch mismatch. */
 const ASK_MS = 100;
 
-export interface TopologyDriverOptions {
+export interface TopologyDriverOptions extends Pick<FenceCheckOptions, "commitBarrier"> {
   readonly self: NodeId;
   readonly clusterName: string;
   readonly clock: Clock;
@@ -60,6 +62,8 @@ export interface TopologyDriverOptions {
   readonly topology: Topology;
   readonly joining: Omit<JoinContext, "bytesOf" | "runningAs">;
   readonly runningAs: RunningAs;
+  /** Whether this node's store has lost writes, and so perhaps topologies (R16, R42). */
+  readonly mayBeOutdated: () => boolean;
   /**
    * Extra changes to commit to the system group along with the first topology recorded after an unsafe recovery (R33).
    */
@@ -112,6 +116,7 @@ export class TopologyDriver {
       systemGroup,
       known: () => this.#applier.topology,
       lineageChanges: options.lineageChanges ?? (() => []),
+      checkFences: (before, after) => checkFences(before, after, { ...options, ...this.context() }),
     });
     this.upgrade = new Upgrade({
       ...options,
@@ -267,8 +272,10 @@ export class TopologyDriver {
     if (message.kind === "join") return this.#admit(from, message);
     if (memberOf(this.topology, from) !== undefined) return this.#handleMessage(from, message);
     // The sender is not a member, for example because it was removed and does not know yet. Reply with our topology,
-    // and never accept a topology from it.
+    // and accept none from it, unless this node's store may have gone back to before the sender joined.
     if (message.kind !== "document") this.#send(from, { kind: "document", topology: this.topology });
+    else if (this.#options.mayBeOutdated() && memberOf(message.topology, from))
+      this.#applier.offer(message.topology);
   }
 
   /**
@@ -335,11 +342,16 @@ export class TopologyDriver {
   }
 
   #observeProgress(): void {
-    const { clock, fail } = this.#options;
+    const { clock } = this.#options;
     const { topology } = this;
     (this.#sizes ??= this.estimateSizes())
       .then((bytesOf) => this.#progress.observe(topology, bytesOf, clock.monotonicMs()))
-      .catch(fail);
+      .catch((error: unknown) => this.#fail(error));
+  }
+
+  /** An estimate of sizes may outlast `stop`, and then finds the store closed. */
+  #fail(error: unknown): void {
+    if (this.#stops.length > 0 || !(error instanceof StoreClosedError)) this.#options.fail(error);
   }
 
   #report(): TopologyReport {
@@ -390,7 +402,7 @@ export class TopologyDriver {
     if (clusterName !== this.#options.clusterName)
       return refuse(`the cluster has clusterName "${this.#options.clusterName}", not "${clusterName}"`);
     if (member.nodeId !== from) return refuse("a node can request admission only for itself");
-    const { fail, joining, runningAs, versions, log, clock } = this.#options;
+    const { joining, runningAs, versions, log, clock } = this.#options;
     const unsupportedIn = (topology: Topology) =>
       unsupportedBuild(request, topology, versions.version!.minimum);
     // Check before the node is listed as a newcomer, which an operator could admit as a replacement.
@@ -407,14 +419,15 @@ export class TopologyDriver {
           (topology) =>
             unsupportedIn(topology) ?? admissionOf(topology, member, { ...joining, runningAs, bytesOf }),
         );
-        if (outcome.kind === "refused") return refuse(outcome.reason);
+        if (outcome.kind === "refused") return refuse(outcome.reason + adviceFor(this.topology, member));
         this.#newcomers.admitted(member.nodeId);
         log({ peer: from, peerName: member.name, epoch: outcome.topology.epoch }, "node admitted to cluster");
         this.#send(from, { kind: "document", topology: outcome.topology });
       })
       .catch((error: unknown) => {
-        if (error instanceof CoveyError) refuse(`the cluster cannot admit nodes now: ${error.message}`);
-        else fail(error);
+        if (error instanceof CoveyError)
+          refuse(`the cluster cannot admit nodes now: ${error.message}${adviceFor(this.topology, member)}`);
+        else this.#fail(error);
       })
       .finally(() => waiting.delete(from));
   }

@@ -31,6 +31,8 @@ export interface TopologyWriterOptions {
    * Extra changes to commit to the system group along with the first topology recorded after an unsafe recovery (R33).
    */
   readonly lineageChanges: () => readonly SystemChange[];
+  /** Resolves to a refusal if the change would fence a store that is still needed (R41). */
+  readonly checkFences: (before: Topology, after: Topology) => Promise<Refused | undefined>;
 }
 
 export class TopologyWriter {
@@ -47,16 +49,22 @@ export class TopologyWriter {
    *
    * Throws CoveyError ServiceUnavailable if the system group is unreachable, or InternalServerError if the outcome is
    * unknown. Retrying is safe, because a change that was already applied is refused.
+   *
+   * With `isAfterLoss`, the system group's record may be older than a topology that the nodes already have (R42).
    */
-  async change(decide: Decide): Promise<ChangeOutcome> {
+  async change(decide: Decide, { isAfterLoss = false } = {}): Promise<ChangeOutcome> {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      const { topology, version, isRecorded } = await this.#newest();
+      const { topology, version, isRecorded } = await this.#newest(isAfterLoss);
       const decision = decide(topology);
       if ("kind" in decision) return decision;
       if (decision.length === 0 && isRecorded) return { kind: "changed", topology };
       const outcome: ChangeOutcome =
         decision.length === 0 ? { kind: "changed", topology } : applyChanges(topology, decision);
       if (outcome.kind === "refused") return outcome;
+      if (outcome.topology.fenced.length > topology.fenced.length) {
+        const objection = await this.#options.checkFences(topology, outcome.topology);
+        if (objection !== undefined) return objection;
+      }
       const value = encodeTopology(outcome.topology);
       const changes: SystemChange[] = [{ key: TOPOLOGY_RECORD, expectedVersion: version, value }];
       if (!isRecorded) changes.push(...this.#options.lineageChanges());
@@ -74,12 +82,14 @@ export class TopologyWriter {
     await this.#options.systemGroup.refresh();
   }
 
-  async #newest(): Promise<Found> {
+  async #newest(isAfterLoss: boolean): Promise<Found> {
     const found = this.#find();
     if (found !== undefined) return found;
     await this.#options.systemGroup.refresh();
     const newer = this.#find() ?? this.#beginningOfLineage();
     if (newer !== undefined) return newer;
+    const version = this.#options.systemGroup.get(TOPOLOGY_RECORD)?.version ?? 0;
+    if (isAfterLoss) return { topology: this.#options.known(), version, isRecorded: true };
     throw new CoveyError("ServiceUnavailable", "this node's copy of the system group is behind; try again");
   }
 

@@ -20,6 +20,7 @@ import { Backups } from "./records/backups.js";
 import { BulkJobs } from "./records/bulk-jobs.js";
 import { EXPORTS, type ExportState } from "./records/exports.js";
 import { IMPORTS, RESTORES, type ImportState, type RestoreState } from "./records/load-jobs.js";
+import type { Now } from "./records/uncertain-times.js";
 import { Verifications } from "./records/verifications.js";
 import { OtherClusters } from "./records/other-clusters.js";
 import type { Compression } from "./store/backup-store.js";
@@ -29,11 +30,14 @@ import { BackupStores, type BackupStoresOptions } from "./store/backup-stores.js
 export interface BackupDependencies {
   readonly group: SystemGroup;
   readonly clusterId: string;
+  readonly clusterVersion: () => number;
   /** Undefined if the setting `objectStore` is not set. */
   readonly objects: ObjectStore | undefined;
   readonly backupBucket: string;
   /** For tables without the tag `covey:backups`. By default they get no scheduled backups. */
   readonly schedule?: BackupSchedule;
+  /** 0 turns the restore test off. */
+  readonly restoreTestIntervalMs: number;
   readonly compression: Compression;
   readonly formats: LazyFormats;
   readonly scratch: Scratch;
@@ -54,6 +58,8 @@ export interface BackupDependencies {
 }
 
 export interface BackupServices extends BackupDependencies {
+  readonly time: ArchiveContext["time"];
+  readonly now: () => Now;
   readonly stores: BackupStores;
   readonly changes: PartitionChanges;
   readonly tuning: ArchiveTuning;
@@ -72,25 +78,32 @@ export interface BackupServices extends BackupDependencies {
 /** The parts of the database that the backup services use. */
 interface DatabaseParts extends Pick<
   ArchiveContext,
-  "partitions" | "tables" | "clock" | "background" | "newUuid" | "logger"
+  "partitions" | "tables" | "clock" | "time" | "background" | "newUuid" | "random" | "logger"
 > {
   readonly lastRecovery: () => Epoch;
   readonly account: () => Account;
 }
 
 export function createBackupServices(dependencies: BackupDependencies, parts: DatabaseParts): BackupServices {
-  const { group, secrets } = dependencies;
-  const { tables, account, lastRecovery } = parts;
+  const { group, secrets, clusterVersion } = dependencies;
+  const { tables, time, account, lastRecovery } = parts;
   const stores = new BackupStores({ ...dependencies, clock: parts.clock, newUuid: parts.newUuid });
+  const now = (): Now => {
+    // Cluster time is unknown until this node has heard from a majority.
+    const readingMs = dependencies.changeRows.clusterMs() ?? parts.clock.wallMs();
+    return { second: Math.floor(readingMs / 1_000), latest: Math.floor(time.latest(readingMs) / 1_000) };
+  };
   const shared = {
+    now,
+    time,
     stores,
     tuning: { ...DEFAULT_TUNING, ...dependencies.tuning },
     changes: new PartitionChanges(parts.partitions, dependencies.changeRows, dependencies.pageBytes),
-    catalog: new CatalogWriter({ group, tables, account, secrets }),
-    archives: new Archives(group, tables, lastRecovery),
+    catalog: new CatalogWriter({ group, tables, account, secrets, clusterVersion }),
+    archives: new Archives(group, tables, lastRecovery, now),
   };
   const context = { ...parts, ...shared, group };
-  const others = new OtherClusters({ ...parts, stores, hasStore: dependencies.objects !== undefined });
+  const others = new OtherClusters({ ...parts, stores, now, hasStore: dependencies.objects !== undefined });
   const archiver = new Archiver(context);
   const backups = new Backups(group, stores, others);
   return {

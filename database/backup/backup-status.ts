@@ -1,11 +1,11 @@
 /** Summarizes the cluster's backups for operators, from this node's copy of the system group. Times are Unix seconds. */
-import type { Clock } from "../../core/clock.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
 import { tableNameOf } from "../validation/table-name.js";
 import type { BackupServices } from "./backup-services.js";
-import type { Span } from "./records/archive-record.js";
+import { awaitsBackups, lacksSystemBackup } from "./deleted-table.js";
+import { isDamaged, type Span } from "./records/archive-record.js";
 import type { Gap } from "./records/archives.js";
-import { createdAtMsOf, parseBackupArn, type BackupRecord } from "./records/backup-record.js";
+import { createdAtMsOf, parseBackupArn, pinNameOf, type BackupRecord } from "./records/backup-record.js";
 import type { BulkJob } from "./records/bulk-jobs.js";
 import { CANCELLED } from "./records/load-jobs.js";
 
@@ -40,26 +40,31 @@ export interface TableStatus {
   readonly lastBackupAtMs: number | undefined;
 }
 
+export interface DeletingTable {
+  readonly name: string;
+  readonly tableId: string;
+  readonly deletedAtMs: number;
+  readonly waitsFor: string;
+  readonly restorableSecond: number | undefined;
+}
+
 export class BackupStatus {
   readonly #backup: BackupServices;
   readonly #tables: Pick<TableCatalog, "all">;
-  readonly #clock: Clock;
   /** Decoding all job records is slow, so this is kept until one of them changes. */
   #jobs: { readonly running: RunningJob[]; readonly failed: FailedJob[] } | undefined;
 
   /** Tracks changes to the system group for the group's lifetime. */
-  constructor(backup: BackupServices, tables: Pick<TableCatalog, "all">, clock: Clock) {
+  constructor(backup: BackupServices, tables: Pick<TableCatalog, "all">) {
     this.#backup = backup;
     this.#tables = tables;
-    this.#clock = clock;
     backup.group.onChange((keys) => {
       if (keys.some((key) => key.startsWith("bulk-job"))) this.#jobs = undefined;
     });
   }
 
   get nowSecond(): number {
-    // Cluster time is 0 until this node has heard from a majority.
-    return Math.floor((this.#backup.changes.clusterMs() || this.#clock.wallMs()) / 1_000);
+    return this.#backup.now().second;
   }
 
   /** The age of the oldest change that may not be in the store yet. Undefined if no table is being archived. */
@@ -88,6 +93,54 @@ export class BackupStatus {
       .sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 
+  /** Undefined if restore tests are off. `lateSeconds` counts from one interval after the last pass, or after the first backup. */
+  restoreTest(): { passedAtMs: number | undefined; lateSeconds: number } | undefined {
+    const { restoreTestIntervalMs: intervalMs, verifications } = this.#backup;
+    if (intervalMs === 0) return undefined;
+    const passedAtMs = verifications.lastRestoreTest?.passedAtMs;
+    const sinceMs = this.tables().reduce(
+      (first, { window: [span], lastBackupAtMs = Infinity }) =>
+        Math.min(first, (span?.from ?? Infinity) * 1_000, lastBackupAtMs),
+      Infinity,
+    );
+    const dueMs = Math.max(passedAtMs ?? 0, sinceMs) + intervalMs;
+    return { passedAtMs, lateSeconds: Math.max(0, Math.floor(this.nowSecond - dueMs / 1_000)) };
+  }
+
+  /** Returns the DELETING tables that wait for their backups (B11). */
+  deleting(): DeletingTable[] {
+    const { archives, backups } = this.#backup;
+    const creating = this.#backupsThatAre("creating");
+    return this.#tables.all().flatMap((table) => {
+      if (!awaitsBackups(table, archives)) return [];
+      const backup = creating.find(({ tableUuid }) => tableUuid === table.uuid);
+      if (backup === undefined && !lacksSystemBackup(table, backups)) return [];
+      const isRecopied = [...archives.endedFor(table.id), archives.openFor(table.id) ?? []]
+        .flat()
+        .slice(-1)
+        .some(isDamaged);
+      const isStored = backup !== undefined && typeof archives.pointOf(pinNameOf(backup)) === "object";
+      return {
+        name: table.name,
+        tableId: table.uuid,
+        deletedAtMs: table.deletedAtMs!,
+        waitsFor: isRecopied
+          ? "a new copy in the object store, because the old one is damaged"
+          : `its last backup to be ${isStored ? "read back from" : "written to"} the object store`,
+        restorableSecond: isRecopied ? undefined : archives.windowOf(table).at(-1)?.to,
+      };
+    });
+  }
+
+  /** Returns the uncertain periods (B19) that are part of some table's window. */
+  uncertain(): Span[] {
+    const { archives } = this.#backup;
+    const spans = [...archives.ended(), ...archives.open()].flatMap((one) => archives.spanOf(one) ?? []);
+    return archives.uncertain.filter(({ from, to }) =>
+      spans.some((span) => span.from <= to && from < span.to),
+    );
+  }
+
   /** `bytes` is the size of the backups' bases before compression. Backups can share a base. */
   totals(): { available: number; bytes: number } {
     const available = this.#backupsThatAre("available");
@@ -107,22 +160,22 @@ export class BackupStatus {
       return { ...jobOfBackup(backup), endedAtMs, message, isDamage: false };
     });
     const sinceMs = this.nowSecond * 1_000 - FAILURE_MS;
-    return [...backups, ...this.#bulkJobs().failed, ...this.#failedCheck()]
+    return [...backups, ...this.#bulkJobs().failed, ...this.#failedChecks()]
       .filter(({ endedAtMs }) => endedAtMs > sinceMs)
       .sort((a, b) => b.endedAtMs - a.endedAtMs);
   }
 
-  /** The daily check counts as a verification without a table. */
-  #failedCheck(): FailedJob[] {
-    const { atMs = 0, problems: [message] = [] } = this.#backup.verifications.lastCheck ?? {};
-    const check = {
-      kind: "verification",
-      id: "daily-check",
-      table: "",
-      startedAtMs: atMs,
-      endedAtMs: atMs,
-    } as const;
-    return message === undefined ? [] : [{ ...check, message, isDamage: true }];
+  /** The daily check counts as a verification without a table, and the restore test as one of its table. */
+  #failedChecks(): FailedJob[] {
+    const { lastCheck, lastRestoreTest } = this.#backup.verifications;
+    return [
+      { id: "daily-check", table: "", atMs: lastCheck?.atMs, problem: lastCheck?.problems[0] },
+      { id: "restore-test", ...lastRestoreTest },
+    ].flatMap(({ id, table = "", atMs = 0, problem: message }) =>
+      message === undefined
+        ? []
+        : { kind: "verification", id, table, startedAtMs: atMs, endedAtMs: atMs, message, isDamage: true },
+    );
   }
 
   #backupsThatAre(state: BackupRecord["state"]): BackupRecord[] {

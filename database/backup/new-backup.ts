@@ -2,10 +2,12 @@
 import { createHash } from "node:crypto";
 import { CoveyError } from "../../core/errors.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
-import type { TableDefinition } from "../tables/table-definition.js";
+import type { ReferenceTime } from "../reference-time.js";
+import { withoutKeys, type TableDefinition } from "../tables/table-definition.js";
 import type { Archiver } from "./archive/archiver.js";
 import type { PartitionChanges } from "./partition-changes.js";
-import { backupId, pinNameOf, withoutKeys, type BackupRecord } from "./records/backup-record.js";
+import type { Archives } from "./records/archives.js";
+import { backupId, createdAtMsOf, pinNameOf, type BackupRecord } from "./records/backup-record.js";
 import { putBackup, type Backups } from "./records/backups.js";
 
 /** Concurrent requests may exceed it. DeleteTable's backups do not count, because nobody can delete them to make room. */
@@ -21,7 +23,9 @@ interface Services {
   readonly group: SystemGroup;
   readonly backups: Backups;
   readonly archiver: Pick<Archiver, "pinNow">;
+  readonly archives: Pick<Archives, "end">;
   readonly changes: Pick<PartitionChanges, "clusterMs">;
+  readonly time: ReferenceTime;
 }
 
 /** Returns a value for `BackupRecord.request`. Nodes that pass the same parts make one backup between them. */
@@ -36,17 +40,26 @@ export function clusterTimeMs(changes: Services["changes"]): number {
   throw new CoveyError("ServiceUnavailable", "this node has not heard the clocks of a majority yet");
 }
 
+/**
+ * Returns the record of a backup of the second `second`, or else of the present. The present is dated after every earlier
+ * backup and round, even if the clocks were ahead for those, so that the latest time always means the newest data (B19).
+ */
 export function newBackupRecord(
+  { backups, archives, changes, time }: Services,
   table: TableDefinition,
   { lifetimeMs, ...wanted }: NewBackup,
-  createdAtMs: number,
+  second?: number,
 ): BackupRecord {
+  const nowMs = clusterTimeMs(changes);
+  const newest = backups.all().at(-1)?.backup;
+  const presentMs = Math.max(nowMs, archives.end * 1_000, newest ? createdAtMsOf(newest) + 1 : 0);
+  const createdAtMs = second === undefined ? presentMs : second * 1_000;
   return {
     ...wanted,
     id: backupId(createdAtMs, wanted.request),
     tableName: table.name,
     tableUuid: table.uuid,
-    ...(lifetimeMs !== undefined && { expiresAtMs: createdAtMs + lifetimeMs }),
+    ...(lifetimeMs !== undefined && { expiresAtMs: time.latestSlewed(nowMs) + lifetimeMs }),
     bytes: 0,
     state: "creating",
     definition: withoutKeys(table),
@@ -58,10 +71,11 @@ export function newBackupRecord(
  * If the same request has made a backup already, resolves to that one. Rejects with CoveyError.
  */
 export async function startBackup(
-  { group, backups, archiver, changes }: Services,
+  services: Services,
   table: TableDefinition,
   wanted: NewBackup,
 ): Promise<BackupRecord> {
+  const { group, backups, archiver } = services;
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     await group.refresh();
     const known = backups.byRequest(wanted.request);
@@ -75,7 +89,7 @@ export async function startBackup(
       return known.backup;
     }
     // An earlier attempt may have ended between the pin and its mark, so a known backup is pinned again.
-    const backup = known?.backup ?? newBackupRecord(table, wanted, clusterTimeMs(changes));
+    const backup = known?.backup ?? newBackupRecord(services, table, wanted);
     const second = await archiver.pinNow(pinNameOf(backup), table, [putBackup(backup, known?.version ?? 0)]);
     if (second !== undefined) return backup;
   }

@@ -8,6 +8,7 @@ import { planIdentities, restoreIdentities } from "../../access/identities/resto
 import { CoveyError, validationError } from "../../core/errors.js";
 import { ANY_REGION } from "../../core/ids.js";
 import { backupArn, createdAtMsOf, parseBackupArn } from "../backup/records/backup-record.js";
+import { checkCertain } from "../backup/records/uncertain-times.js";
 import type { Database } from "../database.js";
 import type { Services } from "../operations/operation.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
@@ -53,9 +54,11 @@ export class ClusterRestore {
       }
       return found;
     });
+    if (cluster === this.#services.backup.clusterId) throw validationError(`${cluster} is this cluster`);
     const chosen = opened.find(({ id }) => (cluster === undefined ? clusters.length === 1 : id === cluster));
     if (chosen === undefined && cluster !== undefined) throw noBackups(cluster);
     await this.#tables.refresh();
+    if (chosen !== undefined && cluster === undefined) this.#refuseOverOwnBackups(chosen);
     return { clusters, ...(chosen && { plan: this.#planOf(chosen, second) }) };
   }
 
@@ -117,14 +120,30 @@ export class ClusterRestore {
     return await restoreIdentities(lost.catalog, identities);
   }
 
+  /** The only other cluster may be a drill, and the operator may have forgotten to name the table that was deleted here. */
+  #refuseOverOwnBackups({ id, catalog }: Opened): void {
+    const own = new Set(this.#services.backup.backups.all().map(({ backup }) => backup.tableName));
+    const table = catalog.tables.find(({ name }) => own.has(name) && this.#tables.byName(name) === undefined);
+    if (table !== undefined)
+      throw validationError(
+        `this cluster has its own backup of the table ${table.name}: run "covey restore ${table.name}" for that, or pass --cluster ${id} for the other cluster's tables`,
+      );
+  }
+
   #planOf(lost: Opened, wanted: number | undefined) {
-    const { config, account } = this.#services;
+    const { config, account, backup: services } = this.#services;
+    if (wanted !== undefined && wanted < lost.end) checkCertain(lost, wanted, services.now());
     const { second, tables } = planTables(lost, (name) => this.#tables.byName(name)?.table, wanted);
     const { missing, problems } = planIdentities(lost.catalog, account());
     return {
       cluster: lost.id,
       second,
       damaged: lost.damaged,
+      problems: lost.catalog.unreadable.map(({ table, error }) =>
+        table === undefined
+          ? `no identity can be restored: ${error.message}`
+          : `table "${table}" is not in the plan, and can be restored only from a backup that is named with --backup: ${error.message}`,
+      ),
       accessProblem: this.#accessProblem(lost),
       tables: tables.map(({ backup, ...table }) => ({
         ...table,

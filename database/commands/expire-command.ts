@@ -15,8 +15,6 @@ export interface ExpireCommand {
   readonly derivedId: number;
   /** Expiry time recorded in the index, in seconds since the epoch. */
   readonly second: number;
-  /** How early the item may be deleted (see `ExpirerOptions`). Never encoded: the leader uses its own value. */
-  readonly leadMs?: number;
 }
 
 export function encodeExpire({ key, derivedId, second }: ExpireCommand): Uint8Array {

@@ -14,6 +14,7 @@
  *     transaction          see transaction-command.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
+import { statisticsKey } from "../records/record-key.js";
 import {
   encodeAdopt,
   encodeBackfill,
@@ -64,6 +65,9 @@ export type DatabaseCommand =
   | ResealCommand
   | MarkCommand
   | TransactionCommand;
+
+/** A command that is always logged and changes nothing, because no table has the id 0. */
+export const BARRIER = encodeCommand({ kind: "sweep", keys: [statisticsKey(0)] });
 
 export function encodeCommand(command: DatabaseCommand): Uint8Array {
   switch (command.kind) {

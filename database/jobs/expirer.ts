@@ -91,12 +91,13 @@ export class Expirer implements Job {
   }
 
   #dueIn(partition: PartitionId): Due[] {
-    const { tables, local, expiryLeadMs } = this.#context;
+    const { tables, local, time, expiryLeadMs } = this.#context;
     const replica = local.localPartition(partition);
     const agreedMs = replica?.agreedMs();
     if (replica === undefined || agreedMs === undefined) return [];
-    const oldest = Math.max(0, Math.floor(agreedMs / 1_000) - AGE_MAX);
-    const newest = Math.floor((agreedMs + (expiryLeadMs?.() ?? 0)) / 1_000);
+    const nowMs = time.earliest(agreedMs);
+    const oldest = Math.max(0, Math.floor(nowMs / 1_000) - AGE_MAX);
+    const newest = Math.floor((nowMs + (expiryLeadMs?.() ?? 0)) / 1_000);
     return tables.expiring().map(({ id, derived }) => {
       const derivedId = derived!.expiry!.id;
       const range = rangeOfExpiries(id, derivedId, oldest, newest);

@@ -16,6 +16,7 @@ import { BackupExpirer } from "./backup/backup-expirer.js";
 import { BackupFinisher } from "./backup/backup-finisher.js";
 import { BackupRecovery } from "./backup/backup-recovery.js";
 import { BackupScheduler } from "./backup/backup-scheduler.js";
+import { RestoreTest } from "./backup/restore-test.js";
 import { verificationWork } from "./backup/verification.js";
 import { Expirer, type ExpirerOptions } from "./expirer.js";
 import { FeedDriver, type FeedDriverOptions } from "./feed/feed-driver.js";
@@ -30,6 +31,7 @@ import { StreamRemover } from "./stream-remover.js";
 import { StreamTrimmer } from "./stream-trimmer.js";
 import { TableChanges } from "./table-changes.js";
 import { TableSweeper } from "./table-sweeper.js";
+import { TimeKeeper } from "./time-keeper.js";
 import { TransactionRecovery, type TransactionRecoveryOptions } from "./transaction-recovery.js";
 import { TransactionSweeper } from "./transaction-sweeper.js";
 
@@ -48,6 +50,8 @@ export class Jobs {
   readonly indexRepair: IndexRepair;
   readonly tableChanges: TableChanges;
   readonly tableSweeper: TableSweeper;
+  readonly streamTrimmer: StreamTrimmer;
+  readonly restoreTest: RestoreTest;
   readonly keyRotation: KeyRotation;
   readonly backlog: BacklogBound;
   readonly #context: JobContext;
@@ -63,7 +67,8 @@ export class Jobs {
     this.indexRepair = this.#add(new IndexRepair(options));
     this.#add(new SchemaChanger(options, this.indexRepair, this.tableChanges));
     this.tableSweeper = this.#add(new TableSweeper(options, this.tableChanges));
-    this.#add(new StreamTrimmer(options));
+    this.#add(new TimeKeeper(options));
+    this.streamTrimmer = this.#add(new StreamTrimmer(options));
     this.#add(new StreamRemover(options));
     this.#add(new TransactionRecovery(options));
     this.#add(new TransactionSweeper(options));
@@ -82,6 +87,7 @@ export class Jobs {
     this.#add(new BulkJobDriver(exportWork(options), options));
     this.#add(new BulkJobDriver(verificationWork(options), options));
     this.#add(new BackupCheck(options));
+    this.restoreTest = this.#add(new RestoreTest(options));
     this.keyRotation = new KeyRotation(options, this.#addOnDemand("key-rotation"));
   }
 

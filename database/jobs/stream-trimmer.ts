@@ -67,12 +67,13 @@ export class StreamTrimmer implements Job {
 
   /** Returns the streams that have records older than `ageMs`, or an empty list if the replica cannot be read. */
   async #olderThan(ageMs: number, replica: LocalPartition): Promise<readonly OldRecords[]> {
-    const { tables, clock } = this.#context;
+    const { tables, clock, time } = this.#context;
+    const beforeMs = time.earliest(clock.wallMs()) - ageMs;
     const found: OldRecords[] = [];
     try {
       for (const table of tables.withStreams()) {
         for (const { id: streamId } of derivedDataOf(table).streams) {
-          const { before } = await findRecordAt(replica.view, table.id, streamId, clock.wallMs() - ageMs);
+          const { before } = await findRecordAt(replica.view, table.id, streamId, beforeMs);
           if (before !== undefined) found.push({ tableId: table.id, streamId, newest: before });
         }
       }

@@ -37,9 +37,11 @@ export class TransactionSweeper implements Job {
   readonly concurrency = 1;
   readonly retry = "nextPoll";
   readonly #local: JobContext["local"];
+  readonly #time: JobContext["time"];
   readonly #participants: ParticipantClient;
 
-  constructor({ partitions, local }: Pick<JobContext, "partitions" | "local">) {
+  constructor({ partitions, local, time }: Pick<JobContext, "partitions" | "local" | "time">) {
+    this.#time = time;
     this.#local = local;
     this.#participants = new ParticipantClient(partitions);
   }
@@ -52,7 +54,8 @@ export class TransactionSweeper implements Job {
     const replica = this.#local.localPartition(partition);
     const agreedMs = replica?.agreedMs();
     if (replica === undefined || agreedMs === undefined) return;
-    const isOld = ({ timeMs }: { readonly timeMs: number }): boolean => timeMs < agreedMs - TOKEN_MS;
+    const keptFromMs = this.#time.earliest(agreedMs) - TOKEN_MS;
+    const isOld = ({ timeMs }: { readonly timeMs: number }): boolean => timeMs < keptFromMs;
     const isOldDecision = (value: Uint8Array): boolean => {
       const record = decodeRecord(value);
       return record.kind === "committed" && isOld(record);

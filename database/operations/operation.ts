@@ -9,6 +9,7 @@ import type { BackupServices } from "../backup/backup-services.js";
 import type { Capacity } from "../capacity/capacity.js";
 import type { DatabaseConfig } from "../database-config.js";
 import type { RequestContext } from "../database.js";
+import type { ReferenceTime } from "../reference-time.js";
 import type { LocalReads } from "../replica/local-reads.js";
 import type { SynchronousIndexes } from "../synchronous-indexes.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
@@ -61,6 +62,7 @@ export interface Services {
   /** Every operation on items counts them here, to find hot keys. */
   readonly traffic: TrafficSampler;
   readonly clock: Clock;
+  readonly time: ReferenceTime;
   /**
    * Runs CPU-heavy steps, such as parsing or traversing whole items, in time slices. A single request may have many
    * such steps.

@@ -220,17 +220,14 @@ class ItemWrite {
     return effects.length > 0 ? { kind: "write", effects, result } : { kind: "result", result };
   }
 
-  /** Deletes the item if its expiry time is unchanged (X15) and has passed (X16). */
-  expire({ derivedId, second, leadMs = 0 }: ExpireCommand, inputs: ItemWriteInputs): Evaluation {
-    const agreedMs = inputs.context.agreedMs();
-    if (agreedMs === undefined) return { kind: "tooEarly" };
+  /** Deletes the item if its expiry time is unchanged (X15). The caller has checked that it has passed. */
+  expire({ derivedId, second }: ExpireCommand, inputs: ItemWriteInputs): Evaluation {
     const expiry = inputs.derived?.fed.expiry;
     const hasExpired =
       expiry?.id === derivedId &&
       expiry.state === "active" &&
       this.#stored !== undefined &&
-      expirySecond(this.#oldItem()!, expiry.attribute) === second &&
-      second * 1_000 <= agreedMs + leadMs;
+      expirySecond(this.#oldItem()!, expiry.attribute) === second;
     if (!hasExpired) return this.#conditionFailed();
     this.#byService = true;
     return this.evaluate(inputs);

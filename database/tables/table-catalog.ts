@@ -13,6 +13,7 @@ import { CoveyError } from "../../core/errors.js";
 import type { Epoch } from "../../core/ids.js";
 import type { WriteOptions } from "../../replication/partitions.js";
 import { countOf, type SystemChange, type SystemGroup } from "../../replication/system-group/system-group.js";
+import { lossEpochsOf } from "./accepted-loss.js";
 import {
   needsItems,
   statusOf,
@@ -21,14 +22,18 @@ import {
   type TableDefinition,
   type TableProperties,
 } from "./table-definition.js";
-import { decodeDeletedTable, decodeTable, encodeDeletedTable, encodeTable } from "./table-record.js";
+import {
+  decodeDeletedTable,
+  decodeTable,
+  encodeDeletedTable,
+  encodeTable,
+  TABLE_ID_KEY,
+  TABLE_PREFIX,
+} from "./table-record.js";
 
-export const TABLE_PREFIX = "table/";
 const CLOSED_PREFIX = "closed-table/";
 /** No record is ever stored under this prefix; see `#bind`. */
 const BOUND_PREFIX = "bound-table/";
-/** Key of the counter that assigns table ids. */
-export const TABLE_ID_KEY = "table-id";
 /** A change fails after conflicting this many times in a row with other changes to the same table. */
 const ATTEMPTS_MAX = 16;
 
@@ -311,7 +316,7 @@ export class TableCatalog implements TableLookup {
    * affected it.
    */
   #markRepaired<T extends TableProperties>(table: T): T {
-    const repaired = this.#lastRecovery();
+    const repaired = this.#lastRecovery() + lossEpochsOf(this.#group);
     if (table.derived === undefined || repaired === 0) return table;
     return { ...table, derived: { ...table.derived, repaired } };
   }

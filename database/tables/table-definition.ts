@@ -104,8 +104,8 @@ export function statusOf({ deletedAtMs, isLoading }: TableProperties): TableStat
 }
 
 /** Whether the table's items and keys are still needed. A DELETING table needs them for its last backup (B11). */
-export function needsItems({ deletedAtMs, derived }: TableDefinition): boolean {
-  return deletedAtMs === undefined || derived?.archive !== undefined;
+export function needsItems({ deletedAtMs, recovery, derived }: TableDefinition): boolean {
+  return deletedAtMs === undefined || (recovery ?? derived?.archive) !== undefined;
 }
 
 /** Returns what is needed to close and sweep a DELETING table, or undefined for any other. */
@@ -162,3 +162,10 @@ export function localIndexNamed(table: TableDefinition, name: string): LocalInde
 
 /** A definition without the id, which the system group assigns when it creates the table. */
 export type TableProperties = Omit<TableDefinition, "id">;
+
+export function withoutKeys({
+  keyring: _keyring,
+  ...definition
+}: TableDefinition): Omit<TableDefinition, "keyring"> {
+  return definition;
+}

@@ -11,6 +11,10 @@ import type { DeletedTable, TableDefinition, TableProperties } from "./table-def
 /** A table definition in its JSON form. */
 export type StoredTable = Omit<TableDefinition, "keyring"> & { readonly keyring?: StoredKeys };
 
+export const TABLE_PREFIX = "table/";
+/** Key of the counter that assigns table ids. */
+export const TABLE_ID_KEY = "table-id";
+
 const OPENING_BRACE = "{".charCodeAt(0);
 
 const optionalNumber = z.number().exactOptional();

@@ -131,6 +131,7 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     commitRecovery: async ({ lost, ...plan }) => epochOf(await topology().commitRecovery(lost, plan)),
     backupStatus: () => requireCluster(services.backups()).status(),
     adoptStore: () => requireCluster(services.backups()).adoptStore(),
+    skipLastBackup: (table) => requireCluster(services.backups()).skipLastBackup(table),
     secret: () => secrets().report(),
     rewrap: async () => ({ rewrapped: await secrets().rewrap() }),
     rotateKey: ({ table }) => keys().rotate(table),

@@ -1,6 +1,8 @@
 /** The parts of backups that involve all members: the status, and checking or changing the object store. */
 import { adoptStore } from "../../database/backup/adopt-store.js";
-import type { RouteOutput } from "../admin/api/routes.js";
+import { skipLastBackup } from "../../database/backup/deleted-table.js";
+import { unclosedTable } from "../../database/tables/table-definition.js";
+import type { ParsedInput, RouteOutput } from "../admin/api/routes.js";
 import type { NodeConfig } from "../config/settings.js";
 import type { ClusterMonitor } from "../monitor/cluster-monitor.js";
 import type { ClusterServices } from "../runtime/cluster-services.js";
@@ -40,10 +42,24 @@ export class BackupAdmin {
       lagSeconds: status.lagSeconds,
       nodes,
       tables: status.tables(),
+      deleting: status.deleting(),
+      uncertain: status.uncertain(),
       backups: status.totals(),
+      restoreTest: status.restoreTest(),
       running: status.running(),
       failures: status.failures().slice(0, FAILURES_MAX),
     };
+  }
+
+  async skipLastBackup({
+    table: name,
+    tableId: uuid,
+  }: ParsedInput<"skipLastBackup">): Promise<RouteOutput<"skipLastBackup">> {
+    const { database, tables } = this.#services;
+    const table = await skipLastBackup(database.backup, tables, { name, uuid });
+    const { jobs } = database;
+    jobs.runnerOf(jobs.tableSweeper).runNow(jobs.tableSweeper.taskFor(unclosedTable(table)!));
+    return {};
   }
 
   async adoptStore(): Promise<RouteOutput<"adoptStore">> {

@@ -55,6 +55,11 @@ export function registerClusterMetrics(
       .tables()
       .map((table) => [...capacity.limitsOf(table, "read"), ...capacity.limitsOf(table, "write")]);
   });
+  metricsOf(registry, "gauge")(
+    "covey_clock_step_seconds",
+    "How far the cluster's clocks have jumped ahead, or for how long it was off, while expiry still ignores that; otherwise 0.",
+    () => database.time.stepMs / 1_000,
+  );
   const checkStore = () => database.backup.stores.problemWith(undefined, AbortSignal.timeout(STORE_CHECK_MS));
   registerBackupMetrics(registry, {
     status: database.backupStatus,

@@ -93,6 +93,7 @@ class OwnReport implements Own {
         memoryBytesMax: this.#memoryBytesMax,
         diskBytes: this.#disk.diskBytes,
         diskProblem: this.#diskProblem(),
+        clockStepMs: Math.round(services.database.time.stepMs),
         openFilesMax,
         security: {
           verifiesSignatures: config.auth === "verify",

@@ -63,8 +63,13 @@ export const backupSettings = {
     summary: "How long automatic backups are kept",
     cost: "A change applies to new backups only. A table's newest automatic backup is kept until you delete it, even after the table is deleted.",
   }),
+  restoreTestIntervalMs: duration("1d", {
+    range: ["0", "365d"],
+    summary: "Interval between restore tests, or 0 for none",
+    cost: "A test reads the object store as a new cluster would, and then all items of one table; the tables take turns. It writes no table, but downloads that table's backup. Give all nodes the same value.",
+  }),
   backupBacklogPercent: percent(10, 50, {
     summary: "Share of the disk that changes may take while they cannot be written to the object store",
-    cost: "Beyond it, they are deleted, and point-in-time recovery has a gap. A higher value outlasts a longer outage but needs more free space.",
+    cost: "Beyond it, they are deleted, and point-in-time recovery has a gap. A higher value outlasts a longer outage but needs more free space. The nodes of one `covey start --cores` share it.",
   }),
 };

@@ -257,6 +257,12 @@ const requests = {
     summary: "Time limit for a request",
     cost: "A lower value frees resources sooner when a majority is unreachable, but leaves the outcome of more writes unknown.",
   }),
+  clockStepDelayMs: duration("1h", {
+    range: ["0", "30d"],
+    summary:
+      "How long a jump of the clocks by over 5 minutes must last before items and stream records expire by it",
+    cost: "It is the time that you have to notice a bad time server. After the whole cluster was off for over 5 minutes, expiry is late for this long. Backups follow a jump only at twice the normal speed, unless this is 0, which believes every clock. `npm start` uses 5m, and `covey dev` 1s. Give all nodes the same value.",
+  }),
   indexes: choice(INDEX_MODES, "asynchronous", {
     summary: "Whether writes wait for global indexes, in tables without the tag `covey:indexes`",
     cost: "`synchronous`: index reads show every acknowledged write, but a write waits for two commits in a row, and index reads need a majority, like consistent reads. Give all nodes the same value.",

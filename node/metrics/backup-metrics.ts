@@ -65,6 +65,16 @@ export function registerBackupMetrics(
     byTable(({ lastBackupAtMs }) => lastBackupAtMs && lastBackupAtMs / 1_000),
   );
   gauge(
+    "covey_backup_restore_test_timestamp_seconds",
+    "Unix time at which a restore test last passed; 0 if none has.",
+    () => (status.restoreTest()?.passedAtMs ?? 0) / 1_000,
+  );
+  gauge(
+    "covey_backup_restore_test_late_seconds",
+    "For how long a restore test has been due without passing; 0 if the tests are off or nothing is backed up.",
+    () => status.restoreTest()?.lateSeconds ?? 0,
+  );
+  gauge(
     "covey_backup_jobs_running",
     "Backups, restores, imports, exports and verifications in progress, by kind.",
     () => byKind(status.running()),

@@ -4,17 +4,21 @@
  */
 import { randomTableKey } from "../../access/sealing/table-keyring.js";
 import { Background } from "../../core/background.js";
+import { CoveyError } from "../../core/errors.js";
 import { ANY_REGION, type NodeId, type PartitionId } from "../../core/ids.js";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
+import { BARRIER } from "../../database/commands/write-command.js";
 import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
 import { createMachine } from "../../database/machine.js";
 import { ChangeRows } from "../../database/replica/change-rows.js";
+import { recordLoss } from "../../database/tables/accepted-loss.js";
 import { mayBeCached } from "../../database/tables/cache-tag.js";
 import { skipLostNumbers } from "../../database/tables/lost-numbers.js";
 import { TableCatalog } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
 import { isLive } from "../../gossip/wire/member.js";
+import { REPEATABLE } from "../../replication/partitions.js";
 import { ReplicationDriver } from "../../replication/replication-driver.js";
 import type { RingView } from "../../replication/catch-up/stand-ins.js";
 import { SystemGroupFollower } from "../../replication/system-group/follower.js";
@@ -22,7 +26,7 @@ import { SystemMachine } from "../../replication/system-group/system-machine.js"
 import type { Transport } from "../../replication/transport.js";
 import { votersOf } from "../../ring/configuration.js";
 import { RingOrder } from "../../ring/stand-ins.js";
-import { lastRecoveryOf, type Topology } from "../../ring/topology.js";
+import { lastRecoveryOf, partitionsOf, type Topology } from "../../ring/topology.js";
 import type { CachedStore } from "../../storage/cache/cached-store.js";
 import { MajorityWatch } from "./majority-watch.js";
 import type { RuntimeContext } from "./platform.js";
@@ -41,12 +45,15 @@ import { configurationsOf } from "../../cluster/topology/topology-applier.js";
  */
 const DISCOVERY_MS = 10_000;
 
+/** How long a partition has to commit a barrier. Other join requests wait meanwhile. */
+const BARRIER_MS = 5_000;
+
 /** The control topic on which a node says that it has clients (S25). Its messages are empty. */
 export const CLIENTS_TOPIC = "clients";
 
 export interface ClusterServicesOptions extends RuntimeContext {
   readonly transport: Transport;
-  readonly gossip: Pick<GossipDriver, "members" | "updateSelf">;
+  readonly gossip: Pick<GossipDriver, "self" | "members" | "updateSelf">;
   readonly store: CachedStore;
   /** The newest known topology. This node is a member of it. */
   readonly topology: Topology;
@@ -77,6 +84,7 @@ export class ClusterServices {
   readonly #changeRows = new ChangeRows(() => this.replication.clusterMs());
   #tables: TableCatalog | undefined;
   #database: DatabaseWithJobs | undefined;
+  #isLossRecorded = false;
   #loggedWarnings: readonly string[] = [];
 
   constructor(options: ClusterServicesOptions) {
@@ -182,6 +190,38 @@ export class ClusterServices {
     return this.replication.resign(timeoutMs);
   }
 
+  /**
+   * Tells the cluster that this node has accepted a loss (R42). Rejects with CoveyError, also while another node may have a newer
+   * topology than this one.
+   */
+  async recordLoss(): Promise<void> {
+    const { clock, config, random, directory, gossip, platform } = this.#options;
+    const { epoch, voters } = this.topology.topology;
+    const live = gossip.members().filter(isLive);
+    // Another machine has told this node of all members. The nodes of this machine may all have lost the same.
+    const hasHeard = live.some(({ machine }) => machine !== gossip.self.machine);
+    const isDiscovering =
+      !hasHeard && config.seeds.length > 0 && clock.monotonicMs() - this.#startedMs < DISCOVERY_MS;
+    const isBehind = live.some(({ status }) => status.epoch > epoch);
+    if (isDiscovering || isBehind)
+      throw new CoveyError("ServiceUnavailable", "the topology may be out of date");
+    const epochMin = Math.floor(clock.wallMs() / 1_000);
+    const skipsRevisions = voters.includes(directory.nodeId);
+    if (!this.#isLossRecorded)
+      await recordLoss(this.systemGroup, { epochMin, random: random.next(), skipsRevisions });
+    this.#isLossRecorded = true;
+    const outcome = await this.topology.writer.change(
+      (topology) => [
+        ...partitionsOf(topology, directory.nodeId).map(
+          (partition) => ({ kind: "restartPositions", partition }) as const,
+        ),
+        { kind: "beginLineage", id: platform.newUuid(), epochMin: 0, lost: [directory.nodeId] },
+      ],
+      { isAfterLoss: true },
+    );
+    if (outcome.kind === "changed") await this.topology.take(outcome.topology);
+  }
+
   /** Undoes `resign`. */
   resume(): void {
     this.#options.gossip.updateSelf({ status: { draining: false } });
@@ -242,6 +282,7 @@ export class ClusterServices {
         nodeCount: () => this.topology.topology.members.length,
       },
       expiryLeadMs: () => this.expiryLeadMs,
+      clockStepDelayMs: config.clockStepDelayMs,
       keys: { secrets, membersBehind },
       backup: this.#backupDependencies(),
       indexes: config.indexes,
@@ -273,10 +314,12 @@ export class ClusterServices {
       ...platform.openBackup(),
       group: this.systemGroup,
       clusterId: topology.clusterId,
+      clusterVersion: () => this.topology.topology.clusterVersion,
       changeRows: this.#changeRows,
       membersWithout: membersWithoutStore,
       backupBucket: config.backupBucket,
       schedule: { intervalMs: config.backupIntervalMs, retentionMs: config.backupRetentionMs },
+      restoreTestIntervalMs: config.restoreTestIntervalMs,
       disk: {
         approximateBytes: (partition, range) => store.approximateBytes(partition, range),
         backlogBytesMax: async () =>
@@ -309,6 +352,7 @@ export class ClusterServices {
       distrusted,
       hasDamagedTail: () => directory.hasDamagedTail,
       isLossAccepted: directory.isLossAccepted,
+      hasUnrecordedLoss: directory.hasUnrecordedLoss,
       continueTrace: tracer?.continueTrace,
       self: directory.nodeId,
       startId: directory.startId,
@@ -327,6 +371,7 @@ export class ClusterServices {
           hasIssued: (id) => this.#tables!.hasIssued(id),
         },
         changeRows: this.#changeRows,
+        time: () => this.database.time,
         finishBytesMax: platform.tuning?.finishBytesMax,
         outboxes: {
           fullness: (itemToken, rowToken) => this.database.jobs.feed.fullness(itemToken, rowToken),
@@ -407,6 +452,12 @@ export class ClusterServices {
         policy: { rebalance: config.joinPolicy, replace: config.replacePolicy },
         isDead: ({ nodeId }) => this.#isDead(nodeId),
       },
+      mayBeOutdated: () => this.#options.distrusted() || directory.hasUnrecordedLoss,
+      commitBarrier: (partition) =>
+        this.replication.write(partition, BARRIER, {
+          ...REPEATABLE,
+          deadlineMs: clock.monotonicMs() + BARRIER_MS,
+        }),
       lineageChanges: () => skipLostNumbers(this.systemGroup),
       runningAs: (nodeId) =>
         this.#options.gossip.members().find((one) => one.nodeId === nodeId && isLive(one)),

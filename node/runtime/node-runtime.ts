@@ -8,7 +8,9 @@ import { RECOVERY_TOPIC } from "../../cluster/topology/recovery-message.js";
 import { TOPOLOGY_TOPIC } from "../../cluster/topology/topology-message.js";
 import { readStoredTopology } from "../../cluster/topology/topology-record.js";
 import type { Clock } from "../../core/clock.js";
+import { CoveyError } from "../../core/errors.js";
 import type { NodeId } from "../../core/ids.js";
+import { pause } from "../../core/pause.js";
 import { StartError, type StartProblem } from "../../core/start-error.js";
 import { reached } from "../../core/reached.js";
 import { CAPACITY_TOPIC } from "../../database/capacity/grant-exchange.js";
@@ -41,6 +43,8 @@ import type { PeerNetwork, RuntimeContext } from "./platform.js";
  * was removed while it was down.
  */
 const SEEDS_MS = 3_000;
+
+const RECORD_RETRY_MS = 250;
 
 /** A name conflict expires if it is not reported again within this time. */
 const NAME_TAKEN_MS = 60_000;
@@ -213,6 +217,8 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
     if (this.#stopping) return "the node is stopping";
     if (this.#endedBecause !== "") return this.#endedBecause;
     if (this.#askingSeeds) return "waiting for the seeds to reply";
+    if (this.#services !== undefined)
+      return "recording the accepted loss, which takes some seconds and needs a majority of the system group; with an empty store, one of these nodes must have data, or all voters must be up";
     if (this.#topology !== undefined) return "reading the store";
     // Report a recent name conflict only while this node is alone. Once gossip has found peers, the conflict is
     // resolved.
@@ -248,7 +254,8 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   #onMember({ kind, member }: MemberEvent): void {
     if (this.#gossip === undefined) return;
     this.#links.refresh();
-    this.#services?.topology.onPeerEpoch(member.nodeId, member.status.epoch);
+    if (this.transport.isLinked(member.nodeId))
+      this.#services?.topology.onPeerEpoch(member.nodeId, member.status.epoch);
     this.#hooks.onChange();
     if (kind === "joined" || kind === "returned") this.transport.peerAlive(member.nodeId);
   }
@@ -396,6 +403,27 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
     // initial messages only once.
     this.transport.setClusterId(clusterId);
     this.nodeStore.watch(services.replication, () => this.#storePeers());
+    if (this.#directory.hasUnrecordedLoss)
+      this.#recordLoss(services).catch((error: unknown) => this.fail(error));
+    else this.#openDatabase(services);
+  }
+
+  /** Until the loss is recorded, a new table could get the id of a lost one, and a job could delete backups (R42). */
+  async #recordLoss(services: ClusterServices): Promise<void> {
+    const isOver = (): boolean => this.#stopping || this.#endedBecause !== "";
+    while (this.#directory.hasUnrecordedLoss && !isOver()) {
+      try {
+        await services.recordLoss();
+        if (!isOver()) await this.#directory.clearUnrecordedLoss();
+      } catch (error) {
+        if (!(error instanceof CoveyError)) throw error;
+        await pause(this.#clock, RECORD_RETRY_MS);
+      }
+    }
+    if (!isOver()) this.#openDatabase(services);
+  }
+
+  #openDatabase(services: ClusterServices): void {
     services.database.start();
     this.database.open(services.database);
     this.#ready = true;
@@ -426,8 +454,9 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   }
 
   #onLink(peer: NodeId, up: boolean): void {
-    const peerName = this.members().find(({ nodeId }) => nodeId === peer)?.name;
-    this.#logger.info({ peer, peerName }, up ? "peer connected" : "peer disconnected");
+    const member = this.members().find(({ nodeId }) => nodeId === peer);
+    if (up && member !== undefined) this.#services?.topology.onPeerEpoch(peer, member.status.epoch);
+    this.#logger.info({ peer, peerName: member?.name }, up ? "peer connected" : "peer disconnected");
     this.#services?.replication.onLink(peer, up);
     this.nodeStore.memory?.markChanged(peer);
     if (!up) this.#links.linkEnded(peer);

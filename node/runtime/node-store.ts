@@ -113,7 +113,7 @@ export class NodeStore {
     if (this.distrusted)
       logger.error(
         { reason: directory.distrusted },
-        "store has no vote until its replicas are rebuilt from other nodes; if no other node has them, stop this node and run covey accept-loss",
+        "store has no vote until its replicas are rebuilt from other nodes; if no other node has them, or if a majority has lost its stores, stop this node and run covey accept-loss",
       );
     else if (directory.hasDamagedTail)
       logger.warn(

@@ -91,7 +91,7 @@ export class PeerLinks {
 
 /**
  * Returns the nodes to link to. Before there is a topology, these are all nodes known to gossip. Afterwards they are
- * the cluster's members, plus any nodes that have no cluster and may want to join. A member's store id comes from the
+ * the cluster's members, plus any nodes that may want to join or that have a newer topology. A member's store id comes from the
  * topology (R16) and its address from gossip. Dead members are included, so that they reconnect as soon as they return.
  */
 function peersOf(members: readonly Member[], topology: Topology | undefined): Map<NodeId, Peer> {
@@ -103,9 +103,15 @@ function peersOf(members: readonly Member[], topology: Topology | undefined): Ma
     const member = topology?.members.find((known) => known.nodeId === nodeId);
     const mayJoin = status.clusterId === "" && isLive({ state });
     if (member !== undefined) peers.set(nodeId, { storeId: member.storeId, address });
-    else if (topology === undefined || mayJoin) peers.set(nodeId, { storeId, address });
+    else if (topology === undefined || mayJoin || isAhead(node, topology))
+      peers.set(nodeId, { storeId, address });
   }
   return peers;
+}
+
+/** A node that has lost its store starts from the cluster's first topology, whose other members may all be gone. */
+function isAhead(node: Member, { clusterId, epoch }: Topology): boolean {
+  return isLive(node) && node.status.clusterId === clusterId && node.status.epoch > epoch;
 }
 
 /**
@@ -116,11 +122,13 @@ function addressOf({ host, grpcAddress }: Member): string {
   return `${isIPv6(host) ? `[${host}]` : host}${grpcAddress.slice(grpcAddress.lastIndexOf(":"))}`;
 }
 
-/** Returns the other members, with addresses from gossip and store ids from the topology. */
+/** Returns the other members and the nodes that have a newer topology, because each may remember this node's store. */
 export function storePeersOf(self: NodeId, members: readonly Member[], topology: Topology): StorePeer[] {
   const peers = peersOf(members, topology);
-  return topology.members.flatMap(({ nodeId, storeId }) => {
-    const address = peers.get(nodeId)?.address;
-    return nodeId === self || address === undefined ? [] : [{ nodeId, storeId, address }];
+  const asked = [...topology.members, ...members.filter((node) => isAhead(node, topology))];
+  return [...new Set(asked.map(({ nodeId }) => nodeId))].flatMap((nodeId) => {
+    const peer = peers.get(nodeId);
+    if (nodeId === self || peer?.storeId === undefined) return [];
+    return [{ nodeId, storeId: peer.storeId, address: peer.address }];
   });
 }

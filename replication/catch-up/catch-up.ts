@@ -192,6 +192,13 @@ export class CatchUp {
     return (this.#firstReported.get(peer) ?? Infinity) <= this.#replica.consensus.commitIndex;
   }
 
+  /** Whether every other voter has reported, and none had committed anything. */
+  get areAllVotersEmpty(): boolean {
+    return votersOf(this.#replica.consensus.configuration).every(
+      (voter) => voter === this.#context.self || this.#firstReported.get(voter) === 0,
+    );
+  }
+
   maintain(nowMs: number): void {
     this.#source.maintain(nowMs);
     if (this.#asked !== undefined && nowMs - this.#asked.atMs > REPLY_MS) {

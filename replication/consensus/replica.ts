@@ -59,6 +59,7 @@ export class Replica {
   /** For each write that is not yet durable, our last index and the ballot we held when it was issued. */
   #writesInFlight: { mark: number; lastIndex: LogIndex; ballot: Ballot }[] = [];
   #lost = false;
+  #mustFollow: boolean;
 
   constructor(options: {
     readonly partition: PartitionId;
@@ -78,6 +79,8 @@ export class Replica {
        * is called (R39).
        */
       readonly hasDamagedTail?: boolean;
+      /** True if an operator has accepted the loss of this replica's whole log. */
+      readonly hasLostLog?: boolean;
     };
   }) {
     const { partition, self, boot, restored, ...shared } = options;
@@ -88,6 +91,7 @@ export class Replica {
     this.#parts = { partition, self, settings: DEFAULT_REPLICA_SETTINGS, ...shared, ...parts };
     this.#acceptor = new Acceptor(this.#parts, restored.canVote, () => this.#standAside());
     if (restored.hasDamagedTail === true) this.#acceptor.requiredEnd = "unknown";
+    this.#mustFollow = restored.hasLostLog === true;
     this.#campaign = new Campaign(this.#parts);
     // Raise the promise to the log's last ballot, in case the node crashed between storing a transfer and raising it.
     if (restored.canVote) this.promiseAtLeast(this.#log.lastBallot);
@@ -144,6 +148,17 @@ export class Replica {
    */
   get isRecoveringTail(): boolean {
     return this.#acceptor.requiredEnd !== undefined;
+  }
+
+  /** Whether this replica votes but does not campaign. Otherwise two empty replicas could outvote an intact one (R42). */
+  get mustFollow(): boolean {
+    return this.#mustFollow;
+  }
+
+  /** Ends `mustFollow` once this replica has committed an entry of the current leader, or no voter has any entry. */
+  mayStopFollowing(areAllEmpty: boolean): void {
+    if (areAllEmpty || (this.commitIndex > 0 && sameBallot(this.commitBallot, this.promised)))
+      this.#mustFollow = false;
   }
 
   /** Whether a log with these contiguous entries is known to differ from our committed entries (R40). */
@@ -248,7 +263,7 @@ export class Replica {
     this.#nowMs = nowMs;
     const isBusy = this.isLeading || this.isCampaigning;
     if (isBusy || !this.canVote || !isVoter(this.configuration, this.#parts.self)) return;
-    if (this.isRecoveringTail) return;
+    if (this.isRecoveringTail || this.#mustFollow) return;
     if (options.skipPreVote === true) this.#campaign.prepare(nowMs);
     else this.#campaign.begin(nowMs);
   }

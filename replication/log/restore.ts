@@ -49,6 +49,8 @@ export interface Restored {
   readonly forgotten: boolean;
   /** True if the latest promise and entries may have been in a damaged journal record (R39). */
   readonly hasDamagedTail?: boolean;
+  /** True if an operator has accepted the loss of the whole log (R42). */
+  readonly hasLostLog?: boolean;
 }
 
 const WHOLE_LOG = { gte: LOG_START, lt: LOG_END, limit: 1_000 };

@@ -60,8 +60,8 @@ export class Leadership {
 
   /** Whether this replica cannot vote, is still recovering its log, or should let another voter lead. */
   get isIneligible(): boolean {
-    const { canVote, isRecoveringTail, configuration } = this.#consensus;
-    return !canVote || isRecoveringTail || this.#context.shouldYield(configuration);
+    const { canVote, isRecoveringTail, mustFollow, configuration } = this.#consensus;
+    return !canVote || isRecoveringTail || mustFollow || this.#context.shouldYield(configuration);
   }
 
   get mayLead(): boolean {

@@ -99,6 +99,7 @@ export class PartitionReplica {
         tail: restored.tail,
         canVote: restored.complete,
         hasDamagedTail: restored.hasDamagedTail === true,
+        hasLostLog: restored.hasLostLog === true,
       },
     });
     this.#positions = new Positions(this.consensus);
@@ -351,6 +352,7 @@ export class PartitionReplica {
   ): void {
     if (this.#voteRecovery.maintain()) this.#context.wake(this);
     this.catchUp.maintain(nowMs);
+    if (this.consensus.mustFollow) this.consensus.mayStopFollowing(this.catchUp.areAllVotersEmpty);
     this.scrub.maintain(nowMs);
     this.operations.expire(nowMs);
     if (this.#leadership.isIneligible) {

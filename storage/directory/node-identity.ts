@@ -70,6 +70,8 @@ const identitySchema = versionSchema.extend({
   damagedTail: z.literal(true).optional(),
   /** An operator has accepted the store's data loss, so the next open uses the store as is. */
   lossAccepted: z.literal(true).optional(),
+  /** The cluster has not been told of the accepted loss yet (R42). Unlike `lossAccepted`, it lasts for several starts. */
+  lossUnrecorded: z.literal(true).optional(),
   /** How the latest run was started, and whether it shut down cleanly. */
   run: z.object({
     durability: z.enum(["fsync", "os"]),
@@ -306,7 +308,22 @@ export class NodeIdentity implements GenerationRecord {
    * uses it as is.
    */
   async acceptLoss(): Promise<void> {
-    await this.#change({ distrusted: undefined, damagedTail: undefined, lossAccepted: true });
+    await this.#change({
+      distrusted: undefined,
+      damagedTail: undefined,
+      lossAccepted: true,
+      lossUnrecorded: true,
+    });
+  }
+
+  /** Whether the system group has yet to record an accepted loss (R42). */
+  get hasUnrecordedLoss(): boolean {
+    return this.#identity.lossUnrecorded === true;
+  }
+
+  /** Durably records that the system group knows of the accepted loss. */
+  async clearUnrecordedLoss(): Promise<void> {
+    await this.#change({ lossUnrecorded: undefined });
   }
 
   /**

@@ -25,7 +25,7 @@ it("gives a distrusted store its vote back, and has the next start take what it 
   expect(after.distrusted).toBeUndefined();
   expect(after.storeId).toBe(before.storeId);
   await after.close();
-  expect(await acceptLoss(path)).toBe(`${path}: no data loss to accept`);
+  expect(await acceptLoss(path)).toMatch(/: no data loss is known yet/);
 });
 
 it("accepts the loss for the whole of the next start, and for no other", async () => {

@@ -29,8 +29,8 @@ it.each<[Partial<BackupStatus>, RegExp]>([
   [{ lagSeconds: 65 }, /^$/],
   [{ lagSeconds: 600 }, /^problem The latest restorable time is 10 min ago/],
   [
-    { tables: [{ ...TABLE, window: [{ from: 0, to: 1e6 }] }] },
-    /^problem Restorable times are .* in the future/,
+    { uncertain: [{ from: 59, to: 1e6 }] },
+    /^problem No table can be restored to a time from 1970-01-01T00:01:00Z/,
   ],
   [{ tables: [{ ...TABLE, gaps: [gap(60)] }] }, /^problem orders .* since 1970-01-01T00:01:00Z/],
   [{ tables: [{ ...TABLE, gaps: [gap(60, 70)] }] }, /^warning orders .*00:01:00Z to .*00:01:10Z/],

@@ -16,9 +16,10 @@ const LOAD = {
 };
 const TOPOLOGY = {
   clusterVersion: 1,
+  members: [],
   replicationFactor: 3,
   warnings: [],
-  partitions: Array(8).fill({}),
+  partitions: Array(8).fill({ replicas: [] }),
   lostMajority: { systemGroup: false, partitions: [] },
   progress: { partitionsDone: 0, partitionsLeft: 0, bytesDone: 0, bytesLeft: 0, moves: [] },
 };

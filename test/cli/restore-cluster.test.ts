@@ -1,9 +1,11 @@
 /** `covey restore` after the loss of a cluster, and the backups of other clusters. */
+import { randomBytes } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { ClusterSecret } from "../../access/secret/cluster-secret.js";
 import { sourceOf } from "../../cli/backup/restore-table.js";
 import { parseTime } from "../../cli/backup/time.js";
-import type { DynamoApi } from "../../client/dynamodb/api.js";
+import { ApiError, type DynamoApi } from "../../client/dynamodb/api.js";
+import type { CoveyError } from "../../core/errors.js";
 import { formatTime } from "../../core/format-time.js";
 import { createAdminHandlers } from "../../node/admin/admin-handlers.js";
 import { allow, ARN, SECRET, trust } from "../access/iam/iam-node.js";
@@ -338,4 +340,93 @@ it("reads times with a zone, and refuses others", () => {
     "yesterday",
   ])
     expect(() => parseTime(text, 0), text).toThrow("is not a time");
+});
+
+describe("a catalog", () => {
+  it.each([1, 2])(
+    "that is too large for one object is restored at cluster version %d",
+    async (clusterVersion) => {
+      const { old, lose } = twoClusters({ clusterVersion });
+      await old.create("orders");
+      // A tag stands in for the projections of many tables. It does not compress.
+      const tags = [{ Key: "large", Value: randomBytes(6 * 2 ** 20).toString("base64") }];
+      const { tables } = old.node;
+      for (let i = 0; i < 11; i++)
+        await tables.create({
+          ...old.table("orders"),
+          name: `large${i}`,
+          uuid: `${i}`,
+          tags,
+          recovery: undefined,
+          derived: undefined,
+        } as never);
+      await old.archived();
+      const fresh = await lose();
+      expect((await fresh.restore()).notes.at(-1)).toBe("done: 1 of 12 tables restored (11 had no backup)");
+    },
+  );
+
+  it("is one object at cluster version 1, as release 0.1.0 expects", async () => {
+    const { old, lose, stored } = twoClusters({ clusterVersion: 1 });
+    await old.create("orders");
+    expect([...stored.keys()].filter((name) => name.includes("catalog-parts"))).toEqual([]);
+    expect((await (await lose()).restore()).notes.at(-1)).toBe("done: 1 of 1 table restored");
+  });
+
+  it("with one damaged table still restores the others", async () => {
+    const { old, lose, stored } = twoClusters();
+    await old.create("carts");
+    await old.archived();
+    const damaged = [...stored.keys()].filter((name) => name.includes("catalog-parts"));
+    await old.create("orders");
+    await old.archived();
+    const fresh = await lose();
+    for (const name of damaged) stored.delete(name);
+    const { notes, error } = await fresh.restore();
+    expect(notes).toContainEqual(expect.stringMatching(/^table "carts" is not in the plan.* is missing$/));
+    expect(error).toContain("with the 1 problem above");
+    expect(await fresh.ids("orders")).toEqual(["first"]);
+  });
+});
+
+describe("a drill that shares the object store", () => {
+  /** Production has deleted `orders`. The drill has a newer backup of its own `orders`, and one of `tests`. */
+  async function afterDrill() {
+    const { objects, old: production } = twoClusters();
+    await production.create("orders", { pitr: false });
+    const own = await production.backUp("orders", "nightly");
+    await production.run("DeleteTable", { TableName: "orders" });
+    const drill = startCluster(objects, "drill");
+    drill.node.clock.advance(3_600_000);
+    for (const name of ["orders", "tests"]) await drill.create(name, { pitr: false });
+    const foreign = await drill.backUp("orders", "nightly");
+    await drill.backUp("tests", "nightly");
+    const call = (operation: string, input: object) =>
+      production
+        .run(operation, input)
+        .catch(({ code, message }: CoveyError) =>
+          Promise.reject(new ApiError(code, message, { status: 400 })),
+        );
+    return { production, own, foreign, api: { call } as unknown as DynamoApi };
+  }
+
+  it("is the source of a table only if it is named", async () => {
+    const { own, foreign, api } = await afterDrill();
+    for (const name of [undefined, "nightly"]) {
+      expect(await sourceOf(api, "orders", name)).toMatchObject({ arn: own, cluster: undefined });
+      expect(await sourceOf(api, "orders", name, undefined, "drill")).toMatchObject({
+        arn: foreign,
+        cluster: "drill",
+      });
+    }
+    await expect(sourceOf(api, "tests", undefined)).rejects.toThrow("pass --cluster drill");
+  });
+
+  it("is the source of a whole cluster only if it is named", async () => {
+    const { production } = await afterDrill();
+    expect((await production.restore()).error).toMatch(
+      /its own backup of the table orders.* --cluster drill/,
+    );
+    expect((await production.restore({ cluster: "drill" })).error).toBe("");
+  });
 });

@@ -101,6 +101,7 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
     ...one(`covey_gossip_events_total{${node},event="recovered"}`, growing(2), always(3)),
   },
   CoveyClocksDiffer: one(`covey_clock_offset_seconds{${node},peer="b"}`, always(-9), always(0.2)),
+  CoveyClocksJumped: one(`covey_clock_step_seconds{${node}}`, always(-86_400), always(0)),
   CoveyBackupStoreUnusable: one(`covey_backup_store_unusable{${node}}`, always(1), always(0)),
   CoveyBackupBehind: {
     given: { [`covey_backup_lag_seconds{${other}}`]: growing(60) },
@@ -121,6 +122,7 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
     ...one(`covey_backup_jobs_failed{${node},kind="restore"}`, always(1), always(0)),
   },
   CoveyBackupDamaged: one(`covey_backup_damage_reports{${node}}`, always(1), always(0)),
+  CoveyRestoreTestLate: one(`covey_backup_restore_test_late_seconds{${node}}`, always(90_000), always(600)),
   CoveyInsecure: one(`covey_insecure{${node}}`, always(1), always(0)),
   CoveyIndexBehind: one(`covey_outbox_age_seconds{${node},partition="3"}`, always(30), always(0.1)),
   CoveyJobFailing: one(`covey_job_failing_seconds{${node},name="expiry"}`, growing(60), always(30)),

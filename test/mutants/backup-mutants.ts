@@ -1,4 +1,4 @@
-/** Mutants of backups and point-in-time recovery. Each breaks part of the rules B1 to B17. */
+/** Mutants of backups and point-in-time recovery. Each breaks part of the rules B1 to B21. */
 import { caughtBy, patch, type Mutant } from "./mutant.js";
 
 const CHANGE_ROWS = "database/replica/change-rows.ts";
@@ -119,7 +119,7 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
   mutant(
     "B11",
     "partitions drop a deleted table before its archive has ended",
-    patch("database/tables/table-definition.ts", " || derived?.archive !== undefined;", ";"),
+    patch("database/tables/table-definition.ts", " || (recovery ?? derived?.archive) !== undefined;", ";"),
   ),
   mutant(
     "B12",
@@ -178,7 +178,7 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
     "an archive continues after an unsafe recovery",
     patch(
       ROUNDS,
-      "return recoveryEpoch < Math.max(partitionsEpoch, this.#context.lastRecovery());",
+      "return recoveryEpoch < Math.max(partitionsEpoch + lossEpochsOf(group), lastRecovery());",
       "return false;",
     ),
     patch(ARCHIVER, "return recoveryEpoch < this.#context.lastRecovery();", "return false;"),
@@ -187,5 +187,24 @@ export const BACKUP_MUTANTS: readonly Mutant[] = [
     "B17",
     "partitions accept loads after the table has become ACTIVE",
     patch("database/replica/load-write.ts", "isLate || isComplete || "),
+  ),
+  mutant(
+    "B19",
+    "a restore to an uncertain time is accepted",
+    patch(
+      "database/backup/records/uncertain-times.ts",
+      "period === undefined || second > now.latest + LEAD_MAX",
+      "true",
+    ),
+  ),
+  mutant(
+    "B20",
+    "a backup becomes available although an object is missing",
+    patch("database/jobs/backup/backup-finisher.ts", "inspection.lastDamaged !== undefined", "false"),
+  ),
+  mutant(
+    "B21",
+    "garbage collection deletes the parts of the catalog",
+    patch(GARBAGE, "!named.has(name) && !current.has(name)", "!kept.has(name)"),
   ),
 ];

@@ -187,7 +187,7 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
   mutant(
     "X15",
     "an item that has expired is deleted although its time was changed",
-    patch(ITEM_WRITE, "      expirySecond(this.#oldItem()!, expiry.attribute) === second &&\n"),
+    patch(ITEM_WRITE, " &&\n      expirySecond(this.#oldItem()!, expiry.attribute) === second"),
   ),
   mutant(
     "X16",
@@ -197,5 +197,10 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
       "const monotonicMs = this.#clock.monotonicMs();\n    const",
       "if (configuration.epoch > 0) return this.#clock.wallMs();\n    const monotonicMs = this.#clock.monotonicMs();\n    const",
     ),
+  ),
+  caughtBy("derived")(
+    "X21",
+    "items expire by clocks that have jumped",
+    patch("database/reference-time.ts", "this.#options.stepDelayMs > 0 &&", "false &&"),
   ),
 ];

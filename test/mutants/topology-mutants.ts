@@ -149,4 +149,24 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     "a node bootstraps without waiting for all expected nodes",
     patch(READINESS, "if (missing > 0) {", "if (missing > self.expect) {"),
   ),
+  caughtBy("topology")(
+    "R41",
+    "a store is fenced while a partition needs it",
+    patch("cluster/topology/fence-check.ts", "affected.length === 0", "true"),
+  ),
+  caughtBy("topology")(
+    "R29",
+    "the number of voters ignores the replication factor",
+    patch("ring/topology.ts", "Math.max(replicationFactor, machines", "Math.max(1, machines"),
+  ),
+  caughtBy("all")(
+    "S26",
+    "lagging replicas copy from each other",
+    patch("replication/catch-up/catch-up.ts", "Math.max(commitIndex + 1, newest", "Math.max(0, newest"),
+  ),
+  caughtBy("all")(
+    "R35",
+    "a node without a cluster keeps a member's name",
+    patch("gossip/swim/roster.ts", 'return own !== "" &&', "return false &&"),
+  ),
 ];

@@ -7,6 +7,7 @@ test("workloads that run together find no violation", async () => {
   const faults = [
     "stop",
     "emptyDirectory",
+    "needlessAcceptLoss",
     "wrongDate",
     "wrongDateEverywhere",
     "storeAway",

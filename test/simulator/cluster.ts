@@ -48,6 +48,8 @@ export interface ClusterOptions extends ProcessOptions {
   readonly replicationFactor?: number;
   /** The nodes are dealt to this many machines in turn. By default, each has its own. */
   readonly machineCount?: number;
+  /** Defaults to that of a real node. */
+  readonly clockStepDelayMs?: number;
   /** The nodes' names are this and a number. Defaults to "n". */
   readonly prefix?: string;
   /** By default, the cluster has a store of its own. */
@@ -105,7 +107,8 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
       partitions.every(({ phase, target }) => phase === "stable" && target === undefined) &&
       members.every(({ state }) => state !== "leaving") &&
       present.length === members.length &&
-      present.every((node) => node.isUp && node.topology.epoch === epoch && this.isMember(node))
+      present.every((node) => node.isUp && node.topology.epoch === epoch && this.isMember(node)) &&
+      present.every(({ identity }) => !identity!.hasUnrecordedLoss)
     );
   }
 
@@ -229,6 +232,7 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
       expect: mayForm ? nodeCount : 0,
       requestTimeoutMs: node.settings.requestTimeoutMs,
       cacheBytes: options.cacheBytes ?? cacheBytesOf(this.world.seed),
+      clockStepDelayMs: options.clockStepDelayMs ?? DEFAULTS.clockStepDelayMs,
       backgroundPercent: options.backgroundPercent ?? 100,
     };
     return withDerivedSettings(given, name);

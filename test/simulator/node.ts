@@ -258,6 +258,19 @@ export class SimulatedNode extends SimulatedProcess {
     this.copies.length = 0;
   }
 
+  /** Kills the node, and leaves it an empty data directory. The returned function kills it again, and undoes that. */
+  unmount(): () => void {
+    this.crash({ powerCut: false });
+    const real = this.copyDirectory();
+    this.wipe();
+    return () => {
+      this.crash({ powerCut: false });
+      this.wipe();
+      this.disk.restore(real.disk);
+      real.restoreIdentity();
+    };
+  }
+
   /** Does what `covey accept-loss` does, just before the next start. The node must be down. */
   acceptLoss(): void {
     this.#acceptsLoss = true;

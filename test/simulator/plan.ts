@@ -8,7 +8,7 @@ import { World } from "./world/world.js";
 const HAZARDS = {
   /** A partition loses its majority for good, and an operator lets the survivor continue (R33). */
   unsafeRecovery: 0.15,
-  /** One node's bits flip, or it starts with an empty or an older directory. */
+  /** One node's bits flip, or it starts with an older directory. */
   damagedDisk: 0.3,
   /** The clocks of any nodes, or of all, are days off. Without it, only one node's clock is. */
   wrongClocks: 0.25,
@@ -17,6 +17,8 @@ const HAZARDS = {
   smallBacklog: 0.15,
   /** A second cluster uses the same bucket. */
   sharedStore: 0.1,
+  /** An operator accepts a loss, which ends archives and running restores (R42). */
+  acceptedLoss: 0.1,
 } as const;
 
 export type Hazard = keyof typeof HAZARDS;
@@ -112,6 +114,8 @@ function drawWorkloads(random: Random, { workloads: all, count, hazards: shares 
   );
   // A damaged disk may leave a partition with no complete survivor.
   if (hazards.includes("unsafeRecovery")) hazards = hazards.filter((name) => name !== "damagedDisk");
+  // There, the loss would be real.
+  if (hazards.includes("damagedDisk")) hazards = hazards.filter((name) => name !== "acceptedLoss");
   const allows = ({ excludes = {} }: Needs, hazard: Hazard): boolean => !(hazard in excludes);
   if (count === undefined)
     return {
@@ -139,7 +143,8 @@ function drawNodeFaults(random: Random, hazards: readonly Hazard[], chaosMs: num
     ...(["stop", "wrongDate", "lateCatalog", "storeAway", "slowStore"] as const).filter(
       () => random.next() < 0.5,
     ),
-    ...given("damagedDisk", "emptyDirectory"),
+    ...(!hazards.includes("unsafeRecovery") && random.next() < 0.4 ? (["emptyDirectory"] as const) : []),
+    ...given("acceptedLoss", "needlessAcceptLoss"),
     ...given("wrongClocks", "wrongDateEverywhere"),
     ...given("lostObjects", "lostObject", "lostObject", "lostObject"),
     ...given("smallBacklog", "storeAway", "storeAway"),

@@ -1,4 +1,5 @@
 import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
+import { CLUSTER_VERSIONS } from "../../core/version.js";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import { ChangeRows } from "../../database/replica/change-rows.js";
 import { LAZY_FORMATS } from "../../node/composition/lazy-formats.js";
@@ -20,8 +21,10 @@ export function backupDependencies(
   return {
     group,
     clusterId: "test-cluster",
+    clusterVersion: () => CLUSTER_VERSIONS.max,
     objects: undefined,
     backupBucket: "covey-backups",
+    restoreTestIntervalMs: 0,
     compression: INLINE_COMPRESSION,
     formats: INLINE_FORMATS,
     scratch: new MemoryScratch(),

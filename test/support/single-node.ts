@@ -415,6 +415,7 @@ export class SingleNode {
     const changeRows = new ChangeRows(() => this.clock.wallMs());
     const machine = createMachine({
       changeRows,
+      time: () => this.database.time,
       clock: this.clock,
       tables: this.tables,
       outboxes: {
@@ -426,7 +427,7 @@ export class SingleNode {
     this.partitions = partitions;
     partitions.onOutbox = (partition, added) => this.feeding.notice(partition, added);
     const log = (fields: object, message: string): void => void this.logged.push({ ...fields, message });
-    this.jobContext = {
+    const context = {
       partitions,
       local: partitions,
       tables: this.tables,
@@ -447,7 +448,7 @@ export class SingleNode {
         },
         ...options.backup,
       }),
-      ...this.jobContext,
+      ...context,
       local: partitions,
       lastRecovery: () => this.lastRecovery,
       newUuid: options.newUuid ?? randomUUID,
@@ -458,6 +459,7 @@ export class SingleNode {
       ...(options.lastRecovery && { lastRecovery: options.lastRecovery }),
       ...(options.meter && { meter: options.meter }),
     });
+    this.jobContext = { ...context, time: this.database.time };
     this.feeding = this.database.jobs.feed;
     this.feedRunner = this.database.jobs.runnerOf(this.feeding);
   }

@@ -46,7 +46,8 @@ export function BackupList({ query, table }: Props) {
     const created = formatDate(backup.BackupCreationDateTime! * 1_000);
     const state = STATES[BackupStatus];
     // System backups only expire.
-    const isDeletable = BackupStatus === "DELETED" || (!state && backup.BackupType !== "SYSTEM");
+    const isDeletable =
+      !backup.CoveyClusterId && (BackupStatus === "DELETED" || (!state && backup.BackupType !== "SYSTEM"));
     const action = (label: string, onClick: () => void, disabled: boolean) => (
       <Button
         variant="default"
@@ -66,6 +67,14 @@ export function BackupList({ query, table }: Props) {
             {backup.BackupType === "SYSTEM" && (
               <Badge color="gray" title="Made by the cluster. It cannot be deleted before it expires.">
                 System
+              </Badge>
+            )}
+            {backup.CoveyClusterId && (
+              <Badge
+                color="orange"
+                title={`Made by the cluster ${backup.CoveyClusterId}, which shares the object store.`}
+              >
+                Other cluster
               </Badge>
             )}
             {state && <Badge color={state[1]}>{state[0]}</Badge>}
@@ -122,6 +131,7 @@ export function BackupList({ query, table }: Props) {
           table={restoring.TableName!}
           second={restoring.BackupCreationDateTime!}
           backupArn={restoring.BackupArn}
+          cluster={restoring.CoveyClusterId}
           onClose={() => setRestoring(undefined)}
         />
       )}

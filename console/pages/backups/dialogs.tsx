@@ -44,10 +44,12 @@ interface RestoreProps {
   readonly second: number;
   /** Without it, the table is restored to the point in time. */
   readonly backupArn?: string | undefined;
+  /** Set if another cluster has made the backup. */
+  readonly cluster?: string | undefined;
   readonly onClose: () => void;
 }
 
-export function RestoreDialog({ table, second, backupArn: BackupArn, onClose }: RestoreProps) {
+export function RestoreDialog({ table, second, backupArn: BackupArn, cluster, onClose }: RestoreProps) {
   const { dynamo } = useClients();
   const refreshing = useRefreshing();
   const [TargetTableName, setName] = useState(`${table}-restored`);
@@ -72,6 +74,7 @@ export function RestoreDialog({ table, second, backupArn: BackupArn, onClose }: 
       <Text>
         A new table gets the items as of <b>{formatSecond(second)}</b>. No existing table is changed.
       </Text>
+      {cluster && <Text fw={600}>These are the items of another cluster, {cluster}.</Text>}
       <NameField label="Name of the new table" value={TargetTableName} onChange={setName} />
       <Text c="dimmed">
         Indexes are restored. Tags, TTL, the stream, the policy and point-in-time recovery are not.

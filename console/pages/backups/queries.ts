@@ -1,13 +1,13 @@
 /** What the parts of the Backups page read. */
 import { keepPreviousData, useQuery, useQueryClient, type UseQueryResult } from "@tanstack/react-query";
-import type { Output } from "../../../client/dynamodb/api.js";
+import type { Backup } from "../../../client/dynamodb/api.js";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { pollEvery, useAdmin, useClients } from "../../api/clients.js";
 import { LIVE } from "../../api/cluster.js";
 
 export type BackupStatus = RouteOutput<"backupStatus">;
 export type TableState = BackupStatus["tables"][number];
-export type Backup = NonNullable<Output<"ListBackups">["BackupSummaries"]>[number];
+export type { Backup };
 
 export function useBackupStatus(): UseQueryResult<BackupStatus> {
   return useAdmin("backupStatus", undefined, LIVE);

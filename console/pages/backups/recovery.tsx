@@ -20,7 +20,7 @@ const ZOOMS = [
 ];
 const GAP_REASONS: Readonly<Record<string, string>> = {
   backlog: "Changes could not be archived for too long, and were dropped.",
-  recovery: "The cluster was recovered after it had lost a majority.",
+  recovery: "The cluster was recovered after it had lost a majority or some data.",
 };
 
 interface Props {

@@ -1,12 +1,12 @@
 /** The state of the object store. */
-import { Alert, Badge, Card, Group, Text } from "@mantine/core";
+import { Alert, Badge, Card, Code, Group, Text } from "@mantine/core";
 import { AlertIcon } from "@primer/octicons-react";
-import { formatBytes, formatCount, formatDuration } from "../../components/format.js";
+import { formatBytes, formatCount, formatDate, formatDuration } from "../../components/format.js";
 import { Fact } from "../../components/page.js";
 import type { BackupStatus } from "./queries.js";
 
 export function Store({ status }: { readonly status: BackupStatus }) {
-  const { store, nodes, backups, lagSeconds } = status;
+  const { store, nodes, backups, lagSeconds, restoreTest } = status;
   const [state, color] = nodes.some(({ storeProblem }) => storeProblem)
     ? ["Unavailable", "red"]
     : store!.isUsed
@@ -22,6 +22,11 @@ export function Store({ status }: { readonly status: BackupStatus }) {
         <Fact label="Size before compression">{formatBytes(backups.bytes)}</Fact>
         {lagSeconds !== undefined && (
           <Fact label="Latest restorable time">{formatDuration(Math.max(lagSeconds, 1) * 1_000)} ago</Fact>
+        )}
+        {restoreTest && store!.isUsed && (
+          <Fact label="Last restore test passed">
+            {restoreTest.passedAtMs === undefined ? "Not yet" : formatDate(restoreTest.passedAtMs)}
+          </Fact>
         )}
       </Group>
       <Text size="xs" c="dimmed" ff="monospace" mt="md" style={{ overflowWrap: "anywhere" }}>
@@ -51,6 +56,12 @@ export function StoreProblems({ status }: { readonly status: BackupStatus }) {
           ` Changes wait on the nodes' disks: ${formatBytes(fullest.backlogBytes)} on ${fullest.name}. ` +
             `Beyond ${formatBytes(fullest.backlogBytesMax)}, the restorable times get a gap.`}
       </Text>
+      {status.deleting?.map(({ name, waitsFor }) => (
+        <Text key={name} mt="xs" style={{ overflowWrap: "anywhere" }}>
+          {name} is still being deleted: it waits for {waitsFor}. To give that backup up, run{" "}
+          <Code>covey backup skip-last {name}</Code>.
+        </Text>
+      ))}
     </Alert>
   );
 }

@@ -2,8 +2,10 @@
 import type { Background } from "../../../core/background.js";
 import type { Clock } from "../../../core/clock.js";
 import type { Epoch } from "../../../core/ids.js";
+import type { Random } from "../../../core/random.js";
 import type { Partitions } from "../../../replication/partitions.js";
 import type { SystemGroup } from "../../../replication/system-group/system-group.js";
+import type { ReferenceTime } from "../../reference-time.js";
 import type { TableCatalog } from "../../tables/table-catalog.js";
 import type { CatalogWriter } from "../objects/catalog.js";
 import type { PartitionChanges } from "../partition-changes.js";
@@ -37,8 +39,11 @@ export interface ArchiveContext {
   readonly stores: { own(signal: AbortSignal): Promise<BackupStore> };
   readonly catalog: CatalogWriter;
   readonly clock: Clock;
+  readonly time: ReferenceTime;
   readonly background: Background;
   readonly newUuid: () => string;
+  readonly random: Random;
+  /** Returns the recovery epoch, which every unsafe recovery and every accepted loss raises. */
   readonly lastRecovery: () => Epoch;
   readonly logger: Record<"warn" | "error", (fields: object, message: string) => void>;
   readonly tuning: ArchiveTuning;

@@ -9,6 +9,8 @@
  */
 import { setMaxListeners } from "node:events";
 import { CoveyError } from "../../../core/errors.js";
+import { pause } from "../../../core/pause.js";
+import { reached } from "../../../core/reached.js";
 import { Turns } from "../../../core/turns.js";
 import type { WriteOptions } from "../../../replication/partitions.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
@@ -16,7 +18,8 @@ import { adoptEverywhere } from "../../tables/adopt-everywhere.js";
 import { derivedDataOf, withDerivedData } from "../../tables/derived-data.js";
 import type { TableCatalog } from "../../tables/table-catalog.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
-import { baseFor, type Archive, type EndReason } from "../records/archive-record.js";
+import { parseName } from "../objects/names.js";
+import { baseFor, isDamaged, type Archive, type EndReason } from "../records/archive-record.js";
 import { commitPlan } from "../records/record-map.js";
 import type { ArchiveContext } from "./archive-context.js";
 import { BaseScan } from "./base-scan.js";
@@ -24,6 +27,9 @@ import { Rounds } from "./rounds.js";
 
 /** How many tables at a time a node asks all partitions to adopt. */
 const ADOPTIONS_AT_ONCE = 2;
+/** How long a new backup waits for the base that replaces a damaged one. It is enough for a small table. */
+const NEW_BASE_WAIT_MS = 6_000;
+const POLL_MS = 100;
 
 /** One step that a table's archives need. It resolves to false if another node is doing the same work. */
 type Step = () => Promise<boolean> | Promise<void>;
@@ -66,13 +72,14 @@ export class Archiver {
     operation: WriteOptions,
     tables: Pick<TableCatalog, "change"> = this.#context.tables,
   ): Promise<TableDefinition> {
-    const { archives, tuning } = this.#context;
+    const { archives, time, tuning } = this.#context;
     const change = ({ table }: { table: TableDefinition }): TableDefinition => {
       const { recovery, ...without } = table;
       if (days === recovery?.days) return table;
       if (days === undefined) return without;
       if (recovery === undefined) return { ...table, recovery: { days, since: archives.end + 1 } };
-      const earliest = days < recovery.days ? archives.end - days * tuning.secondsPerDay : 0;
+      const now = Math.floor(time.earliest(archives.end * 1_000) / 1_000);
+      const earliest = days < recovery.days ? now - days * tuning.secondsPerDay : 0;
       return { ...table, recovery: { days, since: Math.max(recovery.since, earliest) } };
     };
     const { table } = await tables.change(name, change, operation);
@@ -97,7 +104,8 @@ export class Archiver {
   /**
    * Pins a second after every write that was acknowledged before the call, and before every write that begins after it
    * resolves (B12). Resolves to that second, or to undefined if `alongWith` conflicts. If the pin exists, `alongWith` is
-   * ignored. Once the pin exists, an error has the outcome `unknown`, because `work` will complete the pin.
+   * ignored. Once the pin exists, an error has the outcome `unknown`, because `work` will complete the pin. Throws
+   * ContinuousBackupsUnavailableException while the table is copied again after damage (B20).
    */
   async pinNow(
     name: string,
@@ -106,6 +114,7 @@ export class Archiver {
   ): Promise<number | undefined> {
     const { group, archives } = this.#context;
     await this.#endIfOutdated(table.id);
+    if (archives.pinNamed(name) === undefined) await this.#untilUndamaged(table);
     const reserve = (): SystemChange[] | undefined =>
       archives.pinNamed(name) === undefined
         ? archives.pinChanges(name, archives.openFor(table.id) ?? this.#newArchive(table), undefined)
@@ -123,6 +132,37 @@ export class Archiver {
     } finally {
       this.#onWork?.(table.id);
     }
+  }
+
+  /** Starts a new base if an open archive's newest one needs this object, which is missing or damaged (B20). */
+  async reportDamage(objectName: string): Promise<void> {
+    const { group, archives, logger } = this.#context;
+    const object = parseName(objectName);
+    const archive = archives.open().find(({ id }) => objectName.startsWith(`${id}/`));
+    if (object === undefined || archive === undefined) return;
+    const isNews = await commitPlan(group, () => {
+      const now = archives.openFor(archive.tableId);
+      if (now?.id !== archive.id) return undefined;
+      if (object.kind === "part" && object.from < (now.bases.at(-1)?.logFrom ?? 0)) return undefined;
+      const damagedUntil =
+        object.kind === "base"
+          ? object.start + 1
+          : object.kind === "segment"
+            ? object.to
+            : archives.logOf(now).end;
+      const marked = { ...now, damagedUntil };
+      return isDamaged(marked) && damagedUntil > (now.damagedUntil ?? 0)
+        ? [archives.change(marked)]
+        : undefined;
+    });
+    if (!isNews) return;
+    reached("damage starts a new base");
+    const table = archives.tableOf(archive)?.name;
+    logger.warn(
+      { table, object: objectName },
+      "copying a table again, because an object of its backups is damaged",
+    );
+    this.#onWork?.(archive.tableId);
   }
 
   /** Runs a round now, if some table has an archive. */
@@ -180,6 +220,7 @@ export class Archiver {
     if (unsettled !== undefined) return async () => void (await this.#settle(unsettled[0]));
     const second = Math.max(
       archive.bases.length === 0 ? archive.start : 0,
+      isDamaged(archive) ? Math.max(archive.damagedUntil!, archive.bases.at(-1)!.end + 1) : 0,
       ...pins.map(([, { at }]) => at!.second),
     );
     // The first scan must not begin while a transaction from before its start can still finish (B9).
@@ -216,10 +257,24 @@ export class Archiver {
     };
   }
 
-  #newArchive({ id: tableId, uuid: tableUuid, name }: TableDefinition): Archive {
+  async #untilUndamaged({ id, name }: TableDefinition): Promise<void> {
+    const { archives, tables, clock } = this.#context;
+    const untilMs = clock.monotonicMs() + NEW_BASE_WAIT_MS;
+    for (let archive; (archive = archives.openFor(id)) && isDamaged(archive) && tables.byId(id)?.recovery;) {
+      if (clock.monotonicMs() > untilMs || this.#controller.signal.aborted)
+        throw new CoveyError(
+          "ContinuousBackupsUnavailableException",
+          `Table ${name} is being copied to the object store again, because an object of its backups is damaged. Try again later`,
+        );
+      await pause(clock, POLL_MS, this.#controller.signal);
+    }
+  }
+
+  /** A DELETING table gets an archive only for its system backup, whose maker knows of the deletion (B11). */
+  #newArchive({ id: tableId, uuid: tableUuid, name, deletedAtMs }: TableDefinition): Archive {
     const { tables, newUuid, lastRecovery } = this.#context;
     const table = tables.byId(tableId);
-    if (table?.uuid !== tableUuid || table.deletedAtMs !== undefined)
+    if (table?.uuid !== tableUuid || table.deletedAtMs !== deletedAtMs)
       throw new CoveyError("TableNotFoundException", `Table not found: ${name}`);
     const recoveryEpoch = lastRecovery();
     return { id: newUuid(), tableId, tableUuid, recoveryEpoch, floor: 0, bases: [], logBytesAtBase: 0 };
@@ -276,30 +331,37 @@ export class Archiver {
     return archive && { id: archive.id, hasOldItems: archive.bases.length === 0 };
   }
 
-  #needsAttaching({ id, derived, deletedAtMs }: TableDefinition): boolean {
+  #needsAttaching({ id, derived, deletedAtMs, recovery }: TableDefinition): boolean {
     const wanted = this.#attachmentFor(id);
     const isSame =
       wanted?.id === derived?.archive?.id && wanted?.hasOldItems === derived?.archive?.hasOldItems;
-    return !isSame && deletedAtMs === undefined;
+    if (deletedAtMs === undefined) return !isSame;
+    return recovery !== undefined && wanted !== undefined && wanted.id !== derived?.archive?.id;
   }
 
   /** Makes the table's definition match the record. The schema-change job then makes the partitions adopt it. */
   async #attach({ id, name }: TableDefinition): Promise<void> {
-    const { tables } = this.#context;
+    const { group, tables } = this.#context;
+    const attached = (table: TableDefinition): TableDefinition => {
+      if (table.id !== id || !this.#needsAttaching(table)) return table;
+      const derived = { ...derivedDataOf(table) };
+      const archive = this.#attachmentFor(id);
+      if (archive === undefined) delete derived.archive;
+      else derived.archive = archive;
+      return withDerivedData(table, derived);
+    };
     try {
-      await tables.change(name, ({ table }) => {
-        if (table.id !== id || !this.#needsAttaching(table)) return table;
-        const derived = { ...derivedDataOf(table) };
-        const archive = this.#attachmentFor(id);
-        if (archive === undefined) delete derived.archive;
-        else derived.archive = archive;
-        return withDerivedData(table, derived);
-      });
+      await tables.change(name, ({ table }) => attached(table));
     } catch (error) {
       const table = tables.byId(id);
-      // A deleted table cannot be changed, and does not need to be.
       if (!(error instanceof CoveyError) || (table !== undefined && table.deletedAtMs === undefined))
         throw error;
+      // The catalog refuses to change a DELETING table, which may still need an archive for its system backup.
+      await commitPlan(group, () => {
+        const entry = tables.byName(name);
+        const changed = entry && attached(entry.table);
+        return changed === entry?.table ? undefined : [tables.replacement(entry!, changed!)];
+      });
     }
   }
 

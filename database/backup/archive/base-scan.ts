@@ -7,7 +7,7 @@ import { Turns } from "../../../core/turns.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import { BaseWriter } from "../objects/base-writer.js";
 import type { Base } from "../objects/point.js";
-import type { Archive, Scan } from "../records/archive-record.js";
+import { isDamaged, type Archive, type Scan } from "../records/archive-record.js";
 import { commitPlan } from "../records/record-map.js";
 import type { ArchiveContext } from "./archive-context.js";
 import type { Rounds } from "./rounds.js";
@@ -31,14 +31,16 @@ export class BaseScan {
 
   /**
    * Whether an open archive needs a base. A new base lets old objects be deleted once per recovery period, and keeps a
-   * restore from reading more of the log than of the table.
+   * restore from reading more of the log than of the table. It also needs none of the objects before it (B20).
    */
   isDue(archive: Archive): boolean {
     const { archives, tuning } = this.#context;
     const newest = archive.bases.at(-1);
     if (newest === undefined) return true;
     const table = archives.tableOf(archive);
-    if (table?.recovery === undefined || table.deletedAtMs !== undefined) return false;
+    if (table?.recovery === undefined) return false;
+    if (isDamaged(archive)) return true;
+    if (table.deletedAtMs !== undefined) return false;
     if (archives.scanOf(archive) !== undefined) return true;
     if (archives.end <= newest.end) return false;
     const logBytes = archives.logOf(archive).bytes - archive.logBytesAtBase;

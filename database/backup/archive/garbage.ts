@@ -4,12 +4,13 @@
  */
 import { createHash } from "node:crypto";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { catalogObjects } from "../objects/catalog.js";
 import { basePrefix, logPrefix, parseName } from "../objects/names.js";
 import type { Base } from "../objects/point.js";
 import { baseFor, type Archive } from "../records/archive-record.js";
 import { intactHeads, listHeads } from "../records/head.js";
 import { commitPlan } from "../records/record-map.js";
-import { CATALOG_PREFIX, type BackupStore } from "../store/backup-store.js";
+import { CATALOG_PARTS_PREFIX, CATALOG_PREFIX, type BackupStore } from "../store/backup-store.js";
 import type { ArchiveContext } from "./archive-context.js";
 import type { Rounds } from "./rounds.js";
 
@@ -27,22 +28,20 @@ interface Needed {
 export class Garbage {
   readonly #context: ArchiveContext;
   readonly #rounds: Rounds;
-  /** When this node last raised the floors, on the monotonic clock. */
-  #raisedAtMs: number;
 
   constructor(context: ArchiveContext, rounds: Rounds) {
     this.#context = context;
     this.#rounds = rounds;
-    this.#raisedAtMs = context.clock.monotonicMs();
   }
 
   /** Rejects with CoveyError. */
   async collect(signal: AbortSignal): Promise<void> {
-    const { group, archives, stores } = this.#context;
+    const { group, archives } = this.#context;
     await this.#raiseFloors();
-    const store = await stores.own(signal);
+    const store = await this.#rounds.openStore(signal);
     const catalogs: string[] = [];
-    for await (const { name } of store.list(CATALOG_PREFIX, {}, signal)) catalogs.push(name);
+    for (const prefix of [CATALOG_PREFIX, CATALOG_PARTS_PREFIX])
+      for await (const { name } of store.list(prefix, {}, signal)) catalogs.push(name);
     await group.refresh();
     if (!archives.arePinsRecovered) return;
     // Later pins are at or above these floors, and the head has these floors or higher ones.
@@ -51,27 +50,27 @@ export class Garbage {
     for (const [archive, needed] of plans) await this.#sweep(store, archive, needed, signal);
     const heads = await listHeads(store, signal);
     await deleteAll(store, heads.slice(HEADS_KEPT), signal);
-    const named = new Set([catalog]);
-    for await (const head of intactHeads(store, heads.slice(0, HEADS_KEPT), signal)) named.add(head.catalog);
-    const unnamed = catalogs.filter((name) => !named.has(name));
+    const kept = new Set([catalog]);
+    for await (const head of intactHeads(store, heads.slice(0, HEADS_KEPT), signal)) kept.add(head.catalog);
+    const named = new Set(
+      (await Promise.all([...kept].map((name) => catalogObjects(store, name, signal)))).flat(),
+    );
+    // If this node's catalog has just been damaged, its parts are unknown.
+    const current = new Set(this.#context.catalog.partNames);
+    const unnamed = catalogs.filter((name) => !named.has(name) && !current.has(name));
     await deleteAll(store, unnamed, signal);
   }
 
-  /**
-   * Moves each floor toward the start of its table's recovery period. It moves at most twice as fast as monotonic time, so
-   * that wall clocks that jump ahead do not delete the window.
-   */
+  /** Moves each floor to the start of its table's recovery period. The last round may end in the future, if the clocks were ahead (X21). */
   async #raiseFloors(): Promise<void> {
-    const { group, archives, clock, tuning } = this.#context;
-    const nowMs = clock.monotonicMs();
-    const allowance = Math.floor((2 * Math.min(nowMs - this.#raisedAtMs, 2 * tuning.garbagePollMs)) / 1000);
-    if (allowance > 0) this.#raisedAtMs = nowMs;
+    const { group, archives, time, tuning } = this.#context;
     const floorFor = (archive: Archive): number => {
       const beyond = archive.ended === undefined ? archives.end : archive.ended.second + 1;
       const recovery = archives.tableOf(archive)?.recovery;
       if (recovery === undefined) return beyond;
-      const target = archives.end - recovery.days * tuning.secondsPerDay;
-      return Math.min(beyond, Math.max(recovery.since, Math.min(target, archive.floor + allowance)));
+      const target =
+        Math.floor(time.slewed(archives.end * 1_000) / 1_000) - recovery.days * tuning.secondsPerDay;
+      return Math.min(beyond, Math.max(recovery.since, target));
     };
     const isRising = (archive: Archive): boolean =>
       (archive.start !== undefined || archive.ended !== undefined) && floorFor(archive) > archive.floor;

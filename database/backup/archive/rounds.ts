@@ -9,18 +9,21 @@ import type { Epoch, PartitionId } from "../../../core/ids.js";
 import { pause } from "../../../core/pause.js";
 import { sharedRuns } from "../../../core/turns.js";
 import { reached } from "../../../core/reached.js";
+import { lossEpochsOf, recordLoss } from "../../tables/accepted-loss.js";
 import { SegmentWriter } from "../objects/segment-writer.js";
 import type { ClockState } from "../partition-changes.js";
 import type { Archive, EndReason, Log, Round } from "../records/archive-record.js";
-import { headName, type Head } from "../records/head.js";
+import { headName, intactHeads, listHeads, parseHeadName, type Head } from "../records/head.js";
 import { commitPlan } from "../records/record-map.js";
-import { DamagedObjectError } from "../store/backup-store.js";
+import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
 import type { ArchiveContext } from "./archive-context.js";
 
 const MARK_CONCURRENCY = 64;
 const READ_CONCURRENCY = 8;
 const PUT_CONCURRENCY = 8;
 const LOCK_POLL_MS = 50;
+const CATCH_UP_MS = 2_000;
+const COMPARE_MS = 60_000;
 const LOCK_WAIT_MS = 10_000;
 /** How long a mark waits for cluster time to reach its second (B4). */
 const TIME_WAIT_MS = 1_000;
@@ -45,6 +48,8 @@ export class Rounds {
   /** The last head that this node has stored. */
   #head = { name: "", end: 0 };
   #isHeadMissing = false;
+  /** When the store was last compared with the system group, on the monotonic clock, and its newest head's epoch then. */
+  #compared: { readonly atMs: number; readonly recoveryEpoch: number } | undefined;
   #requestedAfter: number | undefined;
   /** The highest second that the next marks were asked for. */
   #secondToMark = 0;
@@ -110,20 +115,59 @@ export class Rounds {
     return this.#mark();
   }
 
+  /**
+   * Opens the cluster's folder. The first call compares it with the system group. A head from a later state means that all
+   * nodes run on older copies of their directories. They must neither add to the lost changes nor delete them (R42).
+   *
+   * Later calls compare once a minute, because a copy of this cluster may have started and done the same. Its heads would
+   * hide ours from a new cluster.
+   */
+  async openStore(signal: AbortSignal): Promise<BackupStore> {
+    const { group, archives, stores, lastRecovery, clock, random, logger } = this.#context;
+    const store = await stores.own(signal);
+    const last = this.#compared;
+    if (last !== undefined && clock.monotonicMs() - last.atMs < COMPARE_MS) return store;
+    const heads = await listHeads(store, signal);
+    const [newest = headName(0, 0)] = heads;
+    const { recoveryEpoch } = parseHeadName(newest);
+    let end = 0;
+    if (last === undefined)
+      for await (const head of intactHeads(store, heads.slice(0, 1), signal)) end = head.end;
+    const isNewer = (): boolean =>
+      last === undefined
+        ? newest > headName(lastRecovery(), group.version) ||
+          (recoveryEpoch === lastRecovery() && end > archives.end)
+        : // A minute is enough to hear of any recovery of this cluster.
+          Math.min(recoveryEpoch, last.recoveryEpoch) > lastRecovery();
+    if (last === undefined || isNewer()) await group.refresh();
+    // A refresh waits neither for the topology nor for entries that change no record.
+    if (isNewer()) await this.#pause(CATCH_UP_MS).then(() => group.refresh());
+    if (isNewer()) {
+      logger.error(
+        { head: newest },
+        "the object store is newer than the cluster: the cluster has lost writes, or a copy of it uses the same store",
+      );
+      const epochMin = Math.max(recoveryEpoch + 1, Math.floor(clock.wallMs() / 1_000));
+      await recordLoss(group, { epochMin, random: random.next(), skipsRevisions: true });
+    }
+    this.#compared = { atMs: clock.monotonicMs(), recoveryEpoch };
+    return store;
+  }
+
   /** Stores a copy of this node's view of the record (B7), and resolves to the name of its catalog object. */
   storeHead(): Promise<string> {
     return this.#storeHead();
   }
 
   async #putHead(): Promise<string> {
-    const { group, archives, stores, catalog, lastRecovery } = this.#context;
+    const { group, archives, catalog, lastRecovery } = this.#context;
     const signal = this.#signal();
     this.#isHeadMissing = true;
-    const store = await stores.own(signal);
+    const store = await this.openStore(signal);
     const name = headName(lastRecovery(), group.version);
     const { end } = archives;
     const spans = [...archives.ended(), ...archives.open()].flatMap((one) => archives.spanOf(one) ?? []);
-    const head: Head = { end, spans, catalog: await catalog.store(store, signal) };
+    const head: Head = { ...archives.historyUntil(end), spans, catalog: await catalog.store(store, signal) };
     if (name !== this.#head.name) await store.put(name, Buffer.from(JSON.stringify(head)), signal);
     this.#head = { name, end };
     this.#isHeadMissing = false;
@@ -141,6 +185,7 @@ export class Rounds {
     try {
       const store = await stores.own(signal);
       for (const name of [this.#head.name, catalogName]) await store.get(name, signal);
+      await catalog.repair(store, [], signal);
       return catalogName;
     } catch (error) {
       if (!(error instanceof DamagedObjectError)) throw error;
@@ -154,7 +199,10 @@ export class Rounds {
   /** Logs that an archive has ended although its table still needed it. */
   reportGap(archive: Archive, reason: EndReason): void {
     const { archives, logger } = this.#context;
-    const cause = reason === "backlog" ? "changes were dropped before they were stored" : "unsafe recovery";
+    const cause =
+      reason === "backlog"
+        ? "changes were dropped before they were stored"
+        : "unsafe recovery or accepted loss";
     const table = archives.tableOf(archive)?.name;
     logger.error({ table, cause }, "point-in-time recovery has a gap, until the table has been copied again");
   }
@@ -190,7 +238,7 @@ export class Rounds {
       const end = collected.trimmed;
       const backlog = ({ start = 0 }: Archive): EndReason | undefined =>
         start <= end ? "backlog" : undefined;
-      const next = (): Round => ({ ...archives.round, end, isBusy: true });
+      const next = (): Round => ({ ...archives.round, ...archives.historyUntil(end), isBusy: true });
       await this.#record(from, next, (archive) => recovery(archive) ?? backlog(archive));
     } else {
       const logs = await this.#storeSegments(collected, epoch);
@@ -199,7 +247,7 @@ export class Rounds {
           .open()
           .flatMap(({ id }) => (logs.has(id) ? [[id, logs.get(id)!] as const] : []));
         const all = { ...archives.round.logs, ...Object.fromEntries(written) };
-        return { end: collected.to, isBusy: logs.size > 0, logs: all };
+        return { ...archives.historyUntil(collected.to), isBusy: logs.size > 0, logs: all };
       };
       await this.#record(from, next, recovery);
     }
@@ -228,11 +276,11 @@ export class Rounds {
 
   /** Reads the change rows of the open archives into segments. */
   async #collect(open: readonly Archive[], from: number, collected: Collected): Promise<void> {
-    const { changes, archives, stores, newUuid, tuning } = this.#context;
+    const { changes, archives, newUuid, tuning } = this.#context;
     const signal = this.#signal();
     const byTable = new Map(open.map((one) => [one.tableId, { id: one.id, log: archives.logOf(one) }]));
     const { segments } = collected;
-    const store = await stores.own(signal);
+    const store = await this.openStore(signal);
     let spilled = Promise.resolve();
     await this.#everywhere(READ_CONCURRENCY, async (partition) => {
       let after: Uint8Array | undefined;
@@ -300,7 +348,8 @@ export class Rounds {
 
   /** Whether an unsafe recovery has happened since the archive was opened (B16). */
   #predates({ recoveryEpoch }: Archive, partitionsEpoch: number): boolean {
-    return recoveryEpoch < Math.max(partitionsEpoch, this.#context.lastRecovery());
+    const { group, lastRecovery } = this.#context;
+    return recoveryEpoch < Math.max(partitionsEpoch + lossEpochsOf(group), lastRecovery());
   }
 
   #everywhere<R>(concurrency: number, work: (partition: PartitionId) => Promise<R>): Promise<R[]> {

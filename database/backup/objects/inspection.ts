@@ -40,6 +40,7 @@ export class Inspection {
   readonly #store: BackupStore;
   readonly #options: ReadOptions;
   #findings: Findings;
+  #lastDamaged: string | undefined;
 
   constructor(store: BackupStore, options: ReadOptions, findings = NO_FINDINGS) {
     this.#store = store;
@@ -49,6 +50,11 @@ export class Inspection {
 
   get findings(): Findings {
     return this.#findings;
+  }
+
+  /** The object of the last problem. Within one point, no other problem reaches later seconds. */
+  get lastDamaged(): string | undefined {
+    return this.#lastDamaged;
   }
 
   /** Opens the base's objects, and compares them with the hashes in their lists. */
@@ -160,6 +166,7 @@ export class Inspection {
   /** Records a DamagedObjectError, and rethrows any other error. */
   report(error: unknown): void {
     if (!(error instanceof DamagedObjectError)) throw error;
+    this.#lastDamaged = error.objectName;
     this.#findings = mergeFindings(this.#findings, {
       ...NO_FINDINGS,
       problems: [error.message],

@@ -5,6 +5,7 @@
 import { z } from "zod";
 import type { BaseWriterState } from "../objects/base-writer.js";
 import { baseSchema, pointSchema, type Base, type Point } from "../objects/point.js";
+import { clockHistorySchema } from "./uncertain-times.js";
 
 /** How much of an archive's log has been written. */
 const logSchema = z.object({
@@ -15,10 +16,8 @@ const logSchema = z.object({
 });
 export type Log = z.infer<typeof logSchema>;
 
-/** The only record that an ordinary round changes. */
-export const roundSchema = z.object({
-  /** Every open archive has all its changes before this second in the store. */
-  end: z.number(),
+/** The only record that an ordinary round changes. Every open archive has all its changes before `end` in the store. */
+export const roundSchema = clockHistorySchema.extend({
   /** Whether the round found changes, in which case the next one follows soon. */
   isBusy: z.boolean(),
   /** By the id of an open archive. An archive without segments has no entry. */
@@ -40,6 +39,8 @@ export const archiveSchema = z.object({
   bases: z.array(baseSchema),
   /** The value of `Log.bytes` when the newest base was completed. */
   logBytesAtBase: z.number(),
+  /** The bases that start before this second need an object that is missing or damaged (B20). */
+  damagedUntil: z.number().exactOptional(),
   /** A digest of what the window and the pins needed when the other objects were last deleted (B13). */
   sweptFor: z.string().exactOptional(),
   /** Absent while the archive is open. */
@@ -95,6 +96,11 @@ export const archiveSpanSchema = z.object({
   bases: z.array(baseSchema),
 });
 export type ArchiveSpan = z.infer<typeof archiveSpanSchema>;
+
+/** Whether new points of the archive are known to be unreadable, until it has another base (B20). */
+export function isDamaged({ bases, damagedUntil = 0 }: Archive): boolean {
+  return (bases.at(-1)?.start ?? Infinity) < damagedUntil;
+}
 
 /** Returns the newest base from which `second` can be read (B10). */
 export function baseFor(bases: readonly Base[], second: number): Base | undefined {

@@ -26,6 +26,13 @@ import {
   type Span,
 } from "./archive-record.js";
 import { commitPlan, RecordMap } from "./record-map.js";
+import {
+  checkCertain,
+  historyAfter,
+  uncertainPeriods,
+  type ClockHistory,
+  type Now,
+} from "./uncertain-times.js";
 
 const NO_ROUND: Round = { end: 0, isBusy: false, logs: {} };
 const NO_LOG: Log = { end: 0, bytes: 0 };
@@ -43,6 +50,7 @@ export class Archives {
   readonly #group: SystemGroup;
   readonly #tables: TableLookup;
   readonly #lastRecovery: () => Epoch;
+  readonly #now: () => Now;
   readonly #round: RecordMap<Round>;
   /** By table id, so that two nodes cannot both open an archive for one table. */
   readonly #open: RecordMap<Archive>;
@@ -57,7 +65,8 @@ export class Archives {
   readonly #pinsByArchive: (archiveId: string) => readonly NamedPin[];
   readonly #endedByTable: (tableId: number) => readonly (readonly [string, Archive])[];
 
-  constructor(group: SystemGroup, tables: TableLookup, lastRecovery: () => Epoch) {
+  constructor(group: SystemGroup, tables: TableLookup, lastRecovery: () => Epoch, now: () => Now) {
+    this.#now = now;
     this.#group = group;
     this.#tables = tables;
     this.#lastRecovery = lastRecovery;
@@ -79,6 +88,16 @@ export class Archives {
   /** The end of the last round, which is the latest point of every open archive. */
   get end(): number {
     return this.round.end;
+  }
+
+  /** Returns what a round that ends at `end` records about the clocks (B19). */
+  historyUntil(end: number): ClockHistory {
+    return historyAfter(this.round, end, this.#now());
+  }
+
+  /** The periods to which no table can be restored, because the clocks were wrong (B19). */
+  get uncertain(): Span[] {
+    return uncertainPeriods(this.round, this.#now());
   }
 
   get hasOpen(): boolean {
@@ -190,7 +209,7 @@ export class Archives {
 
   /**
    * Pins the seconds from `from` to `to` of a table's window (B13). Resolves to false if `alongWith` conflicts. Throws
-   * InvalidRestoreTimeException unless one archive covers all these seconds.
+   * InvalidRestoreTimeException unless one archive covers all these seconds, or if one of the two ends is uncertain (B19).
    */
   pin(
     name: string,
@@ -201,6 +220,8 @@ export class Archives {
     const plan = (): SystemChange[] => {
       const point = pointIn(this.windowOf(table), span);
       if (point === undefined) throw outsideWindow(table, span, this.windowOf(table));
+      for (const second of [span.from, span.to])
+        if (second !== this.windowOf(table).at(-1)!.to) checkCertain(this.round, second, this.#now());
       const at = { baseStart: point.base.start, second: span.to };
       return this.pinChanges(name, this.byId(point.archiveId)!, at);
     };

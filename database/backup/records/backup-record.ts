@@ -76,10 +76,6 @@ export function summaryOf({
   return summary;
 }
 
-export function withoutKeys({ keyring: _keyring, ...definition }: TableDefinition): BackedUpTable {
-  return definition;
-}
-
 /** `request` is at least 8 hexadecimal digits. */
 export function backupId(createdAtMs: number, request: string): string {
   return `${String(Math.floor(createdAtMs)).padStart(14, "0")}-${request.slice(0, 8)}`;

@@ -13,6 +13,7 @@ import {
   type SystemGroup,
   type SystemRecord,
 } from "../../../replication/system-group/system-group.js";
+import type { ReferenceTime } from "../../reference-time.js";
 
 export const RUNNING_JOBS_MAX = 8;
 const RUNNING_KEY = "bulk-jobs";
@@ -85,6 +86,7 @@ interface Prepared<State> {
 export interface BulkJobsOptions {
   readonly group: SystemGroup;
   readonly clock: Clock;
+  readonly time: ReferenceTime;
   readonly newUuid: () => string;
 }
 
@@ -195,7 +197,8 @@ export class BulkJobs<State> {
     result: JobUpdate<State> & { readonly failure?: JobFailure },
     commit: Commit = this.#commit,
   ): Promise<boolean> {
-    const endedAtMs = Math.floor(this.#options.clock.wallMs());
+    const { clock, time } = this.#options;
+    const endedAtMs = Math.floor(time.latest(clock.wallMs()));
     const ended = this.#replace({ ...job, ...(!result.failure && { fraction: 1 }), ...result, endedAtMs });
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       await this.refresh();
@@ -247,7 +250,8 @@ export class BulkJobs<State> {
   }
 
   #endedBefore({ endedAtMs = Infinity }: BulkJob<State>, ageMs: number): boolean {
-    return this.#options.clock.wallMs() - endedAtMs > ageMs;
+    const { clock, time } = this.#options;
+    return time.earliest(clock.wallMs()) - endedAtMs > ageMs;
   }
 
   #replace({ id, version, ...job }: BulkJob<State>): SystemChange {

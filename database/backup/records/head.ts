@@ -5,14 +5,13 @@
 import { z } from "zod";
 import { DamagedObjectError, readDocument, type BackupStore } from "../store/backup-store.js";
 import { archiveSpanSchema } from "./archive-record.js";
+import { clockHistorySchema } from "./uncertain-times.js";
 
 const PREFIX = "head/";
 /** Other programs leave files in folders. If they counted as the newest heads, the real ones would be deleted. */
 const NAME = /^head\/\d+-\d+$/;
 
-const headSchema = z.object({
-  /** The end of the last round. */
-  end: z.number(),
+const headSchema = clockHistorySchema.extend({
   /** The name of the object with the tables and identities. */
   catalog: z.string(),
   /** The windows of all tables with point-in-time recovery. */
@@ -23,6 +22,11 @@ export type Head = z.infer<typeof headSchema>;
 /** An unsafe recovery can lower the system group's version, so its epoch comes first. Names sort like versions. */
 export function headName(recoveryEpoch: number, version: number): string {
   return `${PREFIX}${String(recoveryEpoch).padStart(10, "0")}-${String(version).padStart(16, "0")}`;
+}
+
+export function parseHeadName(name: string): { readonly recoveryEpoch: number; readonly version: number } {
+  const [recoveryEpoch, version] = name.slice(PREFIX.length).split("-").map(Number) as [number, number];
+  return { recoveryEpoch, version };
 }
 
 /** Lists the heads, newest first. Rejects with the store's errors. */

@@ -56,17 +56,17 @@ export async function listManifests(
 export async function deleteManifest(
   store: BackupStore,
   id: string,
-  nowMs: number,
+  nowMs: Readonly<Record<"earliest" | "latest", number>>,
   signal: AbortSignal,
 ): Promise<void> {
-  const time = String(Math.floor(nowMs)).padStart(14, "0");
+  const time = String(Math.floor(nowMs.latest)).padStart(14, "0");
   await store.put(`${TOMBSTONES}${time}.${id}`, new Uint8Array(), signal);
   await store.delete(manifestName(id), signal);
 
   let removed = 0;
   for await (const { name } of store.list(TOMBSTONES, {}, signal)) {
     const old = parseTombstone(name);
-    if (nowMs - old.deletedAtMs < TOMBSTONE_MS || removed++ === TOMBSTONES_REMOVED_MAX) break;
+    if (nowMs.earliest - old.deletedAtMs < TOMBSTONE_MS || removed++ === TOMBSTONES_REMOVED_MAX) break;
     await store.delete(manifestName(old.id), signal);
     await store.delete(name, signal);
   }

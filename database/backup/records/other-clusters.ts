@@ -6,10 +6,10 @@
  * the same id with an earlier second of the window names that point.
  */
 import type { Clock } from "../../../core/clock.js";
-import { CoveyError } from "../../../core/errors.js";
+import { CoveyError, type ErrorCode } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
 import { formatTime } from "../../../core/format-time.js";
-import { readCatalog, type Catalog } from "../objects/catalog.js";
+import { readCatalog, type Catalog, type PartCache } from "../objects/catalog.js";
 import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
 import type { BackupStores } from "../store/backup-stores.js";
 import { pointIn, type ArchiveSpan } from "./archive-record.js";
@@ -23,15 +23,16 @@ import {
 } from "./backup-record.js";
 import { readHead } from "./head.js";
 import { listManifests, readManifest, type Manifest } from "./manifests.js";
+import { checkCertain, type ClockHistory, type Now } from "./uncertain-times.js";
 
 const READS_AT_ONCE = 16;
 /** ListBackups waits no longer than this for the store. */
 const LIST_MS = 3_000;
+/** These errors come from the cluster that has the backup, so no other needs to be asked. */
+const ANSWERS: readonly ErrorCode[] = ["BackupNotFoundException", "InvalidRestoreTimeException"];
 
 /** What a cluster looked like when it last wrote to the store. */
-export interface LastState {
-  /** The end of its last round, in Unix seconds. */
-  readonly end: number;
+export interface LastState extends ClockHistory {
   readonly catalog: Catalog;
   /** The restorable windows by table UUID, oldest span first. */
   readonly windows: ReadonlyMap<string, readonly ArchiveSpan[]>;
@@ -39,11 +40,16 @@ export interface LastState {
   readonly damaged: readonly string[];
 }
 
+type ForeignSummary = BackupSummary & { readonly clusterId: string };
+
 /** What has been read of one cluster. Objects never change, so they are read only once. */
 interface Cache {
   readonly summaries: Map<string, BackupSummary>;
+  readonly parts: PartCache;
   catalog?: { readonly name: string; readonly content: Catalog };
 }
+
+const emptyCache = (): Cache => ({ summaries: new Map(), parts: new Map() });
 
 /** Methods reject with the store's errors. */
 export class OtherCluster {
@@ -51,7 +57,7 @@ export class OtherCluster {
   readonly store: BackupStore;
   readonly #cache: Cache;
 
-  constructor(id: string, store: BackupStore, cache: Cache) {
+  constructor(id: string, store: BackupStore, cache = emptyCache()) {
     this.id = id;
     this.store = store;
     this.#cache = cache;
@@ -63,13 +69,17 @@ export class OtherCluster {
     if (head === undefined) return undefined;
     let { catalog } = this.#cache;
     if (catalog?.name !== head.catalog) {
-      catalog = { name: head.catalog, content: await readCatalog(this.store, head.catalog, signal) };
-      this.#cache.catalog = catalog;
+      catalog = {
+        name: head.catalog,
+        content: await readCatalog(this.store, head.catalog, signal, this.#cache.parts),
+      };
+      // A damaged part may be put back.
+      if (catalog.content.unreadable.length === 0) this.#cache.catalog = catalog;
     }
     const windows = new Map<string, ArchiveSpan[]>();
     for (const span of head.spans.toSorted((a, b) => a.from - b.from))
       windows.set(span.tableUuid, [...(windows.get(span.tableUuid) ?? []), span]);
-    return { end: head.end, catalog: catalog.content, windows, damaged: head.damaged };
+    return { ...head, catalog: catalog.content, windows };
   }
 
   /** Returns the backups that have a manifest, and the names of the manifests that are damaged. */
@@ -90,8 +100,11 @@ export class OtherCluster {
     return { summaries: [...summaries.values()], damaged };
   }
 
-  /** Resolves to undefined if the backup is not this cluster's. Throws BackupNotFoundException for a time outside a window. */
-  async find(arn: string, signal: AbortSignal): Promise<Manifest | undefined> {
+  /**
+   * Resolves to undefined if the backup is not this cluster's. Throws BackupNotFoundException for a time outside a window, and
+   * InvalidRestoreTimeException for an uncertain one.
+   */
+  async find(arn: string, now: Now, signal: AbortSignal): Promise<Manifest | undefined> {
     const wanted = parseBackupArn(arn);
     if ((await listManifests(this.store, signal)).ids.includes(wanted.id)) {
       const manifest = await readManifest(this.store, wanted.id, signal);
@@ -103,6 +116,7 @@ export class OtherCluster {
     if (table === undefined || second === undefined) return undefined;
     const window = state!.windows.get(table.uuid) ?? [];
     const manifest = pointManifest(table, window, second);
+    if (!window.some(({ to }) => to === second)) checkCertain(state!, second, now);
     if (manifest !== undefined) return manifest;
     const spans = window.map(({ from, to }) => `from ${formatTime(from)} to ${formatTime(to)}`);
     throw backupNotFound(`${arn}; the table can be restored ${spans.join(" and ") || "to no point in time"}`);
@@ -132,6 +146,7 @@ export function pointSecondOf(id: string, { uuid }: BackedUpTable): number | und
 export interface OtherClustersOptions {
   readonly stores: BackupStores;
   readonly hasStore: boolean;
+  readonly now: () => Now;
   readonly clock: Clock;
   readonly logger: { warn(fields: object, message: string): void };
 }
@@ -140,7 +155,7 @@ export class OtherClusters {
   readonly #options: OtherClustersOptions;
   readonly #caches = new Map<string, Cache>();
   /** The last result for each cluster, which `summaries` falls back on. */
-  readonly #listed = new Map<string, readonly BackupSummary[]>();
+  readonly #listed = new Map<string, readonly ForeignSummary[]>();
   #loggedProblems = "";
 
   constructor(options: OtherClustersOptions) {
@@ -158,7 +173,7 @@ export class OtherClusters {
   /** Rejects like `BackupStores.of`. */
   async open(id: string, signal: AbortSignal): Promise<OtherCluster> {
     const store = await this.#options.stores.of(id, signal);
-    if (!this.#caches.has(id)) this.#caches.set(id, { summaries: new Map() });
+    if (!this.#caches.has(id)) this.#caches.set(id, emptyCache());
     return new OtherCluster(id, store, this.#caches.get(id)!);
   }
 
@@ -166,7 +181,7 @@ export class OtherClusters {
    * Returns the backups of all other clusters. A problem with the store or with one folder is logged and does not fail
    * the call, so that this cluster's own backups can always be listed.
    */
-  async summaries(): Promise<BackupSummary[]> {
+  async summaries(): Promise<ForeignSummary[]> {
     const { hasStore, clock, logger } = this.#options;
     if (!hasStore) return [];
     const controller = new AbortController();
@@ -182,7 +197,10 @@ export class OtherClusters {
       const points = lastPoints(await cluster.lastState(signal).catch(tolerate));
       const { summaries, damaged } = await cluster.backups(signal);
       problems.push(...damaged.map((name) => `${id}/${name} is damaged`));
-      this.#listed.set(id, [...summaries, ...points]);
+      this.#listed.set(
+        id,
+        [...summaries, ...points].map((summary) => ({ ...summary, clusterId: id })),
+      );
     };
     try {
       const ids = (await this.ids(signal).catch(tolerate)) ?? [];
@@ -209,10 +227,10 @@ export class OtherClusters {
     for (const clusterId of this.#options.hasStore ? await this.ids(signal) : []) {
       try {
         const cluster = await this.open(clusterId, signal);
-        const manifest = await cluster.find(arn, signal);
+        const manifest = await cluster.find(arn, this.#options.now(), signal);
         if (manifest !== undefined) return { ...manifest, store: cluster.store, clusterId };
       } catch (error) {
-        if (!(error instanceof CoveyError) || error.code === "BackupNotFoundException") throw error;
+        if (!(error instanceof CoveyError) || ANSWERS.includes(error.code)) throw error;
         // A folder of a cluster with another secret is as good as absent.
         if (error.code !== "ContinuousBackupsUnavailableException") failure ??= error;
       }

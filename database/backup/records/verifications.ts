@@ -1,4 +1,4 @@
-/** The records of verifications, which an operator starts, and the result of the daily check for missing objects. */
+/** The records of verifications, which an operator starts, and the results of the daily check and of the restore test. */
 import { z } from "zod";
 import { CoveyError, validationError } from "../../../core/errors.js";
 import type { SystemChange, SystemGroup } from "../../../replication/system-group/system-group.js";
@@ -33,6 +33,17 @@ const stateSchema = z.object({
 
 const checkSchema = findingsSchema.pick({ problems: true, problemCount: true }).extend({ atMs: z.number() });
 
+const restoreTestSchema = z.object({
+  atMs: z.number(),
+  /** The table whose items were read. */
+  table: z.string(),
+  /** Absent if it passed. */
+  problem: z.string().optional(),
+  /** When a test last passed. */
+  passedAtMs: z.number().optional(),
+});
+
+export type RestoreTestResult = z.infer<typeof restoreTestSchema>;
 export type VerificationState = z.infer<typeof stateSchema>;
 export type VerificationTarget = VerificationState["target"];
 export type Check = z.infer<typeof checkSchema>;
@@ -63,6 +74,7 @@ export class Verifications {
   readonly jobs: BulkJobs<VerificationState>;
   readonly #options: Options;
   readonly #check: RecordMap<Check>;
+  readonly #restoreTest: RecordMap<RestoreTestResult>;
 
   constructor(options: Options) {
     this.#options = options;
@@ -71,6 +83,15 @@ export class Verifications {
       options,
     );
     this.#check = new RecordMap(options.group, "backup-check", checkSchema);
+    this.#restoreTest = new RecordMap(options.group, "restore-test", restoreTestSchema);
+  }
+
+  get lastRestoreTest(): RestoreTestResult | undefined {
+    return this.#restoreTest.values.get("");
+  }
+
+  async recordRestoreTest(result: RestoreTestResult): Promise<void> {
+    await commitPlan(this.#options.group, () => [this.#restoreTest.change("", result)]);
   }
 
   /** The result of the last daily check, on whichever node it ran. */

@@ -74,6 +74,17 @@ export class ArchiveKeys {
     return new ArchiveKeys(this.#clusterId, bytes, this.#randomBytes);
   }
 
+  /** Returns `newer` with those of these keys in front that it lacks, or undefined if it lacks none. */
+  followedBy(newer: ArchiveKeys): ArchiveKeys | undefined {
+    const lacking = this.#keys.flatMap(({ header }, i) =>
+      newer.#keys.some((key) => key.header.equals(header))
+        ? []
+        : this.#bytes.subarray(i * KEY_BYTES, (i + 1) * KEY_BYTES),
+    );
+    if (lacking.length === 0) return undefined;
+    return new ArchiveKeys(this.#clusterId, Buffer.concat([...lacking, newer.#bytes]), this.#randomBytes);
+  }
+
   /** The result opens only under the same name, in the same cluster's folder. */
   seal(name: string, plain: Uint8Array): Buffer {
     const { header, aead } = this.#keys.at(-1)!;

@@ -6,6 +6,8 @@ import type { Bucket } from "../../../core/object-store.js";
 
 /** The objects with the cluster's identities. */
 export const CATALOG_PREFIX = "catalog/";
+/** A folder of its own, because release 0.1.0 would delete the parts as garbage. */
+export const CATALOG_PARTS_PREFIX = "catalog-parts/";
 
 export interface StoredObject {
   readonly name: string;
@@ -20,6 +22,7 @@ export interface StoredObject {
  * one that holds this folder (B18). So an unmounted volume never looks like a missing object or an empty list.
  */
 export interface BackupStore extends Pick<Bucket, "list" | "delete"> {
+  /** Rejects with ObjectStoreError if `get` would refuse an object of this size (B21). */
   put(name: string, content: Uint8Array, signal: AbortSignal): Promise<StoredObject>;
   /** Rejects with DamagedObjectError if the object is missing or altered, or if its content has another `sha256`. */
   get(name: string, signal: AbortSignal, sha256?: string): Promise<Uint8Array>;

@@ -61,6 +61,16 @@ export class BackupStores implements WrappedKeys {
     return this.#options.group.get(STORE_RECORD_KEY) !== undefined;
   }
 
+  /** Whether the cluster has used the store, even if it has lost the record of that. */
+  async hasOwnFolder(signal: AbortSignal): Promise<boolean> {
+    try {
+      return this.isUsed || (await this.#keyNames(this.#options.clusterId, signal)).length > 0;
+    } catch (error) {
+      if (error instanceof ObjectStoreError && error.reason === "no-bucket") return false;
+      throw error;
+    }
+  }
+
   /** Opens this cluster's folder. The first call in a cluster creates the store's id and the archive key. */
   async own(signal: AbortSignal): Promise<BackupStore> {
     const { clusterId, compression, clock } = this.#options;
@@ -128,8 +138,28 @@ export class BackupStores implements WrappedKeys {
    * none, and with ContinuousBackupsUnavailableException if this node lacks that cluster's secret.
    */
   async of(clusterId: string, signal: AbortSignal): Promise<BackupStore> {
+    return await (clusterId === this.#options.clusterId
+      ? this.own(signal)
+      : this.#readOnly(clusterId, signal));
+  }
+
+  /** Opens this cluster's folder read-only, with the keys in the store. Rejects with DamagedObjectError if they are unusable. */
+  async withStoredKeys(signal: AbortSignal): Promise<BackupStore> {
+    await this.own(signal);
+    const { id, wrapped } = this.#record()!;
+    await this.#confirm(id, signal);
+    try {
+      return await this.#readOnly(this.#options.clusterId, signal);
+    } catch (error) {
+      if (!(error instanceof CoveyError) || error instanceof ObjectStoreError) throw error;
+      // The next use of the store writes them again.
+      this.#opened &&= { ...this.#opened, atMs: -Infinity };
+      throw new DamagedObjectError(`keys/${sealerOf(wrapped)}`, "is missing or damaged");
+    }
+  }
+
+  async #readOnly(clusterId: string, signal: AbortSignal): Promise<BackupStore> {
     const { compression, backupBucket } = this.#options;
-    if (clusterId === this.#options.clusterId) return await this.own(signal);
     const keys = await this.#storedKeys(clusterId, signal);
     const absent = `the bucket ${backupBucket} has no backups of cluster ${clusterId}`;
     if (keys === undefined) throw new CoveyError("BackupNotFoundException", absent);
@@ -178,7 +208,7 @@ export class BackupStores implements WrappedKeys {
     // Garbage collection would delete backups there that the cluster has forgotten.
     if ((await this.#keyNames(clusterId, signal)).length > 0)
       throw validationError(
-        `this store already has backups of the cluster: if it is the right one, create the empty object ${idName(clusterId, record.id)} in the backup bucket; otherwise choose an empty bucket`,
+        `this store already has backups of the cluster: if it is the right one, create the empty object ${idName(clusterId, record.id)} in the backup bucket, after you have copied there whatever the cluster has written to another store since; otherwise choose an empty bucket`,
       );
     const id = await this.#newId(signal);
     await forget();
@@ -238,6 +268,14 @@ export class BackupStores implements WrappedKeys {
     await this.#confirm(record.id, signal);
     const stored = await this.#bucket().get(name, signal);
     if (stored === undefined || Buffer.compare(stored, record.wrapped) !== 0) {
+      // A cluster that lost its record may have made new keys elsewhere. Older backups still need the stored ones.
+      const isAsNamed = stored !== undefined && sealerOf(stored) === sealerOf(record.wrapped);
+      const merged = isAsNamed && ArchiveKeys.unwrap(clusterId, stored, this.#options)?.followedBy(keys);
+      if (merged) {
+        await this.#save({ ...record, wrapped: merged.wrap(this.#options.secrets) });
+        await this.#options.group.refresh();
+        return await this.#open(this.#record()!, signal);
+      }
       await this.#bucket().put(name, record.wrapped, signal);
       if (sealerOf(record.wrapped) !== NO_SECRET)
         await this.#bucket().delete(`${clusterId}/keys/${NO_SECRET}`, signal);

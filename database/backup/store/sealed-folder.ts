@@ -1,8 +1,14 @@
 /** Implements `BackupStore` on a bucket. */
 import { createHash } from "node:crypto";
-import { ObjectStoreError, type Bucket, type ListedObject } from "../../../core/object-store.js";
+import {
+  checkObjectSize,
+  ObjectStoreError,
+  type Bucket,
+  type ListedObject,
+} from "../../../core/object-store.js";
 import type { ArchiveKeys } from "./archive-keys.js";
 import {
+  CATALOG_PARTS_PREFIX,
   CATALOG_PREFIX,
   DamagedObjectError,
   type BackupStore,
@@ -10,7 +16,7 @@ import {
   type StoredObject,
 } from "./backup-store.js";
 
-/** Far more than the catalog of a cluster that has reached every quota. */
+/** Keeps someone who can write to the store from filling a node's memory. */
 const CONTENT_BYTES_MAX = 256 * 2 ** 20;
 
 export interface SealedFolderOptions {
@@ -34,9 +40,15 @@ export class SealedFolder implements BackupStore {
 
   async put(name: string, content: Uint8Array, signal: AbortSignal): Promise<StoredObject> {
     const { bucket, compression, keys } = this.#options;
+    if (content.length > CONTENT_BYTES_MAX)
+      throw new ObjectStoreError(
+        "too-large",
+        `the object ${name} is larger than ${CONTENT_BYTES_MAX >> 20} MiB before compression`,
+      );
     const sha256 = digestOf(content);
     const compressed = await compression.gzip(content);
     const sealed = keys().seal(name, compressed);
+    checkObjectSize(name, sealed.length);
     await this.#confirmWritable(signal);
     await bucket.put(this.#path + name, sealed, signal);
     return { name, bytes: sealed.length, sha256 };
@@ -56,7 +68,11 @@ export class SealedFolder implements BackupStore {
       sealed = await read();
     }
     if (sealed === undefined) throw new DamagedObjectError(name, "is missing");
-    const compressed = keys().open(name, sealed, name.startsWith(CATALOG_PREFIX));
+    const compressed = keys().open(
+      name,
+      sealed,
+      [CATALOG_PREFIX, CATALOG_PARTS_PREFIX].some((prefix) => name.startsWith(prefix)),
+    );
     // Without a cluster secret, anyone can seal an object.
     const content = await compression.gunzip(compressed, CONTENT_BYTES_MAX).catch(() => {
       throw new DamagedObjectError(name, "is damaged: it cannot be decompressed");

@@ -4,6 +4,7 @@
  *
  * It pins nothing. Instead it ignores problems with anything that was given up while it was looking.
  */
+import { readAsNewCluster } from "../../backup/as-new-cluster.js";
 import type { BackupServices } from "../../backup/backup-services.js";
 import { Inspection, mergeFindings, NO_FINDINGS, type Findings } from "../../backup/objects/inspection.js";
 import type { Point } from "../../backup/objects/point.js";
@@ -11,7 +12,6 @@ import { pointIn, pointsCovering } from "../../backup/records/archive-record.js"
 import { pinNameOf } from "../../backup/records/backup-record.js";
 import { manifestName } from "../../backup/records/manifests.js";
 import type { Attempt, Job, JobContext, Task } from "../runner/job.js";
-import { inspectHead } from "./verification.js";
 
 const HOUR_MS = 3_600_000;
 const INTERVAL_MS = 24 * HOUR_MS;
@@ -47,10 +47,14 @@ export class BackupCheck implements Job {
     const store = await backup.stores.own(signal);
     await group.refresh();
     let findings: Findings = NO_FINDINGS;
-    const check = async (look: (inspection: Inspection) => Promise<void>, isStillNeeded: () => boolean) => {
+    const check = async (
+      look: (inspection: Inspection) => Promise<unknown>,
+      isStillNeeded: () => boolean,
+    ) => {
       const inspection = new Inspection(store, { scratch, clock, signal });
       await look(inspection);
       if (inspection.findings.problemCount === 0) return;
+      await backup.archiver.reportDamage(inspection.lastDamaged!);
       await group.refresh();
       if (isStillNeeded()) findings = mergeFindings(findings, inspection.findings);
     };
@@ -70,7 +74,7 @@ export class BackupCheck implements Job {
       );
     if (this.#windowPoints().length > 0)
       await check(
-        (inspection) => inspectHead(store, inspection, signal),
+        (inspection) => readAsNewCluster(backup, inspection, signal),
         () => true,
       );
     for (const { backup: record } of backups.all()) {

@@ -1,7 +1,6 @@
 /**
  * Deletes backups that have expired: scheduled ones, those of deleted tables, and the records of failed ones. It goes by
- * cluster time, which one wrong clock cannot move (B4) unless the cluster has a single node. So it also follows a jump of
- * that time only slowly.
+ * slewed time, which follows a jump of the clocks only slowly, also across a restart (X21).
  */
 import type { BackupRecord } from "../../backup/records/backup-record.js";
 import { markDeleting } from "../../backup/records/backups.js";
@@ -18,16 +17,14 @@ export class BackupExpirer implements Job<BackupTask> {
   readonly concurrency = 1;
   readonly retry = "nextPoll";
   readonly #context: BackupJobContext;
-  /** The last result of `#nowMs`, and the monotonic time of that call. */
-  #last: { readonly nowMs: number; readonly monotonicMs: number } | undefined;
 
   constructor(context: BackupJobContext) {
     this.#context = context;
   }
 
   find(): readonly BackupTask[] {
-    const { backup: services, partitions } = this.#context;
-    const nowMs = this.#nowMs();
+    const { backup: services, partitions, time } = this.#context;
+    const nowMs = time.slewed(services.changes.clusterMs());
     const backups = services.backups.all().map(({ backup }) => backup);
     // A table keeps its newest scheduled backup, in case new ones are failing or the table was deleted by mistake.
     const newest = new Map<string, BackupRecord>();
@@ -45,18 +42,6 @@ export class BackupExpirer implements Job<BackupTask> {
     await group.refresh();
     if (!this.find().some((task) => task.backupId === backupId)) return;
     await group.compareAndSet([markDeleting(backups.byId(backupId)!)]);
-  }
-
-  /** Returns cluster time, but advances at most twice as fast as the monotonic clock. Returns 0 while it is unknown. */
-  #nowMs(): number {
-    const clusterMs = this.#context.backup.changes.clusterMs();
-    if (clusterMs === 0) return 0;
-    const monotonicMs = this.#context.clock.monotonicMs();
-    const last = this.#last ?? { nowMs: clusterMs, monotonicMs };
-    const limitMs = last.nowMs + 2 * (monotonicMs - last.monotonicMs);
-    // A clock that is set back for a while does not delay expiry afterwards.
-    this.#last = { nowMs: Math.max(last.nowMs, Math.min(clusterMs, limitMs)), monotonicMs };
-    return Math.min(clusterMs, limitMs);
   }
 }
 

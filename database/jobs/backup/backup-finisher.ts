@@ -1,14 +1,15 @@
 /**
- * Finishes creating and deleting backups. A new backup becomes available once its point and its manifest are stored, or
- * fails if its archive ends first. A deleted backup loses its manifest before its pin, so that no manifest names objects
+ * Finishes creating and deleting backups. A new backup becomes available once its objects have been found in the store (B20). It
+ * fails if one is missing, or if its archive ends first. A deleted backup loses its manifest before its pin, so that no manifest names objects
  * that are gone.
  *
  * Every step ends with a compare-and-set of the backup's record. After a conflict, the task starts over.
  */
+import { Inspection } from "../../backup/objects/inspection.js";
 import type { Point } from "../../backup/objects/point.js";
 import { pinNameOf, summaryOf, type BackupRecord } from "../../backup/records/backup-record.js";
 import { putBackup, removeBackup, type BackupEntry } from "../../backup/records/backups.js";
-import { deleteManifest, writeManifest } from "../../backup/records/manifests.js";
+import { deleteManifest, readManifest, writeManifest } from "../../backup/records/manifests.js";
 import { clusterTimeMs } from "../../backup/new-backup.js";
 import type { Attempt, Job, JobHandle } from "../runner/job.js";
 import { backupTask, type BackupJobContext, type BackupTask } from "./backup-task.js";
@@ -38,16 +39,16 @@ export class BackupFinisher implements Job<BackupTask> {
       .map((entry) => backupTask(entry.backup, partitions));
   }
 
-  async run({ backupId }: BackupTask, { signal }: Attempt): Promise<void> {
+  async run({ backupId }: BackupTask, attempt: Attempt): Promise<void> {
     const { group, backups, archives } = this.#context.backup;
     for (;;) {
       await group.refresh();
       const entry = backups.byId(backupId);
       if (entry === undefined || !this.#isDue(entry.backup)) return;
       const point = archives.pointOf(pinNameOf(entry.backup));
-      if (entry.backup.state === "deleting") await this.#delete(entry, signal);
-      else if (typeof point === "object") await this.#complete(entry, point, signal);
-      else await this.#fail(entry);
+      if (entry.backup.state === "deleting") await this.#delete(entry, attempt.signal);
+      else if (typeof point === "object") await this.#complete(entry, point, attempt);
+      else await this.#fail(entry, "the table's archive ended before the backup was complete");
     }
   }
 
@@ -59,16 +60,32 @@ export class BackupFinisher implements Job<BackupTask> {
     return backup.state === "deleting";
   }
 
-  async #complete({ backup, version }: BackupEntry, point: Point, signal: AbortSignal): Promise<void> {
-    const { group, stores } = this.#context.backup;
+  /** A deleted table's backup is read in full, because it is about to be the only copy. */
+  async #complete(entry: BackupEntry, point: Point, { signal, pace }: Attempt): Promise<void> {
+    const { group, stores, archiver, scratch } = this.#context.backup;
+    const { backup, version } = entry;
+    const store = await stores.own(signal);
+    const inspection = new Inspection(store, { scratch, clock: this.#context.clock, signal });
+    const isLastCopy = backup.origin === "deletedTable";
+    if (isLastCopy) {
+      for (const steps of [inspection.openBase(point), inspection.openLog(point)])
+        for await (const _fraction of steps) await pace();
+    } else {
+      await inspection.findBase(point);
+      await inspection.findLog(point);
+    }
+    if (inspection.lastDamaged !== undefined) {
+      await archiver.reportDamage(inspection.lastDamaged);
+      return await this.#fail(entry, inspection.findings.problems[0]!);
+    }
     const summary = { ...summaryOf(backup), bytes: point.base.bytes };
-    await writeManifest(await stores.own(signal), { summary, definition: backup.definition!, point }, signal);
+    await writeManifest(store, { summary, definition: backup.definition!, point }, signal);
+    if (isLastCopy) await readManifest(store, backup.id, signal);
     await group.compareAndSet([putBackup({ ...summary, state: "available" }, version)]);
   }
 
-  async #fail({ backup, version }: BackupEntry): Promise<void> {
+  async #fail({ backup, version }: BackupEntry, reason: string): Promise<void> {
     const { archives, changes } = this.#context.backup;
-    const reason = "the table's archive ended before the backup was complete";
     const failed = { ...backup, state: "failed", failure: { atMs: clusterTimeMs(changes), reason } } as const;
     if (await archives.unpin(pinNameOf(backup), [putBackup(failed, version)]))
       this.#context.logger.error(
@@ -78,8 +95,10 @@ export class BackupFinisher implements Job<BackupTask> {
   }
 
   async #delete(entry: BackupEntry, signal: AbortSignal): Promise<void> {
-    const { archives, stores, changes } = this.#context.backup;
-    await deleteManifest(await stores.own(signal), entry.backup.id, clusterTimeMs(changes), signal);
+    const { archives, stores, changes, time } = this.#context.backup;
+    const readingMs = clusterTimeMs(changes);
+    const nowMs = { earliest: time.slewed(readingMs), latest: time.latestSlewed(readingMs) };
+    await deleteManifest(await stores.own(signal), entry.backup.id, nowMs, signal);
     await archives.unpin(pinNameOf(entry.backup), [removeBackup(entry)]);
   }
 }

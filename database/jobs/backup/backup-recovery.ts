@@ -1,14 +1,24 @@
 /**
- * After an unsafe recovery, makes the backups' records and pins agree with the manifests again (B16). The system group
- * may have lost the creation of a backup, whose objects would then be collected as garbage, or its deletion.
+ * After an unsafe recovery or an accepted loss, makes the backups' records and pins agree with the manifests again (B16). The system group
+ * may have lost the creation of a backup, whose objects would then be collected as garbage, or its deletion. It may also
+ * have lost the end of a table's window, or the whole table. The last point that the store has then becomes a backup.
  */
 import type { Epoch } from "../../../core/ids.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
-import { pinNameOf, type BackupSummary } from "../../backup/records/backup-record.js";
+import { readCatalog } from "../../backup/objects/catalog.js";
+import type { ArchiveSpan } from "../../backup/records/archive-record.js";
+import {
+  backupId,
+  pinNameOf,
+  type BackedUpTable,
+  type BackupSummary,
+} from "../../backup/records/backup-record.js";
 import { markDeleting, putBackup } from "../../backup/records/backups.js";
-import { listManifests, readManifest } from "../../backup/records/manifests.js";
+import { intactHeads, listHeads, parseHeadName } from "../../backup/records/head.js";
+import { listManifests, readManifest, writeManifest } from "../../backup/records/manifests.js";
+import { pointManifest } from "../../backup/records/other-clusters.js";
 import { requestHash } from "../../backup/new-backup.js";
-import { DamagedObjectError } from "../../backup/store/backup-store.js";
+import { DamagedObjectError, type BackupStore } from "../../backup/store/backup-store.js";
 import type { Attempt, Job, JobHandle, Task } from "../runner/job.js";
 import type { BackupJobContext } from "./backup-task.js";
 
@@ -40,7 +50,10 @@ export class BackupRecovery implements Job {
   async run(_task: Task, { signal }: Attempt): Promise<void> {
     const { backup, lastRecovery, logger } = this.#options;
     const epoch = lastRecovery();
+    // The store's volume may not be mounted. Without a record, nothing else would notice that (B18).
+    if (!(await backup.stores.hasOwnFolder(signal))) return;
     const store = await backup.stores.own(signal);
+    await this.#keepLostPoints(store, epoch, signal);
     const { ids, deleted } = await listManifests(store, signal);
     await backup.group.refresh();
 
@@ -58,6 +71,59 @@ export class BackupRecovery implements Job {
     }
     for (const id of deleted) await this.#apply(() => this.#deletion(id));
     await backup.archives.recoverPins(epoch, pins);
+  }
+
+  /** Each node of a machine records an accepted loss, so the last head before the loss need not be of the previous epoch. */
+  async #keepLostPoints(store: BackupStore, epoch: Epoch, signal: AbortSignal): Promise<void> {
+    const { backup, logger } = this.#options;
+    const seen = new Set<Epoch>();
+    const earlier = (await listHeads(store, signal)).filter(
+      (name) => parseHeadName(name).recoveryEpoch < epoch,
+    );
+    await backup.group.refresh();
+    for (const name of earlier) {
+      const { recoveryEpoch } = parseHeadName(name);
+      if (seen.has(recoveryEpoch)) continue;
+      try {
+        for await (const { spans, catalog } of intactHeads(store, [name], signal)) {
+          const { tables } = await readCatalog(store, catalog, signal);
+          for (const table of tables) await this.#keepLostPoint(store, table, spans, signal);
+          seen.add(recoveryEpoch);
+        }
+      } catch (error) {
+        if (!(error instanceof DamagedObjectError)) throw error;
+        logger.error(
+          { head: name, reason: error.message },
+          "a catalog from before the recovery cannot be read",
+        );
+      }
+    }
+  }
+
+  async #keepLostPoint(
+    store: BackupStore,
+    table: BackedUpTable,
+    spans: readonly ArchiveSpan[],
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { backup, logger } = this.#options;
+    const span = spans.findLast(({ tableUuid }) => tableUuid === table.uuid);
+    const known = span && backup.archives.byId(span.archiveId);
+    if (span === undefined || (known?.bases.length && backup.archives.endOf(known) >= span.to)) return;
+    const { summary, ...rest } = pointManifest(table, [span], span.to)!;
+    const name = `${table.name}$BeforeRecovery`;
+    const request = requestHash(name, summary.id);
+    // The id of a point would make it count as a part of the table's window.
+    const id = backupId(span.to * 1_000, request);
+    await writeManifest(
+      store,
+      { ...rest, summary: { ...summary, id, request, name, origin: "user" } },
+      signal,
+    );
+    logger.warn(
+      { table: table.name, backup: name },
+      "the object store has later writes than the cluster, and keeps them as a backup",
+    );
   }
 
   /** Commits a change unless none is needed, or another node has finished the job. */

@@ -41,8 +41,9 @@ export class BackupScheduler implements Job<TableTask> {
   #dueBackup(table: TableDefinition): NewBackup | undefined {
     const { intervalMs, retentionMs } = backupScheduleOf(table, this.#context.backup.schedule ?? NO_SCHEDULE);
     if (intervalMs === 0 || statusOf(table) !== "ACTIVE") return undefined;
-    const { backups, changes } = this.#context.backup;
-    const periodMs = Math.floor(changes.clusterMs() / intervalMs) * intervalMs;
+    const { backups, changes, time } = this.#context.backup;
+    // A backup that is made for a period in the future would take the place of that period's own.
+    const periodMs = Math.floor(time.earliest(changes.clusterMs()) / intervalMs) * intervalMs;
     if (periodMs === 0) return undefined;
 
     let request: string;

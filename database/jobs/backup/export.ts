@@ -77,9 +77,10 @@ class ExportRun {
       await this.#writeManifests();
     } catch (error) {
       if (error instanceof ExportFailed) failure = error.failure;
-      else if (error instanceof DamagedObjectError)
+      else if (error instanceof DamagedObjectError) {
+        await backup.archiver.reportDamage(error.objectName);
         failure = { code: "DamagedObject", message: error.message };
-      else throw error;
+      } else throw error;
     }
     await this.#run.end(failure ? { failure } : {}, (changes) =>
       backup.archives.unpin(exportPinName(id), changes),

@@ -52,7 +52,9 @@ class RestoreSource implements LoadSource<RestoreState> {
         }));
       }
     } catch (error) {
-      throw error instanceof DamagedObjectError ? new LoadFailure("DamagedObject", error.message) : error;
+      if (!(error instanceof DamagedObjectError)) throw error;
+      await backup.archiver.reportDamage(error.objectName);
+      throw new LoadFailure("DamagedObject", error.message);
     }
     return { itemCount, fraction: 1, state };
   }

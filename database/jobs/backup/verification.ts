@@ -4,11 +4,11 @@
  * items, which would show a change that the log has missed.
  */
 import { CoveyError } from "../../../core/errors.js";
+import { readAsNewCluster } from "../../backup/as-new-cluster.js";
 import type { BackupServices } from "../../backup/backup-services.js";
 import { Inspection } from "../../backup/objects/inspection.js";
 import type { Point } from "../../backup/objects/point.js";
 import { pointsCovering } from "../../backup/records/archive-record.js";
-import { readHead } from "../../backup/records/head.js";
 import type { VerificationState } from "../../backup/records/verifications.js";
 import { DamagedObjectError, type BackupStore } from "../../backup/store/backup-store.js";
 import type { JobContext } from "../runner/job.js";
@@ -78,6 +78,7 @@ async function verify({ backup, clock }: Options, run: BulkRun<VerificationState
       savedAtMs = clock.monotonicMs();
       await save({ step, findings: before, shown: inspection.findings }, (step + fraction) / steps.length);
     }
+    if (inspection.lastDamaged !== undefined) await backup.archiver.reportDamage(inspection.lastDamaged);
   }
   await save({ shown: inspection.findings, comparedAt, isFinished: true });
 }
@@ -88,16 +89,17 @@ async function planForBackup({ backups }: BackupServices, arn: string, signal: A
 }
 
 async function planForWindow(
-  { stores, archives, verifications }: BackupServices,
+  backup: BackupServices,
   { job, signal }: BulkRun<VerificationState>,
 ): Promise<Plan> {
+  const { stores, archives, verifications } = backup;
   const store = await stores.own(signal);
   const points = verifications
     .pinnedPoints(job)
     .flatMap((last) => pointsCovering(archives.byId(last.archiveId)!.bases, last));
   const steps = points.flatMap(stepsFor);
   steps.push(async function* (inspection) {
-    await inspectHead(store, inspection, signal);
+    await readAsNewCluster(backup, inspection, signal);
     yield 1;
   });
   const [older, newest] = points.slice(-2);
@@ -109,19 +111,4 @@ async function planForWindow(
 
 function stepsFor(point: Point): Step[] {
   return [(inspection) => inspection.openBase(point), (inspection) => inspection.openLog(point)];
-}
-
-/** Opens the newest head and its catalog, which a new cluster needs in order to find the windows. */
-export async function inspectHead(
-  store: BackupStore,
-  inspection: Inspection,
-  signal: AbortSignal,
-): Promise<void> {
-  try {
-    const head = await readHead(store, signal);
-    if (head === undefined) throw new DamagedObjectError("head/", "is missing");
-    for (const name of [...head.damaged, head.catalog]) await inspection.open(name);
-  } catch (error) {
-    inspection.report(error);
-  }
 }

@@ -118,7 +118,9 @@ export class IndexRepair implements Job<TableTask> {
     if (statusOf(table) !== "ACTIVE") return false;
     if (this.#needsRepair(table)) return true;
     const { repairedAtMs = table.createdAtMs } = derivedDataOf(table);
-    return indexesOf(table).length > 0 && this.#options.clock.wallMs() - repairedAtMs > SCRUB_INTERVAL_MS;
+    // A time far in the future comes from a clock that was ahead.
+    const ageMs = Math.abs(this.#options.clock.wallMs() - repairedAtMs);
+    return indexesOf(table).length > 0 && ageMs > SCRUB_INTERVAL_MS;
   }
 
   #progressOf(table: TableDefinition, epoch: Epoch, isScrub: boolean): RepairProgress {

@@ -5,6 +5,7 @@ import type { PartitionId } from "../../../core/ids.js";
 import type { Random } from "../../../core/random.js";
 import type { LocalPartitions } from "../../../replication/local-partitions.js";
 import type { Partitions } from "../../../replication/partitions.js";
+import type { ReferenceTime } from "../../reference-time.js";
 import type { TableCatalog } from "../../tables/table-catalog.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 
@@ -14,6 +15,7 @@ export interface JobContext {
   readonly local: LocalPartitions;
   readonly tables: TableCatalog;
   readonly clock: Clock;
+  readonly time: ReferenceTime;
   readonly random: Random;
   readonly background: Background;
   readonly logger: Record<"warn" | "error", (fields: object, message: string) => void>;

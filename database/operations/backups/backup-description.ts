@@ -17,7 +17,9 @@ const STATUS = {
   failed: "DELETED",
 } as const;
 
-export type DescribedBackup = BackupSummary & Pick<BackupRecord, "state">;
+/** `clusterId` is set for the backups of other clusters. */
+export type DescribedBackup = BackupSummary &
+  Pick<BackupRecord, "state"> & { readonly clusterId?: string | undefined };
 
 /** The members of a TableDescription, or of an index in one. */
 type Members = Readonly<Record<string, unknown>>;
@@ -35,6 +37,7 @@ export function backupDetails(config: DatabaseConfig, backup: DescribedBackup): 
     BackupType: backupTypeOf(backup),
     BackupCreationDateTime: seconds(createdAtMsOf(backup)),
     ...(backup.expiresAtMs !== undefined && { BackupExpiryDateTime: seconds(backup.expiresAtMs) }),
+    ...(backup.clusterId !== undefined && { CoveyClusterId: backup.clusterId }),
   };
 }
 

@@ -24,10 +24,10 @@ export const describeBackup: Operation<{ readonly BackupArn: string }> = {
     if (record?.definition !== undefined)
       return jsonResponse({ BackupDescription: backupDescription(config, record, record.definition) });
 
-    const { summary, definition, point } = await beforeDeadline(context, services, (signal) =>
+    const { summary, definition, point, clusterId } = await beforeDeadline(context, services, (signal) =>
       backup.backups.find(arn, signal),
     );
-    const available = { ...summary, state: "available" } as const;
+    const available = { ...summary, clusterId, state: "available" } as const;
     return jsonResponse({
       BackupDescription: backupDescription(config, available, definition, point.base.itemCount),
     });

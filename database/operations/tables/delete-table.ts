@@ -38,7 +38,7 @@ export const deleteTable: Operation<{ readonly TableName: string }> = {
       return needsArchive ? table : { ...table, deletedAtMs: clock.wallMs() };
     };
     let { table } = await tables.change(request.TableName, mark, context);
-    // B11: the system backup needs a running archive, which a DELETING table can no longer get.
+    // B11: the system backup needs a running archive. A node of release 0.1.0 opens none for a DELETING table.
     while (table.deletedAtMs === undefined) {
       await backup.archiver.start(table);
       archived = table;

@@ -78,7 +78,8 @@ function refuseNothing(request: UpdateTableRequest): void {
 }
 
 function changed(table: TableDefinition, request: UpdateTableRequest, services: Services): TableDefinition {
-  const nowMs = services.clock.wallMs();
+  // A stream's records are deleted a day after the time at which it was disabled (X21).
+  const nowMs = services.time.latest(services.clock.wallMs());
   const { StreamSpecification: stream } = request;
   const changedTable: TableDefinition = {
     ...(stream ? withDerivedData(table, changedStream(table, stream, nowMs)) : table),

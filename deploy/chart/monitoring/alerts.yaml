@@ -208,6 +208,15 @@ groups:
           summary: Node clocks differ
           description: "The clocks of {{ $labels.instance }} and node {{ $labels.peer }} differ by {{ $value | humanizeDuration }}."
           runbook_url: docs/runbooks/CoveyClocksDiffer.md
+      # There is only clockStepDelay to correct the time, so this does not wait.
+      - alert: CoveyClocksJumped
+        expr: min by (job) (abs(covey_clock_step_seconds)) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: The cluster's clocks have jumped
+          description: "The time has jumped by {{ $value | humanizeDuration }}. Unless it is corrected, items and stream records will expire by it."
+          runbook_url: docs/runbooks/CoveyClocksDiffer.md
   - name: covey-indexes-and-streams
     rules:
       - alert: CoveyIndexBehind
@@ -291,6 +300,14 @@ groups:
         annotations:
           summary: A backup is damaged
           description: "An object in the backup bucket is missing or was changed, so some backups cannot be restored."
+          runbook_url: docs/runbooks/CoveyBackupDamaged.md
+      - alert: CoveyRestoreTestLate
+        expr: min by (job) (covey_backup_restore_test_late_seconds) > 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: No restore test has passed for too long
+          description: "A restore test has been due for {{ $value | humanizeDuration }}, so a new cluster may be unable to restore the backups."
           runbook_url: docs/runbooks/CoveyBackupDamaged.md
   - name: covey-security
     rules:

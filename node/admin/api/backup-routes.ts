@@ -25,6 +25,20 @@ export const BACKUP_ROUTES = {
     audit: "call",
     timeoutMs: COMMIT_TIMEOUT_MS,
   },
+  skipLastBackup: {
+    method: "POST",
+    path: "/backups/skip-last",
+    permission: "covey:Administer",
+    description:
+      "Lets a DELETING table go without its last backup. Writes after its last restorable time are lost (B11).",
+    input: z.strictObject({
+      table: z.string().max(255),
+      tableId: z.string().max(64).describe("From `deleting` in the status."),
+    }),
+    output: z.object({}),
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
   verifyBackup: {
     method: "POST",
     path: "/backups/verify",

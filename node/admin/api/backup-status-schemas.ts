@@ -50,7 +50,30 @@ export const backupStatus = z.object({
     .describe("Age of the latest restorable time; up to a minute while idle; absent if no table is archived"),
   nodes: z.array(backupNode.extend({ name: z.string() })).describe("The nodes that responded"),
   tables: z.array(table),
+  deleting: z
+    .array(
+      z.object({
+        name: z.string(),
+        tableId: z.string(),
+        deletedAtMs: count,
+        waitsFor: z.string(),
+        restorableSecond: count.optional().describe("Later writes are lost if its last backup is skipped"),
+      }),
+    )
+    .optional()
+    .describe("The DELETING tables that keep their rows and names until their backups are complete"),
+  uncertain: z
+    .array(z.object({ from: count, to: count }))
+    .optional()
+    .describe("Restores to a time after `from` and up to `to` are refused, because the clocks were wrong"),
   backups: z.object({ available: count, bytes: count.describe("Before compression") }),
+  restoreTest: z
+    .object({
+      passedAtMs: count.optional().describe("When a restore test last passed; absent if none has"),
+      lateSeconds: count.describe("For how long the next pass has been due"),
+    })
+    .optional()
+    .describe("Absent if restore tests are off"),
   running: z.array(
     job.extend({
       fraction: count.optional().describe("From 0 to 1; absent for a backup"),

@@ -40,6 +40,12 @@ export const nodeDetails = z.object({
   memoryBytesMax: count.describe("Memory of the machine, or the limit of the container."),
   diskBytes: count.describe("Size of the file system that holds the data."),
   diskProblem: z.string().describe("Says that the disk is stalled or full; empty if it is neither."),
+  clockStepMs: z
+    .number()
+    .optional()
+    .describe(
+      "How far the cluster's clocks have jumped ahead, while expiry still ignores that; otherwise 0.",
+    ),
   openFilesMax: count.optional().describe("The process's limit, if it has one."),
   security: z.object({
     verifiesSignatures: z.boolean(),

@@ -42,6 +42,7 @@ export const plan = z.object({
       cluster: z.string(),
       second: second.describe("The point of the tables with point-in-time recovery."),
       damaged: z.array(z.string()).describe("Objects that cannot be read. The plan uses older ones instead."),
+      problems: z.array(z.string()).optional().describe("What the plan leaves out because of damage."),
       accessProblem: z.string().optional().describe("Why its identities and policies cannot be restored."),
       tables: z.array(plannedTable),
       identities: z.object({ total: count, missing: count, problems: z.array(z.string()) }),

@@ -39,7 +39,9 @@ const partition = z.object({
   phase: z.enum(["stable", "learners", "joint"]),
   next: nodeIds.optional().describe("The replicas after the current move."),
   target: nodeIds.optional().describe("The replicas that the committed plan asks for."),
-  recoveredAt: count.optional().describe("The partition's epoch after its last unsafe recovery."),
+  recoveredAt: count
+    .optional()
+    .describe("The partition's epoch after its last unsafe recovery or accepted loss."),
 });
 
 export const view = z.object({

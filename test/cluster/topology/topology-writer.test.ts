@@ -46,6 +46,7 @@ function writerOver(group: FakeSystemGroup, known: Topology): TopologyWriter {
   return new TopologyWriter({
     systemGroup: group as unknown as SystemGroup,
     known: () => known,
+    checkFences: () => Promise.resolve(undefined),
     lineageChanges: () => [{ key: "table-id", expectedVersion: 0, value: Uint8Array.of(1) }],
   });
 }

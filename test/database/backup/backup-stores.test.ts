@@ -56,6 +56,17 @@ async function listed(store: BackupStore, after?: string): Promise<string[]> {
 }
 
 describe("objects", () => {
+  it("stay readable if the cluster lost its record, and made new keys while the volume was not mounted", async () => {
+    await write(node());
+    const volume = new Map(files);
+    files.clear();
+    const group = new LocalSystemGroup();
+    await write(node({ group }), "a/new");
+    for (const [name, content] of volume) files.set(name, content);
+    for (const name of ["a/b", "a/new"]) expect(await read(node({ group }).own(NEVER), name)).toBe(TEXT);
+    expect(await read(successor(OLD).of("first", NEVER))).toBe(TEXT);
+  });
+
   it("are compressed and sealed, and have names relative to the cluster's folder", async () => {
     const stored = await write(node());
     await write(node(), "a/c");

@@ -88,7 +88,7 @@ describe("an expired item", () => {
 
   it("stays until the agreed time has reached its own (X16)", async () => {
     await put(String(nowSecond + 1));
-    expect(await expire(nowSecond + 1)).toBe("conditionFailed");
+    expect(await expire(nowSecond + 1)).toBe("refused");
     node.clock.nowMs += 1_000;
     expect(await expire(nowSecond + 1)).toBe("written");
   });

@@ -129,9 +129,9 @@ it("runs every example in the help of backup and restore", async () => {
     async () => /as of (\S+),/.exec(await covey(fresh, "restore --dry-run"))![1]! >= latest,
   );
   expect(await example("restore --dry-run", fresh)).toMatch(/^orders +restore +PITR /m);
-  expect(await covey(fresh, `restore orders --to early --time ${window.earliest}`)).toContain(
-    "restored table",
-  );
+  const early = `restore orders --to early --time ${window.earliest}`;
+  const [option] = /--cluster \w+/.exec(await covey(fresh, early))!;
+  expect(await covey(fresh, `${early} ${option}`)).toContain("restored table");
   expect(await example("restore --yes", fresh)).toContain("done: 1 of ");
   expect([await covey(fresh, "scan early"), await covey(fresh, "scan orders")]).toEqual([one, two]);
 

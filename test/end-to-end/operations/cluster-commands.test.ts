@@ -70,7 +70,7 @@ it("a drained node leads nothing and is not ready, but still serves requests, un
 
 it("shows the members, and decommissions one, also when that one is asked", async () => {
   const before = await covey(0, "status");
-  expect(before.output).toMatch(/^cluster \w+, version 1, epoch \d+: 16 partitions with 3 replicas$/m);
+  expect(before.output).toMatch(/^cluster \w+, version 2, epoch \d+: 16 partitions with 3 replicas$/m);
   expect(before.output).toMatch(/^node-4 +default +alive +active +\d+/m);
   expect(before.output).toContain("no partition has to move\n");
 

@@ -41,6 +41,7 @@ const EXPECTED: Record<RouteName, Expected> = {
   locate: { action: "Read", input: { table: "t", key: "k" } },
   backupStatus: { action: "Read" },
   adoptStore: { action: "Administer", input: { forgetBackups: true }, audit: "call" },
+  skipLastBackup: { action: "Administer", input: { table: "Orders", tableId: "id" }, audit: "body" },
   topology: { action: "Read" },
   drain: { action: "ChangeTopology", input: {}, audit: "body" },
   undrain: { action: "ChangeTopology", input: {}, audit: "body" },

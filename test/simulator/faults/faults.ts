@@ -61,6 +61,8 @@ type NodeFaultKind =
   | "returnToStandIn"
   /** A node starts with an empty directory, and later with its real one. */
   | "emptyDirectory"
+  /** An operator runs `covey accept-loss` on a node that has lost nothing. */
+  | "needlessAcceptLoss"
   /** The clock of one node, or of all, is up to 40 days off for a while. */
   | "wrongDate"
   | "wrongDateEverywhere"

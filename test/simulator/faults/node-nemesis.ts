@@ -16,6 +16,10 @@ const PATIENCE_MS = 20_000;
 
 export class NodeNemesis extends Nemesis<SimulatedNode> {
   readonly unsafeRecovery: UnsafeRecovery;
+  /** If true, archives have ended and restores may have failed, as after an unsafe recovery (R42). */
+  hasAcceptedLoss = false;
+  /** A replacement after a start without the volume takes a replica away, so a run may do that or destroy disks, not both. */
+  disks: "untouched" | "unmounted" | "destroyed" = "untouched";
   readonly #cluster: SimulatedCluster;
   readonly #corruptible: readonly number[];
   /** What operators have begun. They finish it even after the faults have ended. */
@@ -60,8 +64,13 @@ export class NodeNemesis extends Nemesis<SimulatedNode> {
         world.after(DEAD_MS - 1, () => this.cut(between([away], others), DEAD_MS));
         return true;
       }
-      case "emptyDirectory":
-        return !this.#isDirectoryMissing && this.#begin(this.#startEmpty(durationMs));
+      case "emptyDirectory": {
+        // A damaged disk is harmless only while the other nodes keep theirs.
+        const victim = this.#cluster.nodes[this.#corruptible[0]!] ?? node;
+        return this.#mayUnmount(victim) && this.#begin(this.#startEmpty(victim, durationMs));
+      }
+      case "needlessAcceptLoss":
+        return node.isUp && !node.identity!.hasDamagedTail && this.#acceptLoss(node);
       case "wrongDate":
         return this.#begin(this.#setDate([node], fault));
       case "wrongDateEverywhere":
@@ -93,10 +102,27 @@ export class NodeNemesis extends Nemesis<SimulatedNode> {
     for (const node of nodesUp.filter(
       ({ identity, distrusted }) => isVoterGone && identity!.hasDamagedTail && !distrusted,
     )) {
-      this.#cluster.log(`operator: accept-loss on ${node.name}`);
-      this.#begin(node.stop().then(() => (node.acceptLoss(), node.start())));
+      this.#acceptLoss(node);
     }
     world.after(PATIENCE_MS, () => this.#acceptLosses());
+  }
+
+  #acceptLoss(node: SimulatedNode): true {
+    this.#cluster.log(`operator: accept-loss on ${node.name}`);
+    this.hasAcceptedLoss = true;
+    return this.#begin(node.stop().then(() => (node.acceptLoss(), void node.start())));
+  }
+
+  /** A node that is alone would form a new cluster. */
+  #mayUnmount(node: SimulatedNode): boolean {
+    const cluster = this.#cluster;
+    return (
+      !this.#isDirectoryMissing &&
+      this.disks !== "destroyed" &&
+      cluster.isMember(node) &&
+      cluster.newest.members.length > 1 &&
+      !node.isGone
+    );
   }
 
   #begin(procedure: Promise<unknown>): true {
@@ -105,24 +131,14 @@ export class NodeNemesis extends Nemesis<SimulatedNode> {
     return true;
   }
 
-  /**
-   * Starts a node without its volume, and later with it. The cluster may have replaced the node by then.
-   *
-   * Only the node with the damaged disk is hit, so the other replicas always have every write. Hitting any node waits for
-   * this case: a start with an empty directory fences a store that holds the last copy of a write.
-   */
-  async #startEmpty(durationMs: number): Promise<void> {
-    const node = this.#cluster.nodes[this.#corruptible[0]!]!;
+  /** Starts a node without its volume, and later with it. The cluster may have replaced the node by then (R41). */
+  async #startEmpty(node: SimulatedNode, durationMs: number): Promise<void> {
+    this.disks = "unmounted";
     this.#isDirectoryMissing = true;
-    node.crash({ powerCut: false });
-    const real = node.copyDirectory();
-    node.wipe();
+    const mountAgain = node.unmount();
     void node.start();
     await this.#cluster.world.sleep(durationMs);
-    node.crash({ powerCut: false });
-    node.wipe();
-    node.disk.restore(real.disk);
-    real.restoreIdentity();
+    mountAgain();
     void node.start();
     this.#isDirectoryMissing = false;
   }

@@ -24,13 +24,16 @@ export function misplacement({
     members.every((b) => a.machine !== b.machine || a.zone === b.zone),
   );
   const groups = [
-    { name: "the system group", nodeIds: voters, wanted: voterCountFor(members) },
+    { name: "the system group", nodeIds: voters, wanted: voterCountFor(members, replicationFactor) },
     ...partitions.map(({ replicas }, partition) => ({
       name: `partition ${partition}`,
       nodeIds: replicas,
       wanted: Math.min(replicationFactor, machinesOf(everyone)),
     })),
   ];
+  const replicaCount = partitions[0]!.replicas.length;
+  if (voters.length < replicaCount - 1)
+    return `the system group has ${voters.length} voters for ${replicaCount} replicas`;
   for (const { name, nodeIds, wanted } of groups) {
     if (nodeIds.length !== wanted) return `${name} is on ${nodeIds.length} nodes instead of ${wanted}`;
     if (machinesOf(nodeIds) < wanted) return `${name} is twice on one machine`;

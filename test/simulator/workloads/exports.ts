@@ -28,7 +28,7 @@ interface Write {
 export const exportsAndImports: WorkloadKind = {
   name: "exports",
   role: "store",
-  excludes: NEEDS_EVERY_WRITE,
+  excludes: { ...NEEDS_EVERY_WRITE, acceptedLoss: "its imports must succeed" },
   create: (run) => new Exports(run),
 };
 
@@ -97,7 +97,7 @@ class Exports implements Workload {
     const { ExportArn } = response.ExportDescription;
     const failure = await this.#failureOf("Export", { ExportArn });
     if (failure !== undefined) {
-      if (!this.#run.has("smallBacklog") && cluster.objects.lostCount === 0)
+      if (!this.#run.has("smallBacklog") && cluster.objects.lostCount === 0 && !nemesis.hasAcceptedLoss)
         throw new InvariantViolation("B13", `the export for ${name} failed: ${failure}`);
       this.counts["failed exports"]++;
       return true;

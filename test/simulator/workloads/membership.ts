@@ -41,12 +41,16 @@ function adjust(plan: Plan, random: Random): Plan {
   const nodeCount = anyOf(random, INITIAL_MEMBERS);
   const shape = {
     ...{ ...plan.shape, nodeCount, machineCount: anyOf(random, MACHINES) },
-    replicationFactor: nodeCount < 3 && random.next() < 0.3 ? 1 : 3,
+    replicationFactor: random.next() < 0.3 ? (nodeCount < 3 ? 1 : 5) : 3,
     // The other workloads need several partitions.
     ...(plan.workloads.every((name) => /registers|membership/.test(name)) && {
       partitionCount: anyOf(random, PARTITION_COUNTS),
     }),
   };
+  const last = faults.at(-1);
+  // The only replica of some partitions stays without its volume for long enough to be declared dead (R41).
+  if (shape.replicationFactor === 1 && last !== undefined)
+    faults.push({ ...last, number: last.number + 1, kind: "emptyDirectory", durationMs: 20_000 });
   return { ...plan, shape, faults };
 }
 
@@ -166,7 +170,8 @@ class Membership implements Workload {
 
   /** Destroys a node's disk, if every group has two other members. A node with the same name replaces it, or it is removed. */
   #destroy(random: Random): void {
-    const { cluster } = this.#run;
+    const { cluster, nemesis } = this.#run;
+    if (nemesis.disks === "unmounted") return;
     const victim = cluster.anyNode(random);
     const isSafe = this.#run.survivesCrash && cluster.newest.replicationFactor >= 3 && !this.#isMemberLost;
     if (isSafe && victim !== undefined && cluster.isMember(victim)) this.#lose(random, victim);
@@ -175,6 +180,7 @@ class Membership implements Workload {
   #lose(random: Random, victim: SimulatedNode): void {
     const { cluster, nemesis } = this.#run;
     cluster.log(`${victim.nodeId} is lost for good`);
+    nemesis.disks = "destroyed";
     this.#lost.push(victim.nodeId);
     victim.isGone = random.next() < 0.3;
     nemesis.crash(victim, { powerCut: true, awayMs: nextBetween(random, 500, 4_000) });

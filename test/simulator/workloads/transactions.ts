@@ -151,16 +151,22 @@ class Transactions implements Workload {
   #forgetEarly(): void {
     const { cluster } = this.#run;
     for (const { partition } of cluster.partitions)
-      void cluster.leaderOf(partition)?.call(async ({ clock, driver, services: { background } }) => {
-        const view = driver.localPartition(partition)?.view;
-        // Leave disk errors for the node's own reads to detect.
-        const rows = (await view?.scan({ ...COLLECTABLE_ROWS.record, limit: 1_000 }).catch(() => [])) ?? [];
-        const unused = rows.filter(({ key }) => this.#isUnused(tokenOfRecordKey(key)));
-        const sweeper = new TransactionSweeper({ partitions: driver, local: driver });
-        const runner = new TaskRunner(sweeper.name, { clock, background, logger: NO_LOG });
-        runner.start();
-        await runner.run("forget early", (attempt) => sweeper.forgetDecisions(partition, unused, attempt));
-      });
+      void cluster
+        .leaderOf(partition)
+        ?.call(async ({ clock, driver, database, services: { background } }) => {
+          const view = driver.localPartition(partition)?.view;
+          // Leave disk errors for the node's own reads to detect.
+          const rows = (await view?.scan({ ...COLLECTABLE_ROWS.record, limit: 1_000 }).catch(() => [])) ?? [];
+          const unused = rows.filter(({ key }) => this.#isUnused(tokenOfRecordKey(key)));
+          const sweeper = new TransactionSweeper({
+            partitions: driver,
+            local: driver,
+            time: database.time,
+          });
+          const runner = new TaskRunner(sweeper.name, { clock, background, logger: NO_LOG });
+          runner.start();
+          await runner.run("forget early", (attempt) => sweeper.forgetDecisions(partition, unused, attempt));
+        });
   }
 
   #isUnused(token: string): boolean {

@@ -8,7 +8,7 @@ import type { World } from "./world.js";
 /** Calls that take up to `STALL_MS` instead of a few milliseconds, and calls that fail. */
 const SHARES = { stalled: 0.03, failed: 0.01 };
 const STALL_MS = 2_500;
-const LOSABLE = /\/(base|log|head)\//;
+const LOSABLE = /\/(base|log|head|catalog-parts)\//;
 
 /** A store that has the given objects in every bucket. */
 class StoreOf extends MemoryObjectStore {
@@ -26,6 +26,7 @@ class StoreOf extends MemoryObjectStore {
 
 export class SimulatedObjectStore {
   lostCount = 0;
+  lastLostMs = -Infinity;
   awayUntilMs = 0;
   /** Until then, a third of the calls stall. */
   slowUntilMs = 0;
@@ -68,12 +69,13 @@ export class SimulatedObjectStore {
     return this.#objects.size > 0;
   }
 
-  /** Deletes an object of an archive. Returns false if there is none. */
+  /** Deletes an object of an archive or of the catalog. Returns false if there is none. */
   loseObject(): boolean {
     const names = [...this.#objects.keys()].filter((name) => LOSABLE.test(name));
     if (names.length === 0) return false;
     this.#objects.delete(names[nextInteger(this.#random, names.length)]!);
     this.lostCount++;
+    this.lastLostMs = this.#world.nowMs;
     return true;
   }
 

@@ -1,8 +1,9 @@
 /** DeleteTable completes a table's backups before any partition closes it (B11). */
 import { expect, it, vi } from "vitest";
-import { runFor } from "../../../support/run-clock.js";
+import { skipLastBackup } from "../../../../database/backup/deleted-table.js";
+import { runFor, runThrough } from "../../../support/run-clock.js";
 import { tableRequest } from "../../../support/tables.js";
-import { BackupNode, DAY_MS, TableName } from "./backup-node.js";
+import { BackupNode, DAY_MS, signal, TableName } from "./backup-node.js";
 
 async function withRecovery(): Promise<BackupNode> {
   const node = await BackupNode.start();
@@ -93,24 +94,92 @@ it("a table without recovery waits for the backup in progress, and gets no other
   expect(await node.idsIn(arn)).toEqual(["only"]);
 });
 
-it("if the archive ends first, the last restorable time is kept, and the log says so", async () => {
+const available = async (node: BackupNode) =>
+  (await node.list()).filter(({ BackupStatus }) => BackupStatus === "AVAILABLE");
+
+async function deletedDuringOutage(): Promise<BackupNode> {
   const node = await withRecovery();
   node.objects.isAway = true;
-  const latest = await node.latestRestorable();
   await runFor(node.clock, 2_000);
   await node.run("DeleteTable", { TableName });
   await runFor(node.clock, 10_000);
+  return node;
+}
+
+it("if the archive ends first, the table is copied again", async () => {
+  const node = await deletedDuringOutage();
   await node.dropBacklog();
+  await runFor(node.clock, 120_000);
   node.objects.isAway = false;
   await untilGone(node);
+  expect(await node.list()).toMatchObject([{ BackupStatus: "DELETED" }, { BackupStatus: "AVAILABLE" }]);
+  expect(await node.idsIn((await available(node))[0]!.BackupArn)).toEqual(["early", "late"]);
+});
 
-  const backups = await node.list();
-  expect(backups).toMatchObject([
-    { BackupStatus: "AVAILABLE", BackupCreationDateTime: latest },
-    { BackupStatus: "DELETED" },
-  ]);
+it("an operator can end the wait for the store, and keeps the last restorable time", async () => {
+  const node = await deletedDuringOutage();
+  const [waiting] = node.database.backupStatus.deleting();
+  expect(waiting!.waitsFor).toBe("its last backup to be written to the object store");
+  const skip = (uuid: string) =>
+    runThrough(node.clock, skipLastBackup(node.database.backup, node.tables, { name: TableName, uuid }));
+  await expect(skip("an earlier table's")).rejects.toThrow("no table Orders with the id");
+  await skip(waiting!.tableId);
+  await untilGone(node);
+
+  node.objects.isAway = false;
+  await node.skip(600_000);
+  const backups = await available(node);
+  expect(backups).toMatchObject([{ BackupCreationDateTime: waiting!.restorableSecond }]);
   expect(await node.idsIn(backups[0]!.BackupArn)).toEqual(["early"]);
-  expect(node.logged).toContainEqual(
-    expect.objectContaining({ message: expect.stringMatching(/lacks any later/) }),
-  );
+});
+
+/** Resolves to a node whose window needs an object that is gone or altered. */
+async function withDamage(part: string, how: "missing" | "altered"): Promise<BackupNode> {
+  const node = await withRecovery();
+  await runFor(node.clock, 10_000);
+  const [objects, name] = [node.objects.objectsIn("covey-backups"), node.objectNames(part)[0]!];
+  if (how === "missing") objects.delete(name);
+  else objects.set(name, objects.get(name)!.toReversed());
+  return node;
+}
+
+const DAMAGE = ["/log/", "/base/"].flatMap((part) =>
+  (["missing", "altered"] as const).map((how) => [part, how] as const),
+);
+
+it.each(DAMAGE)("the rows stay until a backup can be read, if an object in %s is %s", async (part, how) => {
+  const node = await withDamage(part, how);
+  await node.run("DeleteTable", { TableName });
+  await untilGone(node);
+  const backups = await available(node);
+  expect(backups).toHaveLength(1);
+  expect(await node.idsIn(backups[0]!.BackupArn)).toEqual(["early", "late"]);
+});
+
+it.each(DAMAGE)(
+  "a new backup does not build on an object in %s that is known to be %s",
+  async (part, how) => {
+    const node = await withDamage(part, how);
+    const { verifications } = node.database.backup;
+    await runThrough(node.clock, verifications.start({ table: TableName }, signal));
+    await node.until(() => verifications.jobs.running().length === 0);
+    expect(await node.idsIn(await node.backUp())).toEqual(["early", "late"]);
+  },
+);
+
+it("a backup fails if an object is missing, and the next one succeeds", async () => {
+  const node = await withDamage("/log/", "missing");
+  await node.backUp();
+  expect(await available(node)).toEqual([]);
+  expect(await node.idsIn(await node.backUp())).toEqual(["early", "late"]);
+});
+
+it("the status promises no restorable time that is known to be damaged", async () => {
+  const node = await withDamage("/log/", "missing");
+  node.holdWrites("/base/");
+  await node.run("DeleteTable", { TableName });
+  await runFor(node.clock, 30_000);
+  expect(node.database.backupStatus.deleting()).toMatchObject([
+    { waitsFor: expect.stringContaining("damaged"), restorableSecond: undefined },
+  ]);
 });

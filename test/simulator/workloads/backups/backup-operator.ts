@@ -2,6 +2,7 @@
 import type { Item } from "../../../../core/items/attribute-value.js";
 import { nextInteger, type Random } from "../../../../core/random.js";
 import { backupArn, type BackupRecord } from "../../../../database/backup/records/backup-record.js";
+import { skipLastBackup } from "../../../../database/backup/deleted-table.js";
 import { DEFAULT_CONFIG } from "../../../../database/database-config.js";
 import { statusOf } from "../../../../database/tables/table-definition.js";
 import { InvariantViolation } from "../../../checkers/violation.js";
@@ -12,6 +13,8 @@ import { anySecond, type PointReaders } from "./point-readers.js";
 import { NEVER_ABORTED, onAnyNode, type RunContext } from "./run-context.js";
 
 const DELETED_TABLE = TABLES[1];
+/** A restore may be this far from the time that was asked for. */
+const CERTAIN_MS = 15_000;
 const OVERWRITTEN = { S: "a client" };
 
 interface Overwritten {
@@ -26,6 +29,8 @@ type RestoreSource = { readonly backup: BackupRecord } | { readonly table: strin
 export class BackupOperator {
   /** Set once DeleteTable has been sent. */
   deletedTable: string | undefined;
+  /** Set once an operator has tried to delete it without its last backup. */
+  isLastBackupSkipped = false;
   /** Set when all faults have ended and the cluster has settled. */
   isCalm = false;
   /** The names of the backups that have been read, and of those that lacked an object. */
@@ -74,7 +79,7 @@ export class BackupOperator {
   }
 
   isUnconfirmed({ name, origin }: BackupRecord): boolean {
-    return origin === "user" && this.#requests.get(name)!.respondedMs === Infinity;
+    return origin === "user" && this.#requests.get(name)?.respondedMs === Infinity;
   }
 
   /** True if DeleteBackup has been sent. */
@@ -91,8 +96,17 @@ export class BackupOperator {
         backupArn(DEFAULT_CONFIG, backup),
         NEVER_ABORTED,
       );
-      if (!(await this.#readers.read(this.#sourceOf(backup), store, point, clock, isReleased)))
+      if (!(await this.#readers.read(this.#sourceOf(backup), store, point, clock, isReleased))) {
+        if (
+          !isReleased() &&
+          (this.#requests.get(backup.name)?.calledMs ?? -Infinity) > this.#run.cluster.objects.lastLostMs
+        )
+          throw new InvariantViolation(
+            "B20",
+            `${backup.name} needs an object that was lost before it was made`,
+          );
         this.damagedBackups.add(backup.name);
+      }
       this.readBackups.add(backup.name);
       return true;
     });
@@ -108,6 +122,13 @@ export class BackupOperator {
     // Clients go on for a while, because a node with a stale catalog still accepts their writes.
     await cluster.world.sleep(2_000);
     this.#context.bank.tables = TABLES.filter((name) => name !== DELETED_TABLE);
+    if (random.next() < 0.7) return;
+    await onAnyNode(this.#context, random, async ({ database, tables }) => {
+      for (const { name, tableId } of database.backupStatus.deleting()) {
+        this.isLastBackupSkipped = true;
+        await skipLastBackup(database.backup, tables, { name, uuid: tableId });
+      }
+    });
   }
 
   /**
@@ -124,9 +145,14 @@ export class BackupOperator {
     const TableName = `Restored${++this.#restoreCount}`;
     const source = await this.#startRestore(random, from, TableName);
     const items = source && (await this.#itemsOnceActive(random, TableName));
-    // A backup that has lost an object still counts as AVAILABLE. This is tolerated until known damage starts a new base.
+    // Objects may have been lost since the backup or the point was last read.
     const mayLackObject = cluster.objects.lostCount > 0 && !(isCalm && "backup" in from);
-    if (source !== undefined && items === undefined && !mayLackObject && (isCalm || logs.era === 0))
+    if (
+      source !== undefined &&
+      items === undefined &&
+      !mayLackObject &&
+      (isCalm || (logs.era === 0 && !this.#run.nemesis.hasAcceptedLoss))
+    )
       throw new InvariantViolation("B13", `the restore to ${TableName} failed`);
     // An unsafe recovery may lose items of the new table.
     if (source !== undefined && items !== undefined && logs.era === era) {
@@ -139,6 +165,20 @@ export class BackupOperator {
       this.#overwritten.push({ TableName, era, keys: (await Promise.all(puts)).flat() });
     }
     return source !== undefined;
+  }
+
+  /** Restores a table to a time that has just passed. That must be refused, or have all writes before it (B19). */
+  async restoreRecent(random: Random, table: string): Promise<void> {
+    const { cluster, world, watch } = this.#run;
+    const node = cluster.anyNode(random)!;
+    const second = node.database.backup.now().second - 1;
+    const request = { era: watch.logs.era, calledMs: world.nowMs - CERTAIN_MS, respondedMs: Infinity };
+    const TargetTableName = `Restored${++this.#restoreCount}`;
+    const input = { SourceTableName: table, TargetTableName, RestoreDateTime: second };
+    if ((await node.send("RestoreTableToPointInTime", input)).end !== "ok") return;
+    const items = await this.#itemsOnceActive(random, TargetTableName);
+    if (items !== undefined)
+      this.#context.points.push({ what: "a recent time", table, second, items, request });
   }
 
   /** Checks that no late load has replaced a client's write to a restored table (B17). */
@@ -207,10 +247,8 @@ export class BackupOperator {
   }
 
   #sourceOf({ name, tableName, origin }: BackupRecord): Omit<ReadPoint, "second" | "items"> {
-    // If its archive ends too early, a deleted table's backup has only the last restorable second.
-    const mayBeOlder =
-      origin === "deletedTable" && (this.#run.has("unsafeRecovery") || this.#run.has("smallBacklog"));
-    return { what: name, table: tableName, request: mayBeOlder ? undefined : this.#requests.get(name) };
+    const isLastPoint = origin === "deletedTable" && this.isLastBackupSkipped;
+    return { what: name, table: tableName, request: isLastPoint ? undefined : this.#requests.get(name) };
   }
 
   anyBackup(random: Random): BackupRecord | undefined {

@@ -136,6 +136,8 @@ class Backups implements Workload {
       onAnyNode(this.#context, random, ({ database }) => database.backup.archiver.rounds.nextSecond()),
     );
     await Promise.all(live.map((name) => this.#checkWindow(name, second)));
+    if (run.has("wrongClocks")) await operator.restoreRecent(random, live[0]!);
+    await this.#checkRestoreTest();
     await switchAll(false);
     await run.cluster.until("all backups are finished", () =>
       run.cluster.nodesUp.every(
@@ -174,6 +176,20 @@ class Backups implements Workload {
         `a point of ${table} is restored`,
         async () => spans().length < span || (await this.#operator.restore(this.#random, { table, span })),
       );
+  }
+
+  /** Unless the store has lost objects, a new cluster must find every table (B21). */
+  async #checkRestoreTest(): Promise<void> {
+    const run = this.#run;
+    await run.retry("the restore test ends", () =>
+      onAnyNode(this.#context, this.#random, async ({ database: { jobs, backup } }) => {
+        await jobs.runnerOf(jobs.restoreTest).runToEnd();
+        const { problem } = backup.verifications.lastRestoreTest ?? {};
+        if (problem !== undefined && run.cluster.objects.lostCount === 0)
+          throw new InvariantViolation("B21", problem);
+        return true;
+      }),
+    );
   }
 
   #startOperators(): void {
@@ -263,13 +279,16 @@ class Backups implements Workload {
     if (this.#clocks === "skewed") checkRealTime(eras[0]!, this.#calmUntilMs);
     if (eras.length === 1) checkLedger(eras[0]!, bank.ledger.values(), deletedTable);
     const sums = checkPoints(points, eras);
-    // A CreateBackup that races with DeleteTable may fail, as long as it has not reported success.
+    // A CreateBackup that races with DeleteTable may fail, as long as it has not reported success. So may a skipped backup.
     const failed = backups.find(
       (backup) =>
         backup.state === "failed" &&
-        !(backup.tableName === deletedTable && this.#operator.isUnconfirmed(backup)),
+        !(
+          backup.tableName === deletedTable &&
+          (this.#operator.isUnconfirmed(backup) || this.#operator.isLastBackupSkipped)
+        ),
     );
-    if (failed !== undefined && !this.#mayHaveGaps)
+    if (failed !== undefined && !this.#mayHaveGaps && this.#run.cluster.objects.lostCount === 0)
       throw new InvariantViolation("B11", `${failed.name} failed: ${failed.failure!.reason}`);
     this.counts = {
       operations: [...bank.ledger.values()].filter(({ end }) => end === "ok").length,
@@ -284,6 +303,6 @@ class Backups implements Workload {
   }
 
   get #mayHaveGaps(): boolean {
-    return this.#run.has("smallBacklog") || this.#run.watch.logs.era > 0;
+    return this.#run.has("smallBacklog") || this.#run.watch.logs.era > 0 || this.#run.nemesis.hasAcceptedLoss;
   }
 }

@@ -45,6 +45,8 @@ class Indexes implements Workload {
   /** While set, it collects the batches of index changes that are sent. */
   #fed: { readonly target: number; readonly run: FeedCommand }[] | undefined;
   #isFeedBlocked = false;
+  /** The size at which each outbox that is over its limit was first seen so. */
+  #overshoots = new Map<number, number>();
 
   constructor(run: Run) {
     const { cluster, nemesis } = run;
@@ -121,12 +123,22 @@ class Indexes implements Workload {
     };
   }
 
-  /** Checks that no outbox grows without limit (X8). */
+  /** Checks that no outbox grows without limit (X8). The writes that have waited for a leader can all enter it at once. */
   #checkOutboxes(): void {
     const { nodesUp, options } = this.#run.cluster;
-    for (const { partition, bytes } of nodesUp.flatMap(({ database }) => database.jobs.feed.stats()))
-      if (bytes > options.partitionCount * OUTBOX_BYTES_MAX)
-        throw new InvariantViolation("X8", `${bytes} bytes wait in the outbox of partition ${partition}`);
+    const limit = options.partitionCount * OUTBOX_BYTES_MAX;
+    const before = this.#overshoots;
+    this.#overshoots = new Map();
+    for (const { partition, bytes } of nodesUp.flatMap(({ database }) => database.jobs.feed.stats())) {
+      if (bytes <= limit) continue;
+      const first = before.get(partition) ?? bytes;
+      this.#overshoots.set(partition, first);
+      if (bytes > first + options.partitionCount * OUTBOX_BYTES)
+        throw new InvariantViolation(
+          "X8",
+          `the full outbox of partition ${partition} grew to ${bytes} bytes`,
+        );
+    }
   }
 
   /** Checks that writes are refused when no index change is delivered (X8). */

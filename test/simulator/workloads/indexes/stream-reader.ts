@@ -134,10 +134,7 @@ export class StreamReader {
     const { SequenceNumber: sequenceNumber, Keys, OldImage, NewImage } = dynamodb;
     if (userIdentity !== undefined) this.expiredItems++;
     const due = Number(OldImage?.["due"]?.N);
-    // If most clocks are wrong, items expire by those clocks. Refusing that waits for this case: nothing may be deleted on
-    // the word of one reading of a clock.
-    const isDue =
-      due <= nowSecond(this.#run.world) + CLOCK_SECONDS || (due > 0 && this.#run.has("wrongClocks"));
+    const isDue = due <= nowSecond(this.#run.world) + CLOCK_SECONDS;
     if (userIdentity !== undefined && !isDue)
       throw new InvariantViolation("expiry", `${textOfItem(OldImage!)} was deleted before it was due`);
     return {

@@ -7,6 +7,7 @@
  * - Other nodes take over the table's work while it is under way, as a real node does after 30 seconds.
  */
 import { nextBetween, nextInteger, type Random } from "../../../../core/random.js";
+import { lossEpochsOf } from "../../../../database/tables/accepted-loss.js";
 import { derivedDataOf } from "../../../../database/tables/derived-data.js";
 import { lastRecoveryOf } from "../../../../ring/topology.js";
 import { globalIndex } from "../../../support/tables.js";
@@ -54,13 +55,13 @@ export class TableOperator {
   /** True if no running node's catalog shows pending index work. */
   get isSettled(): boolean {
     const { nodesUp, newest } = this.#run.cluster;
-    return nodesUp.every(({ tables }) => {
+    return nodesUp.every(({ tables, services }) => {
       const table = tables.byName(this.#table)?.table;
       if (table === undefined) return false;
       const { revision, adopted = 1, repaired = 0, globalIndexes } = derivedDataOf(table);
       return (
         revision <= adopted &&
-        repaired >= lastRecoveryOf(newest) &&
+        repaired >= lastRecoveryOf(newest) + lossEpochsOf(services.systemGroup) &&
         globalIndexes.every(({ state }) => state === "active")
       );
     });

@@ -1,0 +1,68 @@
+/**
+ * Makes sure that no partition needs a store before that store is fenced (R41). A fence is permanent, and a dead member
+ * may only be a volume that was not mounted.
+ *
+ * It is not enough that the other replicas are reachable: they may be behind, or have no vote. So each partition must
+ * commit an entry while the member is dead. A majority without it then has that entry, and all earlier ones (R4).
+ */
+import { CoveyError } from "../../core/errors.js";
+import { forEachBounded } from "../../core/for-each-bounded.js";
+import type { NodeId, PartitionId } from "../../core/ids.js";
+import { configurationOf, isQuorum, votersOf } from "../../ring/configuration.js";
+import type { Topology, TopologyMember } from "../../ring/topology.js";
+import { refused, type Refused } from "../changes/refusal.js";
+
+const COMMITS_AT_ONCE = 64;
+const NAMED_MAX = 10;
+
+export interface FenceCheckOptions {
+  readonly isReachable: (nodeId: NodeId) => boolean;
+  readonly isDead: (member: TopologyMember) => boolean;
+  /** Commits a log entry that changes nothing. Rejects with CoveyError. */
+  readonly commitBarrier: (partition: PartitionId) => Promise<unknown>;
+}
+
+/** Resolves to a refusal if `after` fences a store that a partition may need. An unsafe recovery may do that (R33). */
+export async function checkFences(
+  before: Topology,
+  after: Topology,
+  { isReachable, isDead, commitBarrier }: FenceCheckOptions,
+): Promise<Refused | undefined> {
+  if (after.lineage?.id !== before.lineage?.id) return undefined;
+  const stores = after.fenced.slice(before.fenced.length);
+  const members = before.members.filter(({ storeId }) => stores.includes(storeId));
+  const isFenced = (nodeId: NodeId): boolean => members.some((member) => member.nodeId === nodeId);
+  const affected = before.partitions
+    .map((one, partition) => ({ partition, configuration: configurationOf(one) }))
+    .filter(({ configuration }) => votersOf(configuration).some(isFenced));
+  if (affected.length === 0) return undefined;
+  const stillNeeded = (why: string): Refused =>
+    refused("stillNeeded", `the disk of ${namesOf(members)} may have the last copy of some writes: ${why}`);
+
+  const remains = (nodeId: NodeId): boolean => !isFenced(nodeId) && isReachable(nodeId);
+  const lacking = affected.filter(({ configuration }) => !isQuorum(configuration, remains));
+  if (lacking.length > 0) {
+    const voters = new Set(lacking.flatMap(({ configuration }) => votersOf(configuration)));
+    const away = before.members.filter(
+      ({ nodeId }) => voters.has(nodeId) && !isFenced(nodeId) && !remains(nodeId),
+    );
+    const cause = away.length === 0 ? "" : `, unless ${namesOf(away)} comes back`;
+    const subject = lacking.length === 1 ? "1 partition has" : `${lacking.length} partitions have`;
+    return stillNeeded(`${subject} no majority without it${cause}`);
+  }
+  try {
+    await forEachBounded(affected, COMMITS_AT_ONCE, ({ partition }) => commitBarrier(partition));
+  } catch (error) {
+    if (!(error instanceof CoveyError)) throw error;
+    return stillNeeded(
+      "the other replicas of a partition are still catching up, or have no vote (their /readyz says what they wait for)",
+    );
+  }
+  // A member that has come back may have been part of these majorities.
+  return members.every(isDead) ? undefined : refused("wrongState", `${namesOf(members)} is alive again`);
+}
+
+function namesOf(members: readonly TopologyMember[]): string {
+  const names = members.slice(0, NAMED_MAX).map(({ name }) => name);
+  return names.join(", ") + (members.length > NAMED_MAX ? ", …" : "");
+}
