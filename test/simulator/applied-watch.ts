@@ -59,8 +59,12 @@ export class AppliedWatch<Node extends Applier> {
 /**
  * Returns the applied index on disk, or undefined if nothing has been applied yet or a transfer has cleared the family.
  */
-export function appliedOn(disk: SimulatedDisk, family: Family): LogIndex | undefined {
+export function appliedOn(
+  disk: SimulatedDisk,
+  family: Family,
+  { ignoresFlips = false } = {},
+): LogIndex | undefined {
   const range = { gte: APPLIED_KEY, lt: Uint8Array.of(...APPLIED_KEY, 0), limit: 1 };
-  const [row] = disk.rowsNow(family, range);
+  const [row] = ignoresFlips ? disk.rowsWritten(family, range) : disk.rowsNow(family, range);
   return row === undefined ? undefined : decodeApplied(row.value).index;
 }

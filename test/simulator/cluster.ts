@@ -261,7 +261,7 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
         ({ name, nodeId }) => name === node.name && nodeId !== node.nodeId,
       );
       if (!isReplaced) node.isGone = true;
-      else if (!node.isRunning) node.wipe();
+      else if (!node.isRunning) node.replaceDirectory();
     }
     this.options.observer?.stopped(node);
   }

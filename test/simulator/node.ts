@@ -108,6 +108,7 @@ export class SimulatedNode extends SimulatedProcess {
   #parts: Parts | undefined;
   #isStopping = false;
   #acceptsLoss = false;
+  #unmounted: ReturnType<SimulatedProcess["copyDirectory"]> | undefined;
 
   constructor(cluster: NodeEnvironment, name: string, skew: Skew) {
     super(cluster, name, skew);
@@ -259,16 +260,26 @@ export class SimulatedNode extends SimulatedProcess {
   }
 
   /** Kills the node, and leaves it an empty data directory. The returned function kills it again, and undoes that. */
-  unmount(): () => void {
+  unmount(): (options?: { readonly hasJoined: boolean }) => void {
     this.crash({ powerCut: false });
     const real = this.copyDirectory();
     this.wipe();
-    return () => {
+    return (options) => {
       this.crash({ powerCut: false });
+      this.#unmounted = options?.hasJoined === true ? this.copyDirectory() : undefined;
       this.wipe();
       this.disk.restore(real.disk);
       real.restoreIdentity();
     };
+  }
+
+  /** Gives up a directory whose store was replaced. If its successor's directory was only unmounted, that is used again. */
+  replaceDirectory(): void {
+    this.wipe();
+    if (this.#unmounted === undefined) return;
+    this.disk.restore(this.#unmounted.disk);
+    this.#unmounted.restoreIdentity();
+    this.#unmounted = undefined;
   }
 
   /** Does what `covey accept-loss` does, just before the next start. The node must be down. */

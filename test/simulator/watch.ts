@@ -6,7 +6,7 @@ import type { NodeId } from "../../core/ids.js";
 import type { Corruption } from "../../replication/context/integrity.js";
 import { hintOf, HINTS_START, INSTALLING_KEY } from "../../replication/log/records.js";
 import type { Mutation } from "../../storage/store.js";
-import { AppliedWatch } from "./applied-watch.js";
+import { appliedOn, AppliedWatch } from "./applied-watch.js";
 import type { SimulatedDisk } from "./world/disk.js";
 import type { Observer, SimulatedProcess } from "./process.js";
 import { replay, stateWrittenOn } from "./replayed-state.js";
@@ -63,8 +63,10 @@ export class Watch implements Observer {
   /** Checks that each voting replica starts with exactly the state that the log produces up to its applied index. */
   ready(node: SimulatedProcess): void {
     this.guard(() => {
-      for (const { partition, consensus, appliedIndex } of node.driver.replicas()) {
+      for (const { partition, consensus } of node.driver.replicas()) {
         if (!consensus.canVote || partition >= this.#partitionCount) continue;
+        // After an accepted loss, replicas run before their node is ready, and their memory is ahead of the disk (R42).
+        const appliedIndex = appliedOn(node.disk, partition, { ignoresFlips: true }) ?? 0;
         const log = this.#agreement.entries(partition).slice(0, appliedIndex);
         const { nodeId } = node;
         // Check for an unfinished transfer separately. The state check below would miss a replica that such a transfer

@@ -138,7 +138,7 @@ export class NodeNemesis extends Nemesis<SimulatedNode> {
     const mountAgain = node.unmount();
     void node.start();
     await this.#cluster.world.sleep(durationMs);
-    mountAgain();
+    mountAgain({ hasJoined: this.#cluster.isMember(node) });
     void node.start();
     this.#isDirectoryMissing = false;
   }
