@@ -60,6 +60,17 @@ export type ErrorCode = (typeof ERROR_CODES)[number];
  */
 export type Outcome = "none" | "unknown";
 
+/** No error message is longer, whatever it quotes (W11). */
+export const MESSAGE_LENGTH_MAX = 8_192;
+
+/** Cuts the middle out of a longer text, because a message names its subject first and the reason last. */
+export function abridged(text: string, lengthMax: number = MESSAGE_LENGTH_MAX): string {
+  if (text.length <= lengthMax) return text;
+  const kept = Math.floor((lengthMax - 1) / 2);
+  // A slice would keep the whole text in memory. The copy also replaces half a surrogate pair.
+  return new TextDecoder().decode(new TextEncoder().encode(`${text.slice(0, kept)}…${text.slice(-kept)}`));
+}
+
 /** An error with a stable `code`. Its `outcome` says whether the request may have taken effect. */
 export class CoveyError extends Error {
   readonly code: ErrorCode;
@@ -72,7 +83,7 @@ export class CoveyError extends Error {
     message: string,
     options: { outcome?: Outcome; details?: Readonly<Record<string, unknown>>; cause?: unknown } = {},
   ) {
-    super(message, options.cause === undefined ? undefined : { cause: options.cause });
+    super(abridged(message), options.cause === undefined ? undefined : { cause: options.cause });
     this.name = code;
     this.code = code;
     this.outcome = options.outcome ?? "none";

@@ -1,5 +1,5 @@
 /** IAM and STS errors, whose codes and HTTP statuses differ from DynamoDB's. */
-import type { CoveyError } from "../../core/errors.js";
+import { abridged, type CoveyError } from "../../core/errors.js";
 
 const STATUSES = {
   IncompleteSignature: 400,
@@ -44,7 +44,7 @@ export class IamError extends Error {
   readonly status: number;
 
   constructor(code: IamErrorCode, message: string) {
-    super(message);
+    super(abridged(message));
     this.name = "IamError";
     this.code = code;
     this.status = STATUSES[code];

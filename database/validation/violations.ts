@@ -4,7 +4,7 @@
  * required member. Item operations use the newer one, which checks members in steps, reports only the first step that
  * fails, and defers `Select` and `ConditionalOperator` to later checks.
  */
-import { CoveyError, validationError } from "../../core/errors.js";
+import { abridged, CoveyError, validationError } from "../../core/errors.js";
 import { renderValue } from "./render.js";
 import type { Shape, Steps } from "./shape.js";
 
@@ -18,6 +18,10 @@ export interface Violation {
   /** If true, the message omits the value and spells the member name as in the request. */
   readonly terse: boolean;
 }
+
+/** Ten violations may each quote a value, and a path with the name of a table or an attribute. */
+const VALUE_LENGTH_MAX = 4_096;
+const PATH_PART_LENGTH_MAX = 1_024;
 
 /** DynamoDB's fixed message for ReturnValues, including its UPDATE_NEW typo. */
 const RETURN_VALUES =
@@ -130,13 +134,17 @@ function streamsSentenceOf({ path, constraint }: Violation): string {
 }
 
 function sentenceOf({ path, shape, value, constraint, terse }: Violation): string {
-  if (terse) return `Value at '${path.join(".")}' failed to satisfy constraint: ${constraint}`;
-  const shown = value === null ? "null" : `'${renderValue(shape, value)}'`;
+  if (terse) return `Value at '${path.map(shortPart).join(".")}' failed to satisfy constraint: ${constraint}`;
+  const shown = value === null ? "null" : `'${abridged(renderValue(shape, value), VALUE_LENGTH_MAX)}'`;
   return `Value ${shown} at '${namesIn(path)}' failed to satisfy constraint: ${constraint}`;
 }
 
 function namesIn(path: Violation["path"]): string {
-  return path.map((part, i) => (isMemberName(path, i) ? lowerFirst(part) : part)).join(".");
+  return path.map((part, i) => (isMemberName(path, i) ? lowerFirst(part) : shortPart(part))).join(".");
+}
+
+function shortPart(part: string): string {
+  return abridged(part, PATH_PART_LENGTH_MAX);
 }
 
 /**

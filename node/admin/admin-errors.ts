@@ -1,5 +1,5 @@
 /** Maps errors to the HTTP statuses of the admin port. */
-import { CoveyError, isAccessRefusal, isTransient } from "../../core/errors.js";
+import { abridged, CoveyError, isAccessRefusal, isTransient } from "../../core/errors.js";
 
 /** A failed request: its HTTP status, and the code and message for the body. */
 export class HttpError extends Error {
@@ -8,7 +8,7 @@ export class HttpError extends Error {
   readonly headers: Readonly<Record<string, string>>;
 
   constructor(status: number, code: string, message: string, headers: Record<string, string> = {}) {
-    super(message);
+    super(abridged(message));
     this.name = "HttpError";
     this.status = status;
     this.code = code;
