@@ -2,7 +2,7 @@
 import { CsvError, parse } from "csv-parse/sync";
 import { setAttribute, type AttributeValue, type MutableItem } from "../../../core/items/attribute-value.js";
 import type { ImportFormat, LineParser } from "./import-lines.js";
-import { InvalidInput } from "./invalid-input.js";
+import { InvalidInput, nameCounter } from "./invalid-input.js";
 
 /** Limits how long one line of CSV can keep the event loop busy. */
 const COLUMNS_MAX = 10_000;
@@ -41,12 +41,13 @@ export function newCsvParser({ delimiter, header, keys }: ImportFormat): LinePar
       if (fields.length !== columns.length)
         throw new InvalidInput(`The header has ${columns.length} fields, but this line has ${fields.length}`);
       const item: MutableItem = {};
+      const counted = nameCounter();
       for (const [i, field] of fields.entries()) {
         const name = columns[i]!;
         const type = types.get(name);
         // A key cannot be empty, so the item is left out of that index.
         if (field === null || (field === "" && type !== undefined)) continue;
-        setAttribute(item, name, { [type ?? "S"]: field } as AttributeValue);
+        setAttribute(item, counted(name), { [type ?? "S"]: field } as AttributeValue);
       }
       return item;
     },

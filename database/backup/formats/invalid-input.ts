@@ -1,5 +1,21 @@
+import { ITEM_BYTES_MAX } from "../../../core/items/item-size.js";
+
 /** A line or file of an import that cannot be used. The message goes to the log, so it never quotes the input. */
 export class InvalidInput extends Error {}
+
+export const ITEM_TOO_LARGE = "Item size has exceeded the maximum allowed size";
+
+/**
+ * Returns a function to call with each attribute name while an item is built. It throws InvalidInput once the names alone
+ * are too large. An Ion symbol or a CSV header lets a short line repeat a long name.
+ */
+export function nameCounter(): (name: string) => string {
+  let length = 0;
+  return (name) => {
+    if ((length += name.length) > ITEM_BYTES_MAX) throw new InvalidInput(ITEM_TOO_LARGE);
+    return name;
+  };
+}
 
 /** Input that kept a library busy for so long that the node had to interrupt it. It ends the import. */
 export class SlowInput extends Error {}

@@ -7,7 +7,7 @@ import {
   type MutableItem,
 } from "../../../core/items/attribute-value.js";
 import { NESTING_LEVELS_MAX, TOO_DEEP } from "../../../core/items/nesting.js";
-import { InvalidInput, type Within } from "./invalid-input.js";
+import { InvalidInput, nameCounter, type Within } from "./invalid-input.js";
 
 const SET_TYPES: ReadonlyMap<string, "S" | "N" | "B"> = new Map([
   ["$dynamodb_SS", "S"],
@@ -21,6 +21,8 @@ const SET_TYPES: ReadonlyMap<string, "S" | "N" | "B"> = new Map([
  */
 const LINE_MS_MAX = 1_000;
 
+type Counted = ReturnType<typeof nameCounter>;
+
 /** Throws InvalidInput, or the error of `within`. */
 export function parseIonLine(text: string, within: Within): unknown {
   return within(LINE_MS_MAX, () => parse(text));
@@ -29,7 +31,7 @@ export function parseIonLine(text: string, within: Within): unknown {
 function parse(text: string): unknown {
   try {
     const reader = makeReader(text);
-    const line = reader.next() === IonTypes.STRUCT ? valueOf(reader, -1).M : undefined;
+    const line = reader.next() === IonTypes.STRUCT ? valueOf(reader, -1, nameCounter()).M : undefined;
     const item = line && attributeOf(line, "Item")?.M;
     if (item === undefined) throw new InvalidInput("The line is not a struct with the field Item");
     if (reader.next() !== null) throw new InvalidInput("The line has more than one value");
@@ -41,7 +43,7 @@ function parse(text: string): unknown {
 }
 
 /** The item's attributes are at level 1. */
-function valueOf(reader: Reader, level: number): AttributeValue {
+function valueOf(reader: Reader, level: number, counted: Counted): AttributeValue {
   if (level > NESTING_LEVELS_MAX) throw new InvalidInput(TOO_DEEP);
   if (reader.isNull()) return { NULL: true };
   switch (reader.type()) {
@@ -58,18 +60,18 @@ function valueOf(reader: Reader, level: number): AttributeValue {
     case IonTypes.BLOB:
       return { B: Buffer.from(reader.uInt8ArrayValue()!).toString("base64") };
     case IonTypes.LIST:
-      return listOf(reader, level);
+      return listOf(reader, level, counted);
     case IonTypes.STRUCT:
-      return mapOf(reader, level);
+      return mapOf(reader, level, counted);
     default:
       throw new InvalidInput(`DynamoDB has no type for an Ion ${reader.type()!.name}`);
   }
 }
 
-function listOf(reader: Reader, level: number): AttributeValue {
+function listOf(reader: Reader, level: number, counted: Counted): AttributeValue {
   const setType = SET_TYPES.get(reader.annotations()[0] ?? "");
   const values: AttributeValue[] = [];
-  for (reader.stepIn(); reader.next() !== null;) values.push(valueOf(reader, level + 1));
+  for (reader.stepIn(); reader.next() !== null;) values.push(valueOf(reader, level + 1, counted));
   reader.stepOut();
   if (setType === undefined) return { L: values };
   const members = values.map((value) => value[setType]);
@@ -78,10 +80,10 @@ function listOf(reader: Reader, level: number): AttributeValue {
   return { S: { SS: members }, N: { NS: members }, B: { BS: members } }[setType];
 }
 
-function mapOf(reader: Reader, level: number): AttributeValue {
+function mapOf(reader: Reader, level: number, counted: Counted): AttributeValue {
   const map: MutableItem = {};
   for (reader.stepIn(); reader.next() !== null;)
-    setAttribute(map, reader.fieldName()!, valueOf(reader, level + 1));
+    setAttribute(map, counted(reader.fieldName()!), valueOf(reader, level + 1, counted));
   reader.stepOut();
   return { M: map };
 }

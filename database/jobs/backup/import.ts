@@ -9,7 +9,7 @@ import { ObjectStoreError, type Bucket, type ListedObject } from "../../../core/
 import { RECORD_BYTES_MAX, RecordSplitter, type InputRecord } from "../../../core/record-splitter.js";
 import { decompress, digestOfFiles, listImportFiles } from "../../backup/formats/import-files.js";
 import { newLineParser, type LineParser } from "../../backup/formats/import-lines.js";
-import { InvalidInput, SlowInput } from "../../backup/formats/invalid-input.js";
+import { InvalidInput, ITEM_TOO_LARGE, SlowInput } from "../../backup/formats/invalid-input.js";
 import type { JobFailure, JobUpdate } from "../../backup/records/bulk-jobs.js";
 import type { ImportState } from "../../backup/records/load-jobs.js";
 import { STORED_ITEM_BYTES_MAX } from "../../commands/size-limits.js";
@@ -185,7 +185,7 @@ function checkedItem(input: unknown): CanonicalItem {
     throw new InvalidInput(VALUE_PROBLEMS.find(([pattern]) => pattern.test(error.message))![1]);
   }
   if (item.size > ITEM_BYTES_MAX || item.json.length > STORED_ITEM_BYTES_MAX)
-    throw new InvalidInput("Item size has exceeded the maximum allowed size");
+    throw new InvalidInput(ITEM_TOO_LARGE);
   return item;
 }
 
