@@ -13,6 +13,7 @@ import { SeededRandom, type Random } from "../core/random.js";
 import type { CachedPartitions, LocalPartitions } from "../replication/local-partitions.js";
 import type { Partitions } from "../replication/partitions.js";
 import { Freshness } from "../replication/system-group/freshness.js";
+import { requireRoom } from "../replication/system-group/system-group.js";
 import { TimeSlice } from "../replication/time-slice.js";
 import {
   createBackupServices,
@@ -286,6 +287,8 @@ class Coordinator implements DatabaseWithJobs {
       if (admission !== undefined) await admission;
       services = { ...services, tables };
     }
+    if (operation.effect === "definition" && operation.removes?.(request) !== true)
+      requireRoom(this.backup.group);
     const { generation } = this.#services.tables;
     try {
       return await operation.run(request, context, services);

@@ -87,6 +87,13 @@ export interface Operation<Request = unknown> extends OperationTraits {
    * false.
    */
   readonly describesCatalog?: boolean;
+  /** Set if `permissions` may lack the action that has the operation's name. It must then have one of these. */
+  readonly actions?: readonly string[];
+  /**
+   * For an operation with the effect `definition`: whether the request removes something, or prepares for that. Only such
+   * requests are accepted while the system group is full (W13). Default false.
+   */
+  removes?(request: Request): boolean;
   /** Validates the parsed JSON body before the shape check. */
   readonly checkFirst?: (input: unknown) => void;
   /** Returns the tables named by a request that has no `TableName` or `RequestItems`. `input` may be invalid. */

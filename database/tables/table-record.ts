@@ -5,6 +5,7 @@
  */
 import { z } from "zod";
 import type { StoredKeys } from "../../access/sealing/table-keyring.js";
+import { abridged } from "../../core/errors.js";
 import { NUMBER_BYTES, parseRecord, type SystemRecord } from "../../replication/system-group/system-group.js";
 import type { DeletedTable, TableDefinition, TableProperties } from "./table-definition.js";
 
@@ -17,8 +18,18 @@ export const TABLE_ID_KEY = "table-id";
 
 const OPENING_BRACE = "{".charCodeAt(0);
 
+/**
+ * A string of up to `lengthMax` code points. Release 0.1.0 accepted any length if it consisted of lone surrogates. Such a
+ * string is cut when it is read, so that the table fits in memory, in a backup and in the change that deletes it.
+ */
+function text(lengthMax: number) {
+  return z
+    .string()
+    .transform((value) => (value.length <= 2 * lengthMax ? value : abridged(value, lengthMax)));
+}
+
 const optionalNumber = z.number().exactOptional();
-const attribute = z.looseObject({ name: z.string(), type: z.enum(["S", "N", "B"]) });
+const attribute = z.looseObject({ name: text(255), type: z.enum(["S", "N", "B"]) });
 const state = z.enum(["building", "active", "closing"]);
 const units = z.looseObject({ readUnits: z.number(), writeUnits: z.number() });
 const throughput = units.extend({ increasedAtMs: optionalNumber, decreasedAtMs: optionalNumber });
@@ -32,7 +43,7 @@ const index = z.looseObject({
   id: z.number(),
   name: z.string(),
   projection: z.enum(["ALL", "KEYS_ONLY", "INCLUDE"]),
-  included: z.array(z.string()),
+  included: z.array(text(255)),
 });
 
 const derived = z.looseObject({
@@ -59,7 +70,7 @@ const derived = z.looseObject({
       changedBy: optionalNumber,
     }),
   ),
-  expiry: z.looseObject({ id: z.number(), state, attribute: z.string() }).exactOptional(),
+  expiry: z.looseObject({ id: z.number(), state, attribute: text(255) }).exactOptional(),
   archive: z.looseObject({ id: z.string(), hasOldItems: z.boolean() }).exactOptional(),
 });
 
@@ -91,7 +102,7 @@ const propertiesSchema = z.looseObject({
   deletionProtection: z.boolean(),
   keyring: z.looseObject({ current: z.number(), wrapped: z.record(z.string(), z.string()) }).exactOptional(),
   describedEncryption: z
-    .looseObject({ isEnabled: z.boolean(), kmsKeyId: z.string().exactOptional() })
+    .looseObject({ isEnabled: z.boolean(), kmsKeyId: text(2_048).exactOptional() })
     .exactOptional(),
   recovery: z.looseObject({ days: z.number(), since: z.number() }).exactOptional(),
   tags: z.array(z.looseObject({ Key: z.string(), Value: z.string() })),

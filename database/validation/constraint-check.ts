@@ -12,6 +12,7 @@ const NAME = /^[a-zA-Z0-9_.-]*$/;
 const TABLE_NAME_LENGTH_MIN = 3;
 const TABLE_NAME_LENGTH_MAX = 255;
 const TABLE_ARN_LENGTH_MAX = 1024;
+const COUNTED_LENGTH_MAX = 256 * 1024;
 
 type Path = Violation["path"];
 
@@ -186,10 +187,12 @@ export const TABLE_NAMES = {
   ),
 };
 
-/** Counts code points, so a surrogate pair counts as one. */
+/** Counts code points, so a surrogate pair counts as one, and so does a lone surrogate. */
 function characterCount(text: string): number {
-  let count = text.length;
-  for (let i = 0; i < text.length; i++) if ((text.charCodeAt(i) & 0xfc00) === 0xdc00) count--;
+  // Such a text is beyond every limit, however it is counted.
+  if (text.length > COUNTED_LENGTH_MAX) return text.length;
+  let count = 0;
+  for (let i = 0; i < text.length; i += text.codePointAt(i)! > 0xffff ? 2 : 1) count++;
   return count;
 }
 

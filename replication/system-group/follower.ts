@@ -36,6 +36,7 @@ export class SystemGroupFollower implements SystemGroup {
   readonly #missed = new Map<NodeId, LogIndex>();
   #waiters: { readonly version: LogIndex; readonly resolve: () => void }[] = [];
   #version: LogIndex = 0;
+  #bytes = 0;
   /** True if a transfer invalidated the last read. The version must not advance until everything has been reloaded. */
   #hasMissedChanges = false;
   #unpublished: Changes = new Map();
@@ -63,6 +64,10 @@ export class SystemGroupFollower implements SystemGroup {
 
   get version(): number {
     return this.#version;
+  }
+
+  get bytes(): number {
+    return this.#bytes;
   }
 
   get(key: string): SystemRecord | undefined {
@@ -135,6 +140,7 @@ export class SystemGroupFollower implements SystemGroup {
     const changes = this.#unpublished;
     this.#unpublished = new Map();
     for (const [key, record] of changes) {
+      this.#bytes += (record?.value.length ?? 0) - (this.#records.get(key)?.value.length ?? 0);
       if (record === undefined) this.#records.delete(key);
       else this.#records.set(key, record);
     }

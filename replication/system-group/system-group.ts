@@ -3,6 +3,7 @@
  * partitions (R29). Every node follows it and keeps a full copy in memory.
  */
 import type { z } from "zod";
+import { CoveyError } from "../../core/errors.js";
 import { FormatError, parseDocument } from "../../core/json-document.js";
 import type { WriteOptions } from "../partitions.js";
 
@@ -55,7 +56,21 @@ export function parseRecord<T>(schema: z.ZodType<T>, { key, value }: Pick<System
   }
 }
 
+/** Every node keeps all records in memory, some of them twice. */
+export const GROUP_BYTES_MAX = 128 * 1024 * 1024;
+
+/** Throws LimitExceededException if clients may add nothing more to the group (W13). Covey's own changes always may. */
+export function requireRoom({ bytes }: Pick<SystemGroup, "bytes">): void {
+  if (bytes < GROUP_BYTES_MAX) return;
+  throw new CoveyError(
+    "LimitExceededException",
+    `Subscriber limit exceeded: There is a limit of ${GROUP_BYTES_MAX} bytes for the definitions of all tables, backups and identities`,
+  );
+}
+
 export interface SystemGroup {
+  /** The size of all values in this node's copy. */
+  readonly bytes: number;
   /** The last log index that this node's copy reflects. It reflects no later change. */
   readonly version: number;
   get(key: string): SystemRecord | undefined;

@@ -111,6 +111,7 @@ export class ManualClock implements Clock {
 /** An in-memory system group with one member. Like the real one, it applies changes sequentially and asynchronously. */
 export class LocalSystemGroup implements SystemGroup {
   version = 0;
+  bytes = 0;
   readonly #machine = new SystemMachine();
   readonly #store = new MemoryStore({ partitionCount: 1 });
   readonly #records = new Map<string, SystemRecord>();
@@ -163,6 +164,7 @@ export class LocalSystemGroup implements SystemGroup {
     const changed = recordsIn(evaluation.effects);
     this.version++;
     for (const [key, record] of changed) {
+      this.bytes += (record?.value.length ?? 0) - (this.#records.get(key)?.value.length ?? 0);
       if (record === undefined) this.#records.delete(key);
       else this.#records.set(key, record);
     }

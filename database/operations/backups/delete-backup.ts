@@ -19,6 +19,7 @@ export const deleteBackup: Operation<{ readonly BackupArn: string }> = {
   effect: "definition",
   resultBytesMax: () => 0,
   hasResponseBody: true,
+  removes: () => true,
   shape: structure("DeleteBackupInput", { BackupArn: BACKUP_ARN }),
   permissions: ({ BackupArn }, services) => [backupPermission("dynamodb:DeleteBackup", BackupArn, services)],
 

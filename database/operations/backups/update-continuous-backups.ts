@@ -24,6 +24,7 @@ export const updateContinuousBackups: Operation<UpdateContinuousBackupsRequest> 
   effect: "definition",
   resultBytesMax: () => 0,
   hasResponseBody: true,
+  removes: (request) => !request.PointInTimeRecoverySpecification.PointInTimeRecoveryEnabled,
   shape: structure("UpdateContinuousBackupsInput", {
     TableName: members.TABLE_NAME,
     PointInTimeRecoverySpecification: structure(

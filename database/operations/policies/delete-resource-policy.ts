@@ -17,6 +17,7 @@ export const deleteResourcePolicy: Operation<PolicyChange> = {
   effect: "definition",
   resultBytesMax: () => 0,
   hasResponseBody: true,
+  removes: () => true,
   shape: structure("DeleteResourcePolicyInput", {
     ResourceArn: RESOURCE_ARN,
     ExpectedRevisionId: REVISION_ID,

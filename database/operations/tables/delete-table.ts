@@ -25,6 +25,7 @@ export const deleteTable: Operation<{ readonly TableName: string }> = {
   effect: "definition",
   resultBytesMax: () => 0,
   hasResponseBody: true,
+  removes: () => true,
   shape: structure("DeleteTableInput", { TableName: members.TABLE_NAME }),
   checkFirst: refuseMissingName,
   permissions: onTable("dynamodb:DeleteTable"),

@@ -18,6 +18,7 @@ export const untagResource: Operation<UntagResourceRequest> = {
   effect: "definition",
   resultBytesMax: () => 0,
   hasResponseBody: false,
+  removes: () => true,
   shape: structure("UntagResourceInput", {
     ResourceArn: members.TEXT,
     TagKeys: { kind: "list", of: members.TEXT },

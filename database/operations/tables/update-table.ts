@@ -23,6 +23,15 @@ export const updateTable: Operation<UpdateTableRequest> = {
   effect: "definition",
   resultBytesMax: () => 0,
   hasResponseBody: true,
+  // The other settings have a fixed size.
+  removes: ({
+    GlobalSecondaryIndexUpdates: updates = [],
+    StreamSpecification: stream,
+    SSESpecification: sse,
+  }) =>
+    updates.every(({ Create }) => Create === undefined) &&
+    stream?.StreamEnabled !== true &&
+    sse?.KMSMasterKeyId === undefined,
   shape: structure("UpdateTableInput", {
     TableName: members.TABLE_NAME,
     AttributeDefinitions: { kind: "list", of: tableMembers.ATTRIBUTE_DEFINITIONS_ELEMENT },

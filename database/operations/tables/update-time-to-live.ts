@@ -29,6 +29,7 @@ export const updateTimeToLive: Operation<UpdateTimeToLiveRequest> = {
   effect: "definition",
   resultBytesMax: () => 0,
   hasResponseBody: true,
+  removes: (request) => !request.TimeToLiveSpecification.Enabled,
   shape: structure("UpdateTimeToLiveInput", {
     TableName: members.TABLE_NAME,
     TimeToLiveSpecification: structure(

@@ -29,6 +29,7 @@ function lagging(group: SystemGroup, afterRefresh?: () => Promise<unknown>): Sys
     listener(pending.splice(0));
   };
   return {
+    bytes: 0,
     get version() {
       return version;
     },

@@ -48,6 +48,7 @@ function staleCoordinator(): (
   const listeners: ((keys: readonly string[]) => void)[] = [];
   group.onChange((keys) => missed.push(...keys));
   const copy: SystemGroup = {
+    bytes: 0,
     get version() {
       return group.version;
     },
