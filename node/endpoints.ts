@@ -106,7 +106,9 @@ export class Endpoints {
     this.#cleanups.push(async () => stopWatching?.());
     const { config, metrics, services } = this.#options;
     const accountId = (): string => (services()?.topology.topology.arnScope ?? config).accountId;
-    const { gate, close } = await openGate(this.#options, metrics.registry, accountId);
+    const resourcePolicies = () =>
+      (services()?.tables.all() ?? []).flatMap(({ policies = {} }) => Object.values(policies));
+    const { gate, close } = await openGate(this.#options, metrics.registry, { accountId, resourcePolicies });
     this.#cleanups.push(close);
     const grpcPort = await this.#startGrpc(gate);
     const { port: httpPort, server } = await this.#startHttp(gate);
@@ -148,6 +150,7 @@ export class Endpoints {
     const runner = new CallRunner({
       database: this.#database,
       admission: this.#admission,
+      memory,
       clock,
       arrivedMs: () => this.#arrivals.earliestMs(),
       logger,

@@ -5,24 +5,29 @@
  */
 import { BoundedMap } from "../core/bounded-map.js";
 import type { Clock } from "../core/clock.js";
-import { CoveyError, throttled } from "../core/errors.js";
+import { CoveyError, throttled, validationError } from "../core/errors.js";
+import { pause } from "../core/pause.js";
 import type { TracePart } from "../core/request-trace.js";
 import type { Database } from "../database/database.js";
 import { effectOf, operationNamed } from "../database/operations/index.js";
+import { actionsOf, requestBytesMaxOf } from "../database/operations/request-limits.js";
 import { firstTableOf } from "../database/operations/request-tables.js";
 import type { RawInput } from "../database/operations/traits.js";
 import { tableNameOf } from "../database/validation/table-name.js";
 import type { Session } from "../replication/partitions.js";
+import { TimeSlice } from "../replication/time-slice.js";
 import type { Admission, Ticket } from "./admission/admission.js";
 import { Overloaded } from "./admission/refusals.js";
 import type { RequestAttempt } from "./attempt.js";
 import type { Logger } from "./logging.js";
+import type { MemoryAccount } from "./memory/memory-account.js";
 import { audited, authRevoked, ownerOf, type AuthContext } from "./security/auth-context.js";
 import { cpuBudgetExhausted } from "./security/cpu-budget.js";
 
 export interface OperationRunnerOptions {
   readonly database: Pick<Database, "operations" | "execute">;
   readonly admission: Admission;
+  readonly memory: Pick<MemoryAccount, "responses">;
   readonly clock: Clock;
   readonly logger: Logger;
   /** Upper bound on a request's duration, regardless of the client's timeout. */
@@ -82,12 +87,15 @@ export class OperationRunner {
   readonly #options: OperationRunnerOptions;
   /** When each principal was last named in a warning. */
   readonly #warnedMs = new BoundedMap<string | undefined, number>(WARNED_MAX);
+  /** Spreads the parsing of large bodies over turns. */
+  readonly #parsing: TimeSlice;
   #running = 0;
   #waiting = 0;
 
   constructor(protocol: "HTTP" | "gRPC", options: OperationRunnerOptions) {
     this.#protocol = protocol;
     this.#options = options;
+    this.#parsing = new TimeSlice(options.clock);
   }
 
   /** Includes the requests that wait for admission. */
@@ -97,11 +105,19 @@ export class OperationRunner {
 
   /**
    * Calls `parseAndRun` when there is room for a body of more than `LARGE_BODY_BYTES`. It should call `run`, and charge
-   * the CPU budget itself. Rejects with ThrottlingException instead if the wait is too long.
+   * the CPU budget itself. Rejects with CoveyError instead if the body is too large for its operation, if no policy could
+   * allow that operation, or if the wait is too long (W12).
    */
-  async withLargeBody<T>(request: Unparsed, parseAndRun: () => Promise<T>): Promise<T> {
+  async withLargeBody<T>(request: Unparsed, parseAndRun: () => T | Promise<T>): Promise<T> {
     const { admission } = this.#options;
     const { auth, requestBytes, isClientGone, arrivedMs } = request;
+    const operation = operationNamed(request.operation);
+    if (operation !== undefined) {
+      const bytesMax = requestBytesMaxOf(operation);
+      if (requestBytes > bytesMax)
+        throw validationError(`A ${operation.name} request can have at most ${bytesMax} bytes`);
+      await auth?.requireAnyOf?.(actionsOf(operation));
+    }
     const startByMs = arrivedMs + this.#timeoutMsOf(request) * START_PART;
     const admitted = admission.admitUnparsed({
       owner: ownerOf(auth),
@@ -114,8 +130,7 @@ export class OperationRunner {
     const ticket = hasWaited ? await this.#untilAdmitted(admitted, request) : admitted;
     let servedBytes = 0;
     try {
-      if (hasWaited && auth?.renew() === false) throw authRevoked();
-      const result = await parseAndRun();
+      const result = await this.#parseInTurn(request, startByMs, parseAndRun);
       servedBytes = requestBytes;
       return result;
     } finally {
@@ -123,9 +138,28 @@ export class OperationRunner {
     }
   }
 
+  /** Waits until the principal may parse again, and charges it for what `parseAndRun` does before it first waits. */
+  async #parseInTurn<T>(request: Unparsed, startByMs: number, parseAndRun: () => T | Promise<T>): Promise<T> {
+    const { admission, clock } = this.#options;
+    const owner = ownerOf(request.auth);
+    for (;;) {
+      const nowMs = clock.monotonicMs();
+      const waitMs = admission.parsingWaitMs(owner);
+      if (waitMs > 0) {
+        if (nowMs >= startByMs || request.isClientGone()) throw throttled("time for parsing large requests");
+        await pause(clock, Math.min(waitMs, startByMs - nowMs));
+      } else if (this.#parsing.isUsedUp) {
+        await this.#parsing.nextTurn();
+      } else {
+        if (request.auth?.renew() === false) throw authRevoked();
+        return admission.chargeParsing(owner, () => this.#parsing.measure(parseAndRun));
+      }
+    }
+  }
+
   /** Resolves to the response as UTF-8 JSON. The operation id must already include the client's scope (A5). */
   async run(request: OperationRequest): Promise<Uint8Array> {
-    const { database, admission, clock, requestsInFlightMax } = this.#options;
+    const { database, admission, memory, clock, requestsInFlightMax } = this.#options;
     if (this.#running >= requestsInFlightMax) throw throttled(`${this.#protocol} requests to this node`);
     const { operation, input, auth } = request;
     const timeoutMs = this.#timeoutMsOf(request);
@@ -149,6 +183,7 @@ export class OperationRunner {
     this.#running++;
     try {
       if (hasWaited && auth?.renew() === false) throw authRevoked();
+      memory.responses.of(ownerOf(auth)).requireWithinLimit();
       if (hasWaited && auth?.cpuBudget?.isExhausted === true) throw cpuBudgetExhausted();
       // The server charges the CPU budget only for what happens before the first wait (W9).
       if (hasWaited) auth?.cpuBudget?.start();

@@ -54,6 +54,27 @@ export function applicableTo(request: PolicyRequest): Applicable {
   return found;
 }
 
+/** Whether one of the principal's own policies has an Allow for one of the actions, on any resource and condition. */
+export function mayAllow({ policies: own }: Principal, actions: readonly string[]): boolean {
+  return own.some((json) => {
+    const policy = compiled(json, "identity");
+    return typeof policy !== "string" && policy.some((one) => !one.isDeny && actions.some(one.coversAction));
+  });
+}
+
+const GRANTEES = new WeakMap<object, ReadonlySet<string>>();
+
+/** Whether a resource policy has any Allow for the principal. The work is done once for each `policy` object. */
+export function mayGrant(policy: { readonly json: string }, { id }: Principal): boolean {
+  let grantees = GRANTEES.get(policy);
+  if (grantees === undefined) {
+    const statements = compilePolicy(policy.json, "resource");
+    const allows = typeof statements === "string" ? [] : statements.filter(({ isDeny }) => !isDeny);
+    GRANTEES.set(policy, (grantees = new Set(allows.flatMap(({ principals }) => principals))));
+  }
+  return grantees.has("*") || grantees.has(id) || grantees.has(id.split(":", 1)[0]!);
+}
+
 function find(request: PolicyRequest): Applicable {
   const { principal } = request.caller;
   const { action, resourcePolicy, trustPolicy } = request.permission;

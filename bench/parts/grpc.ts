@@ -222,7 +222,9 @@ async function serve(): Promise<void> {
       waitingFor: "",
     }),
   };
+  const memory = new MemoryAccount(512 * 1024 * 1024);
   const runner = new CallRunner({
+    memory,
     database,
     clock,
     admission: new Admission({ clock, costMax: 256, idleMs: () => performance.nodeTiming.idleTime }),
@@ -232,7 +234,6 @@ async function serve(): Promise<void> {
     requestTimeoutMs: 10_000,
     requestsInFlightMax: 10_000,
   });
-  const memory = new MemoryAccount(512 * 1024 * 1024);
   const pipeline = new PipelineHandler({ runner, cluster, clock, memory, callsInFlightMax: 1_024 });
   const server = createGrpcServer({
     host: "127.0.0.1",

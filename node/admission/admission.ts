@@ -37,6 +37,14 @@ const REST_FACTOR = 1;
 const REST_MS_MAX = 1_000;
 /** The pause reaches its full length once waiting for a core makes work take this many times longer. */
 const CONTENTION_FULL = 1.2;
+/**
+ * A principal may use this part of the node's time to parse large bodies, and save up for `PARSING_SAVED_MS` (W12). Their
+ * size does not tell the time, because a value costs far more than a byte of a string.
+ */
+const PARSING_PART = 1 / 4;
+const PARSING_SAVED_MS = 400;
+/** While it has the node to itself, only bodies that take longer count. They delay the requests of other nodes. */
+const PARSING_ALONE_MS = 50;
 
 export interface AdmissionOptions {
   readonly clock: Clock;
@@ -86,6 +94,8 @@ interface Principal {
   readonly writes: Window;
   readonly large: Window;
   readonly unparsed: Window;
+  /** Monotonic time before which it may parse no large body. */
+  parsesAtMs: number;
   /** By table, then by operation. */
   readonly results: BoundedMap<string, Map<string, ResultSize>>;
 }
@@ -104,6 +114,9 @@ export class Admission {
   #lastFlow: object | undefined;
   #lastMs = -Infinity;
   #sharedUntilMs = -Infinity;
+  #lastOwner: string | undefined;
+  /** When a request last followed one of another principal. */
+  #ownerChangedMs = -Infinity;
   #isTicking = false;
 
   constructor({ clock, costMax, idleMs, contention }: AdmissionOptions) {
@@ -161,6 +174,29 @@ export class Admission {
     return waiting.then(ticket);
   }
 
+  /** Returns how long the principal must wait before it parses a large body. */
+  parsingWaitMs(owner: string | undefined): number {
+    return Math.max(0, this.#principal(owner).parsesAtMs - this.#clock.monotonicMs());
+  }
+
+  /** Runs `parse`, and charges the principal for its time. */
+  chargeParsing<T>(owner: string | undefined, parse: () => T): T {
+    const startedMs = this.#clock.monotonicMs();
+    try {
+      return parse();
+    } finally {
+      this.#charge(owner, startedMs);
+    }
+  }
+
+  #charge(owner: string | undefined, startedMs: number): void {
+    const parsingMs = this.#clock.monotonicMs() - startedMs;
+    if (parsingMs <= PARSING_ALONE_MS && startedMs - this.#ownerChangedMs >= SHARED_MS) return;
+    const principal = this.#principal(owner);
+    principal.parsesAtMs =
+      Math.max(principal.parsesAtMs, startedMs - PARSING_SAVED_MS) + parsingMs / PARSING_PART;
+  }
+
   /**
    * `resultBytes` is the size of the response, or of the items that were read for it if that is more. It is 0 for a
    * request that failed without reading anything, which says nothing about the next one.
@@ -191,7 +227,14 @@ export class Admission {
             this.#principals.delete(other);
       const window = (): Window => new Window(this.#clock, this, this.stats);
       const results = new BoundedMap<string, Map<string, ResultSize>>(RESULT_SIZES_MAX);
-      principal = { reads: window(), writes: window(), large: window(), unparsed: window(), results };
+      principal = {
+        reads: window(),
+        writes: window(),
+        large: window(),
+        unparsed: window(),
+        results,
+        parsesAtMs: -Infinity,
+      };
       this.#principals.set(owner, principal);
     }
     return principal;
@@ -204,6 +247,9 @@ export class Admission {
     if (flow === undefined) results.set(table, (flow = new Map()));
     if (flow !== this.#lastFlow && arrivedMs - this.#lastMs < SHARED_MS)
       this.#sharedUntilMs = arrivedMs + SHARED_MS;
+    if (request.owner !== this.#lastOwner && arrivedMs - this.#lastMs < SHARED_MS)
+      this.#ownerChangedMs = arrivedMs;
+    this.#lastOwner = request.owner;
     this.#lastFlow = flow;
     this.#lastMs = arrivedMs;
     let size = flow.get(operation);

@@ -5,19 +5,30 @@ import { Freshness } from "../../replication/system-group/freshness.js";
 import type { ProcessContext } from "./process-context.js";
 import { metricsOf } from "../metrics/collectors.js";
 import { AuditFile } from "../security/audit-file.js";
-import { Gate } from "../security/gate.js";
+import { Gate, type GateOptions } from "../security/gate.js";
 
 /** Creates the gate, or none if there is nothing to verify or audit. Rejects with StartError. */
 export async function openGate(
   { config, clock, logger, identities }: ProcessContext,
   registry: Registry,
-  accountId: () => string,
+  {
+    accountId,
+    resourcePolicies,
+  }: { readonly accountId: () => string } & Required<Pick<GateOptions, "resourcePolicies">>,
 ): Promise<{ readonly gate: Gate | undefined; readonly close: () => Promise<void> }> {
   const { auth, auditLogFile } = config;
   const file = auditLogFile === undefined ? undefined : await AuditFile.open(auditLogFile, logger);
   const audit = file && new AuditLog(clock, (line) => file.write(line), accountId);
   const freshness = new Freshness(async () => await identities?.refresh(), clock);
-  const gate = new Gate({ authentication: auth, keys: identities, freshness, audit, clock, logger });
+  const gate = new Gate({
+    authentication: auth,
+    keys: identities,
+    freshness,
+    resourcePolicies,
+    audit,
+    clock,
+    logger,
+  });
 
   const { counts } = gate;
   const counter = metricsOf(registry, "counter");

@@ -196,7 +196,7 @@ class PipelineStream {
         (thrown: CoveyError) => {
           const error = errorMessage(thrown);
           // Charge the error details to memory too, because a failed condition check can return items.
-          this.#hold(holdResponse(responses, error.details?.length ?? 0));
+          this.#hold(holdResponse(responses, thrown.message.length + (error.details?.length ?? 0)));
           this.#finish({ id: call.id!, error }, call);
         },
       );

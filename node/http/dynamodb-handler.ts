@@ -16,7 +16,6 @@ import type { UnauthenticatedConnections } from "../../core/connections/unauthen
 import { CoveyError } from "../../core/errors.js";
 import type { TracePart } from "../../core/request-trace.js";
 import type { Database } from "../../database/database.js";
-import { TimeSlice } from "../../replication/time-slice.js";
 import type { Admission } from "../admission/admission.js";
 import type { Logger } from "../logging.js";
 import { holdResponse } from "../memory/held-response.js";
@@ -131,14 +130,11 @@ export class DynamoDbHandler {
   readonly #requestIds = new RequestIds();
   readonly #date: ResponseDate;
   readonly #runner: OperationRunner;
-  /** Spreads the parsing of large bodies over turns. */
-  readonly #parsing: TimeSlice;
   #draining = false;
 
   constructor(options: HandlerOptions) {
     if (options.authentication === "verify" && !options.gate) throw new TypeError("verify needs a gate");
     this.#options = options;
-    this.#parsing = new TimeSlice(options.clock);
     this.#date = new ResponseDate(options.clock);
     this.#targets = new Targets(options.database.operations, options.metrics);
     this.#runner = new OperationRunner("HTTP", { ...options.limits, ...options });
@@ -309,12 +305,10 @@ export class DynamoDbHandler {
   }
 
   #respondToLarge(exchange: Exchange, target: Target | undefined, body: Buffer): Promise<HttpResponse> {
+    if (target === undefined && exchange.iam === undefined) throw unknownTarget(exchange.post.headers);
     const isClientGone = (): boolean => exchange.post.connection.writable === false;
     const request = { ...exchange, requestBytes: body.length, isClientGone, timeoutMs: undefined };
-    return this.#runner.withLargeBody(
-      request,
-      async () => await this.#parsing.run(() => this.#respondInBudget(exchange, target, body)),
-    );
+    return this.#runner.withLargeBody(request, () => this.#respondInBudget(exchange, target, body));
   }
 
   #respondInBudget(
@@ -348,7 +342,7 @@ export class DynamoDbHandler {
       if (contentType === JSON_1_1) return UNKNOWN_PAGE;
       throw new CoveyError("SerializationException", "");
     }
-    if (!target) throw new CoveyError("UnknownOperationException", unknownTargetMessage(headers.target));
+    if (!target) throw unknownTarget(headers);
     if (this.#options.authentication === "any") requireSignature(headers, url);
     if (input === undefined) throw new CoveyError("SerializationException", "");
     return this.#execute(exchange, target, { input, bytes: body.length }, contentType ?? DEFAULT_JSON_TYPE);
@@ -480,6 +474,10 @@ export class DynamoDbHandler {
     if (this.#draining && !more.includes("Connection")) more.push(...CLOSE);
     return { ...response, headers: more };
   }
+}
+
+function unknownTarget({ target }: RequestHeaders): CoveyError {
+  return new CoveyError("UnknownOperationException", unknownTargetMessage(target));
 }
 
 function headOf({ post, operation: name = "unknown", iam, requestId }: Exchange): GateRequest {

@@ -22,8 +22,7 @@ export function deliverResponse(
 ): void {
   sendResponse(response, reply, clock);
   const { heldBytes, owner } = reply;
-  if (socket.destroyed) return memory.responses.of(owner).release(heldBytes);
-  if (heldBytes === 0 && socket.writableLength === 0) return;
+  if (socket.destroyed || response.writableFinished) return memory.responses.of(owner).release(heldBytes);
   const cancel = clock.after(limits.httpSendTimeoutMs, () => socket.destroy());
   let isHeld = true;
   const end = (): void => {

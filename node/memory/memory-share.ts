@@ -67,6 +67,11 @@ export class MemoryShare {
     return isFit;
   }
 
+  /** Throws a ThrottlingException if this share holds more than it could have reserved, which `add` allows. */
+  requireWithinLimit(): void {
+    if (this.#bytes > 0) this.take(0);
+  }
+
   /** Reserves `bytes`. If they do not fit, reserves nothing and throws a ThrottlingException. */
   take(bytes: number, before: number = 0): void {
     if (!this.fits(bytes, before)) throw throttled(`memory for ${this.name}`);

@@ -15,6 +15,11 @@ export interface AuthContext {
   /** Namespace for the caller's operation ids and transaction tokens (A5). */
   readonly scope?: string;
   readonly authorize?: Authorize;
+  /**
+   * Rejects with AccessDeniedException if no policy could allow the caller one of these actions, whatever the request says
+   * (W12). Absent for the administrator, and if no signature was verified.
+   */
+  readonly requireAnyOf?: ((actions: readonly string[]) => Promise<void>) | undefined;
   /** Absent for the administrator, and if no signature was verified. */
   readonly cpuBudget?: CpuBudget | undefined;
   /**

@@ -5,6 +5,7 @@
  */
 import type { AuditEvent, AuditLog } from "../../access/audit-log.js";
 import type { Permission } from "../../access/permission.js";
+import { mayAllow, mayGrant } from "../../access/policies/applicable.js";
 import { refusalOf } from "../../access/policies/authorizer.js";
 import type { AccessKey, AccessKeys, Caller } from "../../access/principal.js";
 import { scopeOf } from "../../access/signatures/client-scope.js";
@@ -38,6 +39,8 @@ export interface GateOptions {
    * Refreshes the local copy of the identities that `keys` reads from. If absent, that copy is assumed to be current.
    */
   readonly freshness?: Pick<Freshness, "recent">;
+  /** Returns the policies of all tables and streams. Defaults to none. */
+  readonly resourcePolicies?: () => readonly { readonly json: string }[];
   readonly audit: AuditLog | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -182,6 +185,14 @@ export class Gate {
       if (key.principal !== caller.principal) caller = { ...caller, principal: key.principal };
       return true;
     };
+    const requireAnyOf = async (actions: readonly string[]): Promise<void> => {
+      if (this.#mayBeAllowed(caller, actions)) return;
+      // The policy may have just been made through another node.
+      await this.#refresh.next();
+      if (!renew()) this.#refuseSignature(request, claim, unrecognized());
+      if (!this.#mayBeAllowed(caller, actions))
+        this.#authorize(request, caller, { action: actions[0]!, resource: "*" });
+    };
     // The administrator needs no refresh, because its key and permissions do not come from the system group.
     if (principal.kind !== "administrator") {
       authorize.confirm = () =>
@@ -194,6 +205,7 @@ export class Gate {
       cpuBudget,
       scope: scopeOf(principal),
       authorize,
+      requireAnyOf: principal.kind === "administrator" ? undefined : requireAnyOf,
       renew,
       record: (change) => {
         // Record a failed change only if the request passed authorization, so that unauthorized principals cannot fill
@@ -201,6 +213,11 @@ export class Gate {
         if (change.errorCode === undefined || wasAllowed) this.#record(request, change, caller);
       },
     };
+  }
+
+  #mayBeAllowed({ principal }: Caller, actions: readonly string[]): boolean {
+    if (mayAllow(principal, actions)) return true;
+    return this.#options.resourcePolicies?.().some((policy) => mayGrant(policy, principal)) === true;
   }
 
   #cpuBudgetOf({ principal, accessKeyId }: Caller): CpuBudget | undefined {

@@ -352,7 +352,7 @@ export class SimulatedNode extends SimulatedProcess {
     );
     const memory = new MemoryAccount(config.memoryBytesMax);
     const runner = new OperationRunner("HTTP", {
-      ...{ ...config, clock, logger },
+      ...{ ...config, clock, logger, memory },
       database: new BoundedReads(runtime.database, memory, clock),
       admission: new Admission({ clock, costMax: config.admissionCostMax }),
     });

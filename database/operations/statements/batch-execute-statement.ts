@@ -21,7 +21,7 @@ import {
   PARTITION_CONCURRENCY,
   refuseIfStopped,
 } from "../items/batch-members.js";
-import { statementPermissions } from "./statement-permissions.js";
+import { STATEMENT_ACTIONS, statementPermissions } from "./statement-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { mayDependOnCatalog, wasCatalogStale } from "../stale-catalog.js";
 import { rawList } from "../traits.js";
@@ -86,6 +86,7 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
   resultBytesMax: ({ Statements: statements }) => resultBytesOfStatements(rawList(statements)),
   itemCount: ({ Statements: statements }) => rawList(statements).length,
   hasResponseBody: true,
+  actions: STATEMENT_ACTIONS,
   shape: structure("BatchExecuteStatementInput", {
     Statements: {
       kind: "list",

@@ -4,7 +4,7 @@ import { cachedStatement } from "../../partiql/statement-cache.js";
 import type { ParsedStatement, SelectStatement } from "../../../core/partiql/statement.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
-import { statementPermissions } from "./statement-permissions.js";
+import { STATEMENT_ACTIONS, statementPermissions } from "./statement-permissions.js";
 import type { Operation } from "../operation.js";
 import { PAGE_RESULT_BYTES } from "../traits.js";
 import { select } from "./select.js";
@@ -35,6 +35,7 @@ export const executeStatement: Operation<ExecuteStatementRequest> = {
   effect: (input) => effectOfStatements([input]),
   resultBytesMax: (input) => (effectOfStatements([input]) === "read" ? PAGE_RESULT_BYTES : 0),
   hasResponseBody: true,
+  actions: STATEMENT_ACTIONS,
   shape: structure("ExecuteStatementInput", {
     Statement: STATEMENT,
     Parameters: PARAMETERS,

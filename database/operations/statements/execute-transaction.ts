@@ -14,7 +14,7 @@ import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
-import { statementPermissions } from "./statement-permissions.js";
+import { STATEMENT_ACTIONS, statementPermissions } from "./statement-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { rawList } from "../traits.js";
 import { canceled, NO_REASON, placeOrCancel, type CancellationReason } from "../transactions/cancellation.js";
@@ -60,6 +60,7 @@ export const executeTransaction: Operation<ExecuteTransactionRequest> = {
   resultBytesMax: ({ TransactStatements: statements }) => resultBytesOfStatements(rawList(statements)),
   itemCount: ({ TransactStatements: statements }) => rawList(statements).length,
   hasResponseBody: true,
+  actions: STATEMENT_ACTIONS,
   shape: structure("ExecuteTransactionInput", {
     TransactStatements: {
       kind: "list",

@@ -39,6 +39,8 @@ const ACTIONS: Readonly<Record<Statement["kind"], Action>> = {
   delete: "dynamodb:PartiQLDelete",
 };
 
+export const STATEMENT_ACTIONS = [...new Set(Object.values(ACTIONS))];
+
 export function statementPermissions(
   requests: readonly StatementRequest[],
   envelope: Envelope,

@@ -66,6 +66,7 @@ export const transactGetItems: Operation<TransactGetItemsRequest> = {
   resultBytesMax: ({ TransactItems: items }) => itemsResultBytes(rawList(items).length),
   itemCount: ({ TransactItems: items }) => rawList(items).length,
   hasResponseBody: true,
+  actions: ["dynamodb:GetItem"],
   shape: structure("TransactGetItemsInput", {
     ReturnConsumedCapacity: members.RETURN_CONSUMED_CAPACITY,
     TransactItems: {

@@ -106,6 +106,7 @@ export const transactWriteItems: Operation<TransactWriteItemsRequest> = {
   resultBytesMax: ({ TransactItems: items }) => itemsResultBytes(returningCount(items)),
   itemCount: ({ TransactItems: items }) => rawList(items).length,
   hasResponseBody: true,
+  actions: KINDS.map(([, , action]) => action),
   shape: structure("TransactWriteItemsInput", {
     ReturnConsumedCapacity: members.RETURN_CONSUMED_CAPACITY,
     ReturnItemCollectionMetrics: members.RETURN_ITEM_COLLECTION_METRICS,

@@ -2,6 +2,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
 import { Admission } from "../../../node/admission/admission.js";
+import { MemoryAccount } from "../../../node/memory/memory-account.js";
 import { createLogger } from "../../../node/logging.js";
 import { OperationRunner, type OperationRunnerOptions } from "../../../node/operation-runner.js";
 import { CpuBudget } from "../../../node/security/cpu-budget.js";
@@ -20,6 +21,7 @@ function runnerOf(execute: OperationRunnerOptions["database"]["execute"]) {
     admission,
     clock,
     logger: createLogger({ level: "info", node: "test" }, { write: () => undefined }),
+    memory: new MemoryAccount(512 * 2 ** 20),
     requestTimeoutMs: 10_000,
     requestsInFlightMax: 1_000,
   });

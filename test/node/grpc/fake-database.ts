@@ -4,6 +4,7 @@ import { Registry } from "prom-client";
 import { SystemClock } from "../../../core/system.js";
 import type { Database, RequestContext } from "../../../database/database.js";
 import { Admission } from "../../../node/admission/admission.js";
+import { MemoryAccount } from "../../../node/memory/memory-account.js";
 import { CallRunner, type CallRunnerOptions } from "../../../node/grpc/call-runner.js";
 import { RequestMetrics } from "../../../node/metrics/request-metrics.js";
 import { databaseMethods } from "../../../proto/services.js";
@@ -40,6 +41,7 @@ export function runnerFor(database: FakeDatabase, options: Partial<CallRunnerOpt
     arrivedMs: () => clock.monotonicMs(),
     logger: pino({ level: "silent" }),
     metrics: new RequestMetrics(new Registry()),
+    memory: new MemoryAccount(512 * 2 ** 20),
     requestTimeoutMs: 10_000,
     requestsInFlightMax: 10_000,
     ...options,

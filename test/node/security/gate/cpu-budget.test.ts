@@ -83,9 +83,10 @@ describe("over HTTP", () => {
   });
 
   it("serves an authorized request whose decompression has used up the CPU budget", async () => {
-    await send(getItem(world, nobody), 5);
-    const body = gzipSync('{"action":"s3:Get"}'.padEnd(15e6));
-    expect(await send(getItem(world, nobody, body, { "content-encoding": "gzip" }))).toBe("served");
+    const reader = world.user("reader", "dynamodb:GetItem");
+    expect(await send(getItem(world, reader, '{"action":"s3:Get"}'), 5)).toBe("AccessDeniedException");
+    const body = gzipSync("{}".padEnd(15e6));
+    expect(await send(getItem(world, reader, body, { "content-encoding": "gzip" }))).toBe("served");
   });
 
   it("counts unpacking", async () => {

@@ -44,6 +44,8 @@ export class TestGate {
       this.known.get(id)?.sessionToken === token ? this.known.get(id) : undefined,
   };
   readonly freshness = { recent: (): Promise<void> | undefined => undefined };
+  readonly policies: { readonly json: string }[] = [];
+  readonly resourcePolicies = () => this.policies;
   readonly gate: Gate;
   /** A user with all permissions. */
   readonly alice = this.user("alice", "*");
