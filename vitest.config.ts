@@ -12,7 +12,7 @@ const SIMULATIONS = [
   "test/ring/placement.test.ts",
 ];
 /** CPU-bound tests that have no short version. */
-const SEARCHES = ["test/explorer/**/*.test.ts", "test/mutants/mutant-runner.test.ts"];
+const SEARCHES = ["test/{amplification,explorer}/**/*.test.ts", "test/mutants/mutant-runner.test.ts"];
 
 /** Tests of the code that works with disks, sockets and processes, and the slowest tests of the layers below it. */
 const INTEGRATION = [

@@ -83,7 +83,8 @@ export interface Outcome {
   readonly observed: string;
 }
 
-function nodeFor(operation: string): Promise<SingleNode> {
+/** Returns a new node on which the operation's samples are valid. */
+export function nodeFor(operation: string): Promise<SingleNode> {
   if (operation.includes("Export"))
     return preparedWithRecovery().then((node) => startExports(node, TableName));
   if (operation.includes("PointInTime")) return preparedWithRecovery();

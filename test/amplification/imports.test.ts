@@ -1,0 +1,65 @@
+import { describe, expect, it } from "vitest";
+import { ITEM_BYTES_MAX } from "../../core/items/item-size.js";
+import { newLineParser, type ImportFormat } from "../../database/backup/formats/import-lines.js";
+import { InvalidInput } from "../../database/backup/formats/invalid-input.js";
+import { LAZY_FORMATS } from "../../node/composition/lazy-formats.js";
+import { hostileInputs, hostileTexts } from "./hostile.js";
+
+const LONG_NAME = "n".repeat(65_000);
+const ITEM = { Item: { id: { S: "a" }, list: { L: [{ N: "1" }] }, set: { SS: ["a"] } } };
+/** A file's lines. */
+const FILES: Record<ImportFormat["name"], Record<string, readonly string[]>> = {
+  DYNAMODB_JSON: Object.fromEntries(hostileInputs(ITEM).map(({ what, json }) => [what, [json()]])),
+  ION: {
+    // JSON is valid Ion.
+    ...Object.fromEntries(
+      hostileInputs({ Item: { id: "a", list: [1] } }).map(({ what, json }) => [what, [json()]]),
+    ),
+    "a long symbol that names many fields": [
+      `$ion_symbol_table::{symbols:["${LONG_NAME}"]} {Item:{list:[${"{$10:1},".repeat(2_000)}]}}`,
+    ],
+  },
+  CSV: {
+    ...Object.fromEntries(
+      Object.entries(hostileTexts("a")).flatMap(([how, text]) => [
+        [`a header that is ${how}`, [`id,${text}`, "a,b"]],
+        [`a field that is ${how}`, ["id,name", `a,${text}`]],
+      ]),
+    ),
+    "a long header over a short line": [
+      Array.from({ length: 60 }, (_, i) => LONG_NAME + i).join(),
+      Array(60).fill("a").join(),
+    ],
+  },
+};
+
+/** The length of all names and strings, which is what validating and encoding the item have to read. */
+function lengthOf(item: unknown): number {
+  let length = 0;
+  for (const pending = [item]; pending.length > 0;) {
+    const value = pending.pop();
+    if (typeof value === "string") length += value.length;
+    else if (Array.isArray(value)) pending.push(...value);
+    else if (typeof value === "object" && value !== null) pending.push(...Object.entries(value).flat());
+  }
+  return length;
+}
+
+describe.each(Object.keys(FILES) as ImportFormat["name"][])("a record in %s", (name) => {
+  it("is refused with a short reason, or is no larger than its line or an item", async () => {
+    const formats = { ...LAZY_FORMATS, within: <T>(_limitMs: number, work: () => T) => work() };
+    for (const [what, lines] of Object.entries(FILES[name])) {
+      const parser = await newLineParser({ name, delimiter: ",", header: undefined, keys: [] }, formats);
+      const line = lines.at(-1)!;
+      let item: unknown;
+      try {
+        parser.readHeader?.(lines[0]!);
+        item = parser.parse(line);
+      } catch (error) {
+        if (!(error instanceof InvalidInput)) throw error;
+        expect(error.message.length, what).toBeLessThan(200);
+      }
+      expect(lengthOf(item), what).toBeLessThanOrEqual(line.length + ITEM_BYTES_MAX);
+    }
+  });
+});
