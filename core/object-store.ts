@@ -77,7 +77,7 @@ export function checkBucketName(name: string): void {
 export function checkObjectName(name: string): void {
   if (!isPath(name))
     throw validationError(
-      `${quoted(name)} is not a valid object name: it must be a relative path without "." or ".." as a part`,
+      `${quoted(name)} is not a valid object name: it must be a relative path of at most ${NAME_BYTES_MAX} bytes, without "." or ".." as a part`,
     );
 }
 

@@ -230,8 +230,11 @@ export class Archives {
 
   /** Removes a pin, if it exists. Resolves to false if `alongWith` conflicts. */
   unpin(name: string, alongWith: readonly SystemChange[] = []): Promise<boolean> {
-    const plan = (): SystemChange[] => (this.pinNamed(name) ? [this.#pins.change(name, undefined)] : []);
-    return commitPlan(this.#group, plan, alongWith);
+    return commitPlan(this.#group, () => this.unpinChanges(name), alongWith);
+  }
+
+  unpinChanges(name: string): SystemChange[] {
+    return this.pinNamed(name) ? [this.#pins.change(name, undefined)] : [];
   }
 
   /** Whether the pins are known to be complete. Until they are, nothing may be deleted from the store (B16). */

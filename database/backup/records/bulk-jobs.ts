@@ -190,12 +190,12 @@ export class BulkJobs<State> {
 
   /**
    * Ends a job, successfully unless `result` has a failure. Resolves to false if its record is no longer at
-   * `job.version`. `commit` can add other changes, such as releasing a pin; it is called again after a conflict.
+   * `job.version`. `alongWith` returns other changes, such as releasing a pin; it is called again after a conflict.
    */
   async end(
     job: BulkJob<State>,
     result: JobUpdate<State> & { readonly failure?: JobFailure },
-    commit: Commit = this.#commit,
+    alongWith: () => readonly SystemChange[],
   ): Promise<boolean> {
     const { clock, time } = this.#options;
     const endedAtMs = Math.floor(time.latest(clock.wallMs()));
@@ -205,7 +205,8 @@ export class BulkJobs<State> {
       if (this.get(job.id)?.version !== job.version) return false;
       const { keys, version } = this.#runningList();
       const value = encodeJson(keys.filter((key) => key !== ended.key));
-      if (await commit([ended, { key: RUNNING_KEY, expectedVersion: version, value }])) return true;
+      const running = { key: RUNNING_KEY, expectedVersion: version, value };
+      if (await this.#commit([ended, running, ...alongWith()])) return true;
     }
     throw tooManyChanges();
   }

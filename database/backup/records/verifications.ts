@@ -8,7 +8,7 @@ import type { Point } from "../objects/point.js";
 import { pointIn } from "./archive-record.js";
 import type { Archives } from "./archives.js";
 import type { Backups } from "./backups.js";
-import { BulkJobs, type BulkJob, type BulkJobsOptions } from "./bulk-jobs.js";
+import { BulkJobs, type BulkJob, type BulkJobsOptions, type JobFailure } from "./bulk-jobs.js";
 import { commitPlan, RecordMap } from "./record-map.js";
 
 const findingsSchema = z.object({
@@ -154,11 +154,25 @@ export class Verifications {
     return points.filter((point) => typeof point === "object");
   }
 
-  /** Gives up the verification's pins, or its hold on a backup. */
-  async release({ id, state: { target, pinCount } }: BulkJob<VerificationState>): Promise<void> {
-    const { group, archives, backups } = this.#options;
-    for (let i = 0; i < pinCount; i++) await archives.unpin(nameOf(id, i));
-    if ("backupArn" in target) await commitPlan(group, () => backups.release(target.backupArn, nameOf(id)));
+  /** Ends a verification, and gives up its pins or its hold on a backup. Resolves like `BulkJobs.end`. */
+  end(job: BulkJob<VerificationState>, failure: JobFailure | undefined): Promise<boolean> {
+    const { archives, backups } = this.#options;
+    const { id, state } = job;
+    const { target, pinCount } = state;
+    let { shown } = state;
+    // A report tells a failure by its problems.
+    if (failure !== undefined && !shown.problems.includes(failure.message))
+      shown = {
+        ...shown,
+        problems: [...shown.problems, failure.message],
+        problemCount: shown.problemCount + 1,
+      };
+    const result = { state: { ...state, shown }, fraction: 1, ...(failure && { failure }) };
+    return this.jobs.end(job, result, () =>
+      "backupArn" in target
+        ? backups.release(target.backupArn, nameOf(id))
+        : Array.from({ length: pinCount }, (_, i) => archives.unpinChanges(nameOf(id, i))).flat(),
+    );
   }
 
   #pinWindow(id: string, name: string): { changes: SystemChange[]; pinCount: number } {

@@ -160,7 +160,12 @@ export class BackupStores implements WrappedKeys {
 
   async #readOnly(clusterId: string, signal: AbortSignal): Promise<BackupStore> {
     const { compression, backupBucket } = this.#options;
-    const keys = await this.#storedKeys(clusterId, signal);
+    let keys = await this.#storedKeys(clusterId, signal);
+    if (keys === undefined && this.isUsed) {
+      // An unmounted volume looks empty too (B18), and may have been mounted again since.
+      await this.#confirm(this.#record()!.id, signal);
+      keys = await this.#storedKeys(clusterId, signal);
+    }
     const absent = `the bucket ${backupBucket} has no backups of cluster ${clusterId}`;
     if (keys === undefined) throw new CoveyError("BackupNotFoundException", absent);
     const confirm = async (signal: AbortSignal): Promise<void> => {

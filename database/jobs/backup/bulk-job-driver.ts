@@ -5,10 +5,18 @@
  */
 import { CoveyError } from "../../../core/errors.js";
 import { reached } from "../../../core/reached.js";
-import type { BulkJob, BulkJobs, Commit, JobFailure, JobUpdate } from "../../backup/records/bulk-jobs.js";
+import type { BackupServices } from "../../backup/backup-services.js";
+import type { BulkJob, BulkJobs, JobFailure, JobUpdate } from "../../backup/records/bulk-jobs.js";
+import { DamagedObjectError } from "../../backup/store/backup-store.js";
 import type { Attempt, Job, JobContext, JobHandle, Task } from "../runner/job.js";
+import { BucketUnreachable, failureOf } from "./job-failure.js";
 
-/** One attempt at a job. `save` and `end` throw a CoveyError if another node has taken over; let it propagate. */
+/** A server may answer every request for one name with an error that looks like an outage. */
+const BUCKET_WAIT_MS = 24 * 3_600_000;
+
+type Context = JobContext & { readonly backup: BackupServices; readonly newUuid: () => string };
+
+/** One attempt at a job. `save` throws a CoveyError if the job has ended or another node has taken over; let it propagate. */
 export interface BulkRun<State> extends Attempt {
   /** The job as of the last `save`. */
   readonly job: BulkJob<State>;
@@ -16,16 +24,19 @@ export interface BulkRun<State> extends Attempt {
   readonly term: number;
   /** Stores the cursor and the progress. Call it every few seconds, and await it before the next call. */
   save(update: JobUpdate<State>): Promise<void>;
-  /** See `BulkJobs.end`. */
-  end(result: JobUpdate<State> & { readonly failure?: JobFailure }, commit?: Commit): Promise<void>;
 }
 
 export interface BulkWork<State> {
   /** Labels the job's metrics and log lines. */
   readonly name: string;
   readonly jobs: BulkJobs<State>;
-  /** Continues a job from its cursor, and calls `run.end`. After a CoveyError, it is called again with backoff. */
-  perform(run: BulkRun<State>): Promise<void>;
+  /**
+   * Continues a job from its cursor, and ends it. Resolves like `BulkJobs.end`. After an error, the job fails or is
+   * tried again with backoff, as `failureOf` decides.
+   */
+  perform(run: BulkRun<State>): Promise<boolean>;
+  /** Ends a job as failed, and gives up what it holds, without using the object store. Resolves like `BulkJobs.end`. */
+  fail(job: BulkJob<State>, failure: JobFailure): Promise<boolean>;
 }
 
 interface BulkTask extends Task {
@@ -48,13 +59,15 @@ export class BulkJobDriver<State> implements Job<BulkTask> {
   readonly concurrency = Infinity;
   readonly retry = "backoff";
   readonly #work: BulkWork<State>;
-  readonly #context: JobContext & { readonly newUuid: () => string };
+  readonly #context: Context;
   /** Identifies this process in the records of the jobs that it runs. */
   #ownerId: string | undefined;
   /** The version of each running job's record at the previous poll, by job id. */
   #versions = new Map<string, number>();
+  /** Since which monotonic time a job's bucket has been unreachable, and how far the job had got by then. */
+  readonly #waits = new Map<string, { readonly sinceMs: number; readonly progress: string }>();
 
-  constructor(work: BulkWork<State>, context: JobContext & { readonly newUuid: () => string }) {
+  constructor(work: BulkWork<State>, context: Context) {
     this.name = work.name;
     this.#work = work;
     this.#context = context;
@@ -71,6 +84,7 @@ export class BulkJobDriver<State> implements Job<BulkTask> {
     const before = this.#versions;
     const running = this.#work.jobs.running();
     this.#versions = new Map(running.map(({ id, version }) => [id, version]));
+    for (const id of this.#waits.keys()) if (!this.#versions.has(id)) this.#waits.delete(id);
     return running.filter(({ id, version }) => before.get(id) === version).map((job) => this.#taskFor(job));
   }
 
@@ -79,8 +93,9 @@ export class BulkJobDriver<State> implements Job<BulkTask> {
     const claimed = await this.#claim(task);
     if (claimed === undefined) return;
     let job = claimed;
+    let isEnded: boolean;
     try {
-      await this.#work.perform({
+      isEnded = await this.#work.perform({
         ...attempt,
         term: claimed.version,
         get job() {
@@ -91,14 +106,24 @@ export class BulkJobDriver<State> implements Job<BulkTask> {
           if (saved === undefined) throw new TakenOver();
           job = saved;
         },
-        async end(result, commit) {
-          if (!(await jobs.end(job, result, commit))) throw new TakenOver();
-        },
       });
     } catch (error) {
-      if (!(error instanceof TakenOver)) throw error;
-      reached("a node finds that its bulk job was taken over");
+      const failure = failureOf(error) ?? this.#failureAfterWaiting(job, error);
+      if (failure === undefined && !(error instanceof TakenOver)) throw error;
+      if (error instanceof DamagedObjectError)
+        await this.#context.backup.archiver.reportDamage(error.objectName);
+      isEnded = failure !== undefined && (await this.#work.fail(job, failure));
     }
+    if (!isEnded) reached("a node finds that its bulk job was taken over");
+  }
+
+  #failureAfterWaiting({ id, fraction, itemCount }: BulkJob<State>, error: unknown): JobFailure | undefined {
+    if (!(error instanceof BucketUnreachable)) return undefined;
+    const nowMs = this.#context.clock.monotonicMs();
+    const progress = `${fraction} ${itemCount}`;
+    if (this.#waits.get(id)?.progress !== progress) this.#waits.set(id, { sinceMs: nowMs, progress });
+    if (nowMs - this.#waits.get(id)!.sinceMs < BUCKET_WAIT_MS) return undefined;
+    return { code: "S3Unreachable", message: `the bucket could not be used for a day: ${error.message}` };
   }
 
   /** Makes this process the job's owner. Resolves to undefined if the job has ended, or another node is running it. */

@@ -6,52 +6,47 @@
  */
 import { attributeOf, type Item } from "../../../core/items/attribute-value.js";
 import { CoveyError } from "../../../core/errors.js";
-import { ObjectStoreError, type Bucket, type ObjectStoreFailure } from "../../../core/object-store.js";
+import type { Bucket } from "../../../core/object-store.js";
 import type { BackupServices } from "../../backup/backup-services.js";
 import { itemLine, parseImage, recordLine } from "../../backup/formats/export-lines.js";
 import type { Point } from "../../backup/objects/point.js";
 import { readVersions, type ItemVersions } from "../../backup/objects/read-point.js";
-import type { JobFailure } from "../../backup/records/bulk-jobs.js";
 import {
   dataFileName,
   exportFileName,
   exportPinName,
   type ExportState,
 } from "../../backup/records/exports.js";
-import { DamagedObjectError } from "../../backup/store/backup-store.js";
 import type { JobContext } from "../runner/job.js";
 import type { BulkRun, BulkWork } from "./bulk-job-driver.js";
 import { describeDataFile, manifestsOf, type DataFile } from "./export-manifests.js";
+import { bucketError, JobFailed } from "./job-failure.js";
 
 /** A data file ends with the item that brings it to this size before compression. */
 const FILE_BYTES = 16 * 1024 * 1024;
 const SAVE_MS = 3_000;
 const PIN_POLL_MS = 200;
 
-/** The failures of the target bucket that end an export. While the bucket is unreachable, the job is retried. */
-const FAILURE_CODES: Partial<Record<ObjectStoreFailure, string>> = {
-  "no-bucket": "S3NoSuchBucket",
-  denied: "S3AccessDenied",
-  "too-large": "S3NoSuchKey",
-};
-
 type Options = Pick<JobContext, "clock" | "logger"> & { readonly backup: BackupServices };
 
-/** A retry would fail in the same way. */
-class ExportFailed extends CoveyError {
-  readonly failure: JobFailure;
-
-  constructor(code: string, message: string) {
-    super("InternalServerError", message);
-    this.failure = { code, message };
-  }
-}
-
 export function exportWork(options: Options): BulkWork<ExportState> {
+  const { exports: jobs, archives } = options.backup;
+  const unpin = (id: string) => () => archives.unpinChanges(exportPinName(id));
   return {
     name: "export",
-    jobs: options.backup.exports,
-    perform: (run) => new ExportRun(options, run).perform(),
+    jobs,
+    async perform(run) {
+      await new ExportRun(options, run).write();
+      return await jobs.end(run.job, {}, unpin(run.job.id));
+    },
+    async fail(job, failure) {
+      if (!(await jobs.end(job, { failure }, unpin(job.id)))) return false;
+      options.logger.error(
+        { export: job.id, code: failure.code, error: failure.message },
+        "an export has failed",
+      );
+      return true;
+    },
   };
 }
 
@@ -68,32 +63,16 @@ class ExportRun {
     this.#savedAtMs = options.clock.monotonicMs();
   }
 
-  async perform(): Promise<void> {
-    const { backup, logger } = this.#options;
-    const { id } = this.#run.job;
-    let failure: JobFailure | undefined;
-    try {
-      if (this.#run.job.state.writtenAtMs === undefined) await this.#writeData(await this.#untilPinned());
-      await this.#writeManifests();
-    } catch (error) {
-      if (error instanceof ExportFailed) failure = error.failure;
-      else if (error instanceof DamagedObjectError) {
-        await backup.archiver.reportDamage(error.objectName);
-        failure = { code: "DamagedObject", message: error.message };
-      } else throw error;
-    }
-    await this.#run.end(failure ? { failure } : {}, (changes) =>
-      backup.archives.unpin(exportPinName(id), changes),
-    );
-    if (failure)
-      logger.error({ export: id, code: failure.code, error: failure.message }, "an export has failed");
+  async write(): Promise<void> {
+    if (this.#run.job.state.writtenAtMs === undefined) await this.#writeData(await this.#untilPinned());
+    await this.#writeManifests();
   }
 
   async #untilPinned(): Promise<Point> {
     for (;;) {
       const point = this.#options.backup.archives.pointOf(exportPinName(this.#run.job.id));
       if (point === "lost")
-        throw new ExportFailed("PointLost", "the table's archive ended before it had the time to export");
+        throw new JobFailed("PointLost", "the table's archive ended before it had the time to export");
       if (point !== "pending") return point;
       await this.#run.pause(PIN_POLL_MS);
       await this.#showProgress();
@@ -169,7 +148,7 @@ class ExportRun {
     const { gunzip } = this.#options.backup.compression;
     const content = compressed && (await gunzip(compressed, 2 * FILE_BYTES).catch(() => undefined));
     if (compressed === undefined || content === undefined)
-      throw new ExportFailed("S3NoSuchKey", `the data file ${name} was deleted or changed during the export`);
+      throw new JobFailed("S3NoSuchKey", `the data file ${name} was deleted or changed during the export`);
     let lineCount = 0;
     for (let at = 0; (at = content.indexOf(0x0a, at) + 1) > 0;) lineCount++;
     return describeDataFile(name, compressed, lineCount);
@@ -193,8 +172,7 @@ class ExportRun {
     try {
       return await call(objects.bucket(this.#run.job.state.bucket));
     } catch (error) {
-      const code = error instanceof ObjectStoreError ? FAILURE_CODES[error.reason] : undefined;
-      throw code === undefined ? error : new ExportFailed(code, (error as Error).message);
+      throw bucketError(error);
     }
   }
 }

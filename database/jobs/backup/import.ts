@@ -5,7 +5,7 @@
 import { CoveyError } from "../../../core/errors.js";
 import { canonicalItem, type CanonicalItem } from "../../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX } from "../../../core/items/item-size.js";
-import { ObjectStoreError, type Bucket, type ListedObject } from "../../../core/object-store.js";
+import type { Bucket, ListedObject } from "../../../core/object-store.js";
 import { RECORD_BYTES_MAX, RecordSplitter, type InputRecord } from "../../../core/record-splitter.js";
 import { decompress, digestOfFiles, listImportFiles } from "../../backup/formats/import-files.js";
 import { newLineParser, type LineParser } from "../../backup/formats/import-lines.js";
@@ -15,7 +15,8 @@ import type { ImportState } from "../../backup/records/load-jobs.js";
 import { STORED_ITEM_BYTES_MAX } from "../../commands/size-limits.js";
 import { checkIndexKeys } from "../../tables/index-keys.js";
 import type { BulkRun, BulkWork } from "./bulk-job-driver.js";
-import { LoadFailure, LoadRun, type ItemSink, type LoadOptions, type LoadSource } from "./load-run.js";
+import { bucketError, JobFailed } from "./job-failure.js";
+import { loadWork, type ItemSink, type LoadOptions, type LoadSource } from "./load-run.js";
 
 /** An import logs only this many of its errors, so that a file in the wrong format cannot flood the log. */
 const LOGGED_ERRORS_MAX = 1_000;
@@ -34,11 +35,8 @@ const VALUE_PROBLEMS: readonly (readonly [RegExp, string])[] = [
 ];
 
 export function importWork(options: LoadOptions): BulkWork<ImportState> {
-  return {
-    name: "import",
-    jobs: options.backup.imports,
-    perform: (run) => new LoadRun(run, new ImportSource(run, options), options).perform(),
-  };
+  const source = (run: BulkRun<ImportState>) => new ImportSource(run, options);
+  return loadWork({ name: "import", jobs: options.backup.imports, source, release: () => [] }, options);
 }
 
 class ImportSource implements LoadSource<ImportState> {
@@ -71,7 +69,8 @@ class ImportSource implements LoadSource<ImportState> {
       for (; state.file < files.length; state.file++, state.line = 0)
         await this.#readFile(bucket, files[state.file]!.name, sink);
     } catch (error) {
-      throw permanentFailureOf(error) ?? error;
+      const hasMoreFiles = error instanceof CoveyError && error.code === "LimitExceededException";
+      throw hasMoreFiles ? filesChanged() : bucketError(error);
     }
     return this.#progress();
   }
@@ -114,7 +113,7 @@ class ImportSource implements LoadSource<ImportState> {
       await take(splitter.end());
     } catch (error) {
       if (error instanceof SlowInput)
-        throw new LoadFailure("ItemValidationError", `${name}, line ${lastLine + 1}: ${error.message}`);
+        throw new JobFailed("ItemValidationError", `${name}, line ${lastLine + 1}: ${error.message}`);
       if (!(error instanceof InvalidInput)) throw error;
       this.#report(name, lastLine + 1, `${error.message}. The rest of the file was skipped`);
     }
@@ -193,19 +192,8 @@ function bytesOf(files: readonly ListedObject[]): number {
   return files.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
-/** Returns undefined if the job should be tried again, for example because the store is away. */
-function permanentFailureOf(error: unknown): LoadFailure | undefined {
-  if (error instanceof CoveyError && error.code === "LimitExceededException") return filesChanged();
-  if (!(error instanceof ObjectStoreError) || error.reason === "unreachable") return undefined;
-  const codes: Partial<Record<string, string>> = {
-    "no-bucket": "S3NoSuchBucket",
-    "no-object": "S3NoSuchKey",
-  };
-  return new LoadFailure(codes[error.reason] ?? "S3AccessDenied", error.message);
-}
-
-function filesChanged(): LoadFailure {
-  return new LoadFailure(
+function filesChanged(): JobFailed {
+  return new JobFailed(
     "S3SourceChanged",
     "Files under the prefix were added, removed or changed during the import",
   );

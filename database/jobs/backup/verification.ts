@@ -3,14 +3,13 @@
  * cover every second (B14). For a window, it also reads one second from each of the two newest bases and compares the
  * items, which would show a change that the log has missed.
  */
-import { CoveyError } from "../../../core/errors.js";
 import { readAsNewCluster } from "../../backup/as-new-cluster.js";
 import type { BackupServices } from "../../backup/backup-services.js";
 import { Inspection } from "../../backup/objects/inspection.js";
 import type { Point } from "../../backup/objects/point.js";
 import { pointsCovering } from "../../backup/records/archive-record.js";
 import type { VerificationState } from "../../backup/records/verifications.js";
-import { DamagedObjectError, type BackupStore } from "../../backup/store/backup-store.js";
+import type { BackupStore } from "../../backup/store/backup-store.js";
 import type { JobContext } from "../runner/job.js";
 import type { BulkRun, BulkWork } from "./bulk-job-driver.js";
 
@@ -29,20 +28,26 @@ interface Plan {
 
 export function verificationWork(options: Options): BulkWork<VerificationState> {
   const { backup, logger } = options;
+  const fail: BulkWork<VerificationState>["fail"] = async (job, failure) => {
+    if (!(await backup.verifications.end(job, failure))) return false;
+    const { target, shown } = job.state;
+    logger.error(
+      { ...target, reason: failure.message, problems: shown.problems },
+      "a verification has failed",
+    );
+    return true;
+  };
   return {
     name: "verification",
     jobs: backup.verifications.jobs,
     async perform(run) {
       if (!run.job.state.isFinished) await verify(options, run);
-      await backup.verifications.release(run.job);
-      const { target, shown } = run.job.state;
-      const [message] = shown.problems;
-      await run.end(
-        message === undefined ? {} : { failure: { code: "DamagedObject", message }, fraction: 1 },
-      );
-      if (message !== undefined)
-        logger.error({ ...target, problems: shown.problems }, "a verification has failed");
+      const [message] = run.job.state.shown.problems;
+      return await (message === undefined
+        ? backup.verifications.end(run.job, undefined)
+        : fail(run.job, { code: "DamagedObject", message }));
     },
+    fail,
   };
 }
 
@@ -51,23 +56,10 @@ async function verify({ backup, clock }: Options, run: BulkRun<VerificationState
   const { target, findings } = run.job.state;
   const save = (update: Partial<VerificationState>, fraction = run.job.fraction) =>
     run.save({ fraction, state: { ...run.job.state, ...update } });
-  let plan: Plan;
-  try {
-    plan =
-      "table" in target
-        ? await planForWindow(backup, run)
-        : await planForBackup(backup, target.backupArn, signal);
-  } catch (error) {
-    // The manifest is damaged, or another cluster has deleted its backup.
-    const isGone = error instanceof CoveyError && error.code === "BackupNotFoundException";
-    if (!isGone && !(error instanceof DamagedObjectError)) throw error;
-    return await save({
-      shown: { ...findings, problems: [error.message], problemCount: 1 },
-      isFinished: true,
-    });
-  }
-
-  const { store, steps, comparedAt } = plan;
+  const { store, steps, comparedAt } =
+    "table" in target
+      ? await planForWindow(backup, run)
+      : await planForBackup(backup, target.backupArn, signal);
   const inspection = new Inspection(store, { scratch: backup.scratch, clock, signal }, findings);
   let savedAtMs = clock.monotonicMs();
   for (let { step } = run.job.state; step < steps.length; step++) {

@@ -5,6 +5,7 @@ import type { Span } from "../../backup/records/archive-record.js";
 import type { Commit } from "../../backup/records/bulk-jobs.js";
 import {
   dataFileName,
+  exportFileName,
   exportPinName,
   exportsFolder,
   type ExportState,
@@ -142,7 +143,9 @@ async function prepare(
     fileCount: 0,
     bytes: 0,
   };
+  // These are the longest names.
   checkObjectName(dataFileName({ id, state }, 0));
+  checkObjectName(exportFileName({ id, state }, "manifest-summary.json"));
   await beforeDeadline(context, services, (signal) => backup.stores.requireEverywhere(signal));
 
   const pin = exportPinName(id);

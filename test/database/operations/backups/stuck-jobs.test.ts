@@ -1,0 +1,150 @@
+/** No restore, import, export or verification keeps its slot for good (B22). */
+import { describe, expect, it } from "vitest";
+import { ObjectStoreError } from "../../../../core/object-store.js";
+import type { BulkJobs } from "../../../../database/backup/records/bulk-jobs.js";
+import type { RequestContext } from "../../../../database/database.js";
+import { TABLES } from "../../../support/policies.js";
+import { runFor, runThrough, runUntil } from "../../../support/run-clock.js";
+import { tableRequest } from "../../../support/tables.js";
+import { ArchivedNode, TableName } from "../../backup/archived-node.js";
+
+const { signal } = new AbortController();
+const KINDS = ["restore", "import", "export", "verification"] as const;
+type Kind = (typeof KINDS)[number];
+const INCREMENTAL = (ExportFromTime: number) => ({
+  ExportType: "INCREMENTAL_EXPORT",
+  IncrementalExportSpecification: { ExportFromTime },
+});
+let tableCount = 0;
+
+async function startNode(): Promise<ArchivedNode> {
+  const node = await ArchivedNode.start([{ pk: { S: "a" } }]);
+  node.objects.objectsIn("data").set("input", Buffer.from('{"Item":{"pk":{"S":"a"}}}\n'));
+  return node;
+}
+
+function jobsOf({ database: { backup } }: ArchivedNode, kind: Kind) {
+  const { restores, imports, exports, verifications } = backup;
+  const jobs = { restore: restores, import: imports, export: exports, verification: verifications.jobs };
+  return jobs[kind] as BulkJobs<unknown>;
+}
+
+function start(node: ArchivedNode, kind: Kind, context?: RequestContext, more: object = {}) {
+  const name = `New${++tableCount}`;
+  if (kind === "verification")
+    return runThrough(node.clock, node.database.backup.verifications.start({ table: TableName }, signal));
+  const [operation, input] = (
+    {
+      restore: [
+        "RestoreTableToPointInTime",
+        { SourceTableName: TableName, TargetTableName: name, UseLatestRestorableTime: true },
+      ],
+      import: [
+        "ImportTable",
+        {
+          S3BucketSource: { S3Bucket: "data" },
+          InputFormat: "DYNAMODB_JSON",
+          TableCreationParameters: tableRequest(name, "pk:S"),
+        },
+      ],
+      export: ["ExportTableToPointInTime", { TableArn: TABLES + TableName, S3Bucket: "exports" }],
+    } as const
+  )[kind];
+  return node.call(operation, { ...input, ...more }, context);
+}
+
+/** Calls `hook` whenever a job reads its items. */
+function onRead(node: ArchivedNode, hook: () => void | Promise<void>): void {
+  node.objects.before = (action, name) =>
+    action === "get" && (name === "input" || name.includes("/base/")) ? hook() : undefined;
+}
+
+function away(): never {
+  throw new ObjectStoreError("unreachable", "away");
+}
+
+/** Resolves to the failure of the newest job, once none is running. */
+async function failureOf(node: ArchivedNode, kind: Kind) {
+  await runUntil(node.clock, () => jobsOf(node, kind).running().length === 0);
+  return jobsOf(node, kind).list()[0]!.failure;
+}
+
+async function expectNothingLeft(node: ArchivedNode): Promise<void> {
+  expect(node.group.list("archive/pin/")).toEqual([]);
+  await runUntil(node.clock, () => node.tables.all().length === 1);
+}
+
+describe("a job that cannot succeed", () => {
+  it("is refused if the name of its manifest would be too long", async () => {
+    const node = await startNode();
+    const request = INCREMENTAL(await node.archive());
+    await expect(start(node, "export", {}, { ...request, S3Prefix: "x".repeat(968) })).rejects.toThrow(
+      /at most 1024 bytes/,
+    );
+    await start(node, "export", {}, { ...request, S3Prefix: "x".repeat(966) });
+    expect(await failureOf(node, "export")).toBeUndefined();
+  });
+
+  it("fails if release 0.1.0 has accepted such a name", async () => {
+    const node = await startNode();
+    const { exports } = node.database.backup;
+    const request = INCREMENTAL(await node.archive());
+    onRead(node, away);
+    await start(node, "export", {}, request);
+    await runFor(node.clock, 10_000);
+    const job = exports.running()[0]!;
+    await exports.update(job, { state: { ...job.state, prefix: "x".repeat(968) } });
+    node.objects.before = undefined;
+    expect(await failureOf(node, "export")).toMatchObject({ code: "ValidationException" });
+    await expectNothingLeft(node);
+  });
+
+  it.each(KINDS)("fails after an unexpected error, which does not end the process: %s", async (kind) => {
+    const node = await startNode();
+    onRead(node, () => void JSON.parse("secret"));
+    await start(node, kind);
+    expect(await failureOf(node, kind)).toMatchObject({ code: "InternalError" });
+    expect(JSON.stringify(node.logged)).not.toContain("secret");
+    await expectNothingLeft(node);
+  });
+
+  it("fails once another cluster's backups are gone, but not while the volume is unmounted", async () => {
+    const node = await startNode();
+    const { restores, archives } = node.database.backup;
+    onRead(node, away);
+    await start(node, "restore");
+    await runFor(node.clock, 10_000);
+    const job = restores.running()[0]!;
+    const point = archives.pointOf(`restore/${job.id}`) as Extract<
+      ReturnType<typeof archives.pointOf>,
+      object
+    >;
+    const arn = `${TABLES}${TableName}/backup/01700000000000-0a1b2c3d`;
+    await restores.update(job, { state: { ...job.state, backup: { arn, clusterId: "gone", point } } });
+    const objects = node.objects.objectsIn("covey-backups");
+    const mounted = new Map(objects);
+    objects.clear();
+    await runFor(node.clock, 60_000);
+    expect(restores.running()).toHaveLength(1);
+    for (const [name, bytes] of mounted) objects.set(name, bytes);
+    expect(await failureOf(node, "restore")).toMatchObject({ code: "BackupNotFoundException" });
+  });
+
+  it("fails after a day in which its client's bucket was unreachable, while a restore waits on", async () => {
+    const node = await startNode();
+    node.objects.before = (action, name) =>
+      name.includes("AWSDynamoDB") || (action === "get" && /^input$|\/base\//.test(name))
+        ? away()
+        : undefined;
+    for (const kind of ["restore", "import", "export"] as const) await start(node, kind);
+    const runningAfter = async (hours: number) => {
+      await runFor(node.clock, 20_000);
+      node.clock.advance(hours * 3_600_000);
+      await runFor(node.clock, 20_000);
+      return node.database.backupStatus.running().map(({ kind }) => kind);
+    };
+    expect(await runningAfter(23)).toHaveLength(3);
+    expect(await runningAfter(1)).toEqual(["restore"]);
+    expect(await failureOf(node, "export")).toMatchObject({ code: "S3Unreachable" });
+  });
+});
