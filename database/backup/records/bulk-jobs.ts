@@ -49,12 +49,18 @@ export interface BulkJob<State = unknown> {
   readonly itemCount: number;
   /** Identifies the process that runs the job. */
   readonly owner?: string;
+  /** How often the job was taken over since it last got further than this fraction and count (B22). */
+  readonly takeovers?:
+    | { readonly count: number; readonly fraction: number; readonly itemCount: number }
+    | undefined;
   /** The request's client token or operation id, and a digest of its parameters. */
   readonly token?: { readonly value: string; readonly digest: string };
   readonly state: State;
 }
 
-export type JobUpdate<State> = Partial<Pick<BulkJob<State>, "fraction" | "itemCount" | "state" | "owner">>;
+export type JobUpdate<State> = Partial<
+  Pick<BulkJob<State>, "fraction" | "itemCount" | "state" | "owner" | "takeovers">
+>;
 
 /** Commits `changes` atomically, possibly with changes of its own. Resolves to false on a conflict. */
 export type Commit = (changes: readonly SystemChange[]) => Promise<boolean>;
@@ -98,6 +104,7 @@ const jobSchema = z.looseObject({
   fraction: z.number(),
   itemCount: z.number(),
   owner: z.string().exactOptional(),
+  takeovers: z.object({ count: z.number(), fraction: z.number(), itemCount: z.number() }).optional(),
   token: z.object({ value: z.string(), digest: z.string() }).exactOptional(),
 });
 

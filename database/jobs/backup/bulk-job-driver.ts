@@ -2,6 +2,9 @@
  * Runs the bulk jobs of one kind. The node that created a job starts at once. If the job's record does not change
  * between two polls, the first replica takes the job over and continues from its cursor. The former owner stops when it
  * next tries to change the record, so until then, the work must be safe to do on two nodes.
+ *
+ * A takeover is counted in the record before the work starts, so that a job which crashes or stalls its node fails after a
+ * few nodes (B22). The count starts again after progress, and when a process survives an attempt and tries again.
  */
 import { CoveyError } from "../../../core/errors.js";
 import { reached } from "../../../core/reached.js";
@@ -11,6 +14,8 @@ import { DamagedObjectError } from "../../backup/store/backup-store.js";
 import type { Attempt, Job, JobContext, JobHandle, Task } from "../runner/job.js";
 import { BucketUnreachable, failureOf } from "./job-failure.js";
 
+/** High enough for a rolling restart, which can hit one owner after another while a job sorts its changes. */
+const TAKEOVERS_MAX = 4;
 /** A server may answer every request for one name with an error that looks like an outage. */
 const BUCKET_WAIT_MS = 24 * 3_600_000;
 
@@ -126,18 +131,34 @@ export class BulkJobDriver<State> implements Job<BulkTask> {
     return { code: "S3Unreachable", message: `the bucket could not be used for a day: ${error.message}` };
   }
 
-  /** Makes this process the job's owner. Resolves to undefined if the job has ended, or another node is running it. */
+  /** Makes this process the job's owner. Resolves to undefined if the job has ended or fails now, or another node is running it. */
   async #claim({ jobId, version }: BulkTask): Promise<BulkJob<State> | undefined> {
     const { jobs } = this.#work;
     const owner = (this.#ownerId ??= this.#context.newUuid());
     await jobs.refresh();
     const job = jobs.get(jobId);
     if (job === undefined || job.endedAtMs !== undefined) return undefined;
-    return job.version === version || job.owner === owner ? await jobs.update(job, { owner }) : undefined;
+    if (job.owner !== owner && job.version !== version) return undefined;
+    if ((job.owner ?? owner) === owner) return await jobs.update(job, { owner, takeovers: undefined });
+    const takeovers = withTakeover(job);
+    if (takeovers.count <= TAKEOVERS_MAX) return await jobs.update(job, { owner, takeovers });
+    await this.#work.fail(job, {
+      code: "NoProgress",
+      message: `The job was given up, because its node stopped or stalled ${takeovers.count} times in a row before it got any further`,
+    });
+    return undefined;
   }
 
   #taskFor({ id, version, startedAtMs }: BulkJob<State>): BulkTask {
     const partition = startedAtMs % this.#context.partitions.partitionCount;
     return { id: `${this.name} ${id}`, partition, jobId: id, version };
   }
+}
+
+/** Compares with the best progress so far, because a verification's fraction goes back when a step starts again. */
+function withTakeover({ takeovers: last, ...job }: BulkJob): NonNullable<BulkJob["takeovers"]> {
+  const fraction = Math.max(job.fraction, last?.fraction ?? 0);
+  const { itemCount } = job;
+  const isStuck = last?.fraction === fraction && last.itemCount === itemCount;
+  return { count: isStuck ? last.count + 1 : 1, fraction, itemCount };
 }

@@ -1,7 +1,7 @@
 /** No restore, import, export or verification keeps its slot for good (B22). */
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { ObjectStoreError } from "../../../../core/object-store.js";
-import type { BulkJobs } from "../../../../database/backup/records/bulk-jobs.js";
+import type { BulkJobs, JobUpdate } from "../../../../database/backup/records/bulk-jobs.js";
 import type { RequestContext } from "../../../../database/database.js";
 import { TABLES } from "../../../support/policies.js";
 import { runFor, runThrough, runUntil } from "../../../support/run-clock.js";
@@ -146,5 +146,59 @@ describe("a job that cannot succeed", () => {
     expect(await runningAfter(23)).toHaveLength(3);
     expect(await runningAfter(1)).toEqual(["restore"]);
     expect(await failureOf(node, "export")).toMatchObject({ code: "S3Unreachable" });
+  });
+});
+
+describe("a job that is taken over", () => {
+  /** Makes it look as if another process had claimed the job and died, and waits until this one has taken it over. */
+  async function loseOwner(node: ArchivedNode, kind: Kind, update: JobUpdate<unknown> = {}): Promise<void> {
+    const jobs = jobsOf(node, kind);
+    await jobs.update(jobs.running()[0]!, { ...update, owner: "dead" });
+    for (const fail of held.splice(0)) fail();
+    await runUntil(node.clock, () => jobs.running()[0]?.owner !== "dead");
+    await runFor(node.clock, 200);
+  }
+
+  /** Makes reads hang until their job has lost its owner. */
+  function holdReads(node: ArchivedNode): void {
+    onRead(node, () => new Promise<void>((resolve) => held.push(resolve)).then(away));
+    onTestFinished(() => {
+      onRead(node, away);
+      for (const fail of held.splice(0)) fail();
+    });
+  }
+  const held: (() => void)[] = [];
+
+  it.each(KINDS)("fails once it has lost five owners without progress: %s", async (kind) => {
+    const node = await startNode();
+    holdReads(node);
+    await start(node, kind);
+    await runUntil(node.clock, () => held.length > 0);
+    for (let i = 0; i < 4; i++) await loseOwner(node, kind);
+    expect(jobsOf(node, kind).running()).toHaveLength(1);
+    await loseOwner(node, kind);
+    expect(jobsOf(node, kind).list()).toMatchObject([{ failure: { code: "NoProgress" } }]);
+    await expectNothingLeft(node);
+  });
+
+  it("goes on as long as it makes progress", async () => {
+    const node = await startNode();
+    holdReads(node);
+    await start(node, "restore");
+    await runUntil(node.clock, () => held.length > 0);
+    for (let i = 0; i < 12; i++) await loseOwner(node, "restore", { fraction: Math.floor(i / 4) / 10 });
+    expect(jobsOf(node, "restore").running()).toHaveLength(1);
+  });
+
+  it("goes on if its owners only waited for the store", async () => {
+    const node = await startNode();
+    onRead(node, away);
+    await start(node, "restore");
+    for (let i = 0; i < 8; i++) {
+      await runFor(node.clock, 10_000);
+      await loseOwner(node, "restore");
+    }
+    node.objects.before = undefined;
+    expect(await failureOf(node, "restore")).toBeUndefined();
   });
 });
