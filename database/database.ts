@@ -11,6 +11,8 @@ export interface RequestContext extends WriteOptions {
   readonly authorize?: Authorize | undefined;
   /** Scopes transaction tokens to one principal (A5). Has a fixed length and contains no spaces. */
   readonly clientScope?: string | undefined;
+  /** The ARN of the caller's user or role. Absent for the administrator, and if no signature was verified. */
+  readonly tenant?: string | undefined;
   /** The region of the ARNs in this request and its response. Defaults to the cluster's region. */
   readonly region?: string | undefined;
   /** Number of statements that share the work budget. A batch sets this when it runs its statements. */

@@ -168,6 +168,7 @@ export class OperationRunner {
       retry: request.retry,
       authorize: auth?.authorize,
       clientScope: auth?.scope,
+      tenant: auth?.caller?.principal.kind === "administrator" ? undefined : ownerOf(auth),
       deadlineMs: request.arrivedMs + timeoutMs,
       session: request.session,
       region: request.region,

@@ -1,7 +1,7 @@
 /**
  * The records of bulk jobs: restores, imports, exports and verifications. Each job has one record in the system group, which holds its
  * request, its cursor and, for 90 days after it has ended, its result. One more record lists the running jobs of all
- * kinds. Every start and end changes it, which makes the limit and the client tokens exact.
+ * kinds. Every start and end changes it, which makes the limits and the client tokens exact.
  */
 import { createHash } from "node:crypto";
 import { z } from "zod";
@@ -15,7 +15,10 @@ import {
 } from "../../../replication/system-group/system-group.js";
 import type { ReferenceTime } from "../../reference-time.js";
 
-export const RUNNING_JOBS_MAX = 8;
+/** How many jobs of each group can run at a time (B23). */
+const RUNNING_JOBS_MAX = 8;
+const RESTORES_PER_TENANT_MAX = 4;
+const TENANT_RESTORES = "restores of users and roles";
 const RUNNING_KEY = "bulk-jobs";
 const HOUR_MS = 3_600_000;
 /** As in DynamoDB, a client token is valid until eight hours after its job has ended. */
@@ -47,6 +50,8 @@ export interface BulkJob<State = unknown> {
   readonly fraction: number;
   /** Number of items written so far. */
   readonly itemCount: number;
+  /** The user or role that started the job. Absent for the operator. */
+  readonly tenant?: string;
   /** Identifies the process that runs the job. */
   readonly owner?: string;
   /** How often the job was taken over since it last got further than this fraction and count (B22). */
@@ -77,6 +82,8 @@ export interface JobRequest<State> {
   readonly token: string | undefined;
   /** The request's parameters, which a repeated token must match. */
   readonly parameters: unknown;
+  /** See `RequestContext`. */
+  readonly tenant?: string | undefined;
   /**
    * Checks the request against fresh records and returns the job's first state, or throws CoveyError. `commit` can add
    * a pin or a table to the write that creates the job. Called again after a conflict, and never for a repeated token.
@@ -103,6 +110,7 @@ const jobSchema = z.looseObject({
   failure: z.object({ code: z.string(), message: z.string() }).exactOptional(),
   fraction: z.number(),
   itemCount: z.number(),
+  tenant: z.string().exactOptional(),
   owner: z.string().exactOptional(),
   takeovers: z.object({ count: z.number(), fraction: z.number(), itemCount: z.number() }).optional(),
   token: z.object({ value: z.string(), digest: z.string() }).exactOptional(),
@@ -151,7 +159,7 @@ export class BulkJobs<State> {
    * Creates a job, or returns the one that has the request's token. Throws LimitExceededException if too many jobs are
    * running, the kind's `conflict` error, or the error of `prepare`.
    */
-  async start({ token: value, parameters, prepare }: JobRequest<State>): Promise<BulkJob<State>> {
+  async start({ token: value, parameters, tenant, prepare }: JobRequest<State>): Promise<BulkJob<State>> {
     const { clock, newUuid } = this.#options;
     const digest = createHash("sha256").update(JSON.stringify(parameters)).digest("base64");
     const token = value === undefined ? undefined : { value, digest };
@@ -173,8 +181,15 @@ export class BulkJobs<State> {
         throw error;
       }
       const { state, commit = this.#commit } = prepared;
-      if (running.keys.length >= RUNNING_JOBS_MAX) throw tooManyJobs();
-      const job = { startedAtMs, fraction: 0, itemCount: 0, ...(token && { token }), state };
+      this.#checkRoom(running.keys, tenant);
+      const job = {
+        startedAtMs,
+        fraction: 0,
+        itemCount: 0,
+        ...(token && { token }),
+        ...(tenant !== undefined && { tenant }),
+        state,
+      };
       const changes = [
         { key, expectedVersion: 0, value: this.#encode(job) },
         { key: RUNNING_KEY, expectedVersion: running.version, value: encodeJson([...running.keys, key]) },
@@ -233,6 +248,23 @@ export class BulkJobs<State> {
     return { keys: record ? parseRecord(runningSchema, record) : [], version: record?.version ?? 0 };
   }
 
+  /** Throws LimitExceededException unless the tenant can start a job beside the running ones. */
+  #checkRoom(runningKeys: readonly string[], tenant: string | undefined): void {
+    const wanted = groupOf(this.#kind.name, tenant);
+    const tenants = runningKeys.flatMap((key) => {
+      // The job may have ended since the list was read, and then the start conflicts.
+      const record = this.#options.group.get(key);
+      const other = record && parseRecord(jobSchema, record).tenant;
+      return groupOf(key.split("/")[1]!, other) === wanted ? [other] : [];
+    });
+    if (tenants.length >= RUNNING_JOBS_MAX) throw tooManyJobs(`${RUNNING_JOBS_MAX} ${wanted}`);
+    if (
+      wanted === TENANT_RESTORES &&
+      tenants.filter((one) => one === tenant).length >= RESTORES_PER_TENANT_MAX
+    )
+      throw tooManyJobs(`${RESTORES_PER_TENANT_MAX} restores of one user or role`);
+  }
+
   #withToken(
     all: readonly BulkJob<State>[],
     { value, digest }: NonNullable<BulkJob["token"]>,
@@ -283,10 +315,15 @@ function encodeJson(value: unknown): Uint8Array {
   return Buffer.from(JSON.stringify(value), "utf8");
 }
 
-function tooManyJobs(): CoveyError {
+function groupOf(kind: string, tenant: string | undefined): string {
+  if (kind === "import" || kind === "export") return "imports and exports";
+  return tenant === undefined ? "restores and verifications of the administrator" : TENANT_RESTORES;
+}
+
+function tooManyJobs(limit: string): CoveyError {
   return new CoveyError(
     "LimitExceededException",
-    `Subscriber limit exceeded: only ${RUNNING_JOBS_MAX} restores, imports, exports and verifications can run at the same time`,
+    `Subscriber limit exceeded: only ${limit} can run at the same time`,
   );
 }
 

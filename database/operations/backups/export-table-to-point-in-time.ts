@@ -84,6 +84,7 @@ export const exportTableToPointInTime: Operation<ExportRequest> = {
     const job = await services.backup.exports.start({
       token: jobToken(request.ClientToken, context),
       parameters: request,
+      tenant: context.tenant,
       prepare: (id) => prepare(id, request, context, services),
     });
     return jsonResponse({ ExportDescription: exportDescription(job, services) });

@@ -82,6 +82,7 @@ export const importTable: Operation<ImportTableRequest> = {
     const job = await backup.imports.start({
       token: jobToken(token, context),
       parameters,
+      tenant: context.tenant,
       prepare: async () => {
         const table = await newTable(request.TableCreationParameters, services);
         const creation = tables.creation({ ...table, isLoading: true });

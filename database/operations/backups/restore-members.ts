@@ -82,6 +82,7 @@ export async function startRestore(
   const { state } = await backup.restores.start({
     token: context.operationId,
     parameters: request,
+    tenant: context.tenant,
     prepare: async (id) => {
       const source = await find(id);
       await beforeDeadline(context, services, (signal) => backup.stores.requireEverywhere(signal));

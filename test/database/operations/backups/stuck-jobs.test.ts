@@ -202,3 +202,20 @@ describe("a job that is taken over", () => {
     expect(await failureOf(node, "restore")).toBeUndefined();
   });
 });
+
+describe("the slots for restores (B23)", () => {
+  it("cannot be taken by imports and exports, by one tenant, or from the administrator", async () => {
+    const node = await startNode();
+    onRead(node, away);
+    const fill = async (count: number, kind: Kind, tenant?: string): Promise<void> => {
+      for (let i = 0; i < count; i++) await start(node, kind, { tenant });
+      await expect(start(node, kind, { tenant })).rejects.toMatchObject({ code: "LimitExceededException" });
+    };
+    await start(node, "import", { tenant: "mallory" });
+    await fill(7, "export", "mallory");
+    await fill(4, "restore", "mallory");
+    await fill(4, "restore", "alice");
+    await fill(0, "restore", "bob");
+    await fill(8, "restore");
+  });
+});
