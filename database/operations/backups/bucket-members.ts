@@ -40,6 +40,26 @@ export function jobToken(clientToken: string | undefined, context: RequestContex
   return clientToken === undefined ? context.operationId : `${context.clientScope ?? ""} ${clientToken}`;
 }
 
+/** Replace the messages that can name the store's path or address, its objects, or Covey's code. */
+const FAILURE_MESSAGES: Partial<Record<string, string>> = {
+  S3NoSuchBucket: "The bucket does not exist",
+  S3NoSuchKey: "A file was deleted or changed while the job ran, or is too large",
+  S3AccessDenied: "The object store refused access to the bucket, or to a name under the prefix",
+  S3Unreachable: "The bucket could not be used for a day",
+  DamagedObject: "A part of the table's backup is missing or damaged",
+  InternalError: "The job failed because of an internal error",
+};
+
+/** The job's record keeps the full message, for the operator. */
+export function failureMembers({ failure }: BulkJob): object | undefined {
+  return (
+    failure && {
+      FailureCode: failure.code,
+      FailureMessage: FAILURE_MESSAGES[failure.code] ?? failure.message,
+    }
+  );
+}
+
 /** Returns one page of `jobs`, which are newest first. Throws ValidationException if the token is invalid. */
 export function pageOfJobs<Job extends BulkJob>(
   jobs: readonly Job[],

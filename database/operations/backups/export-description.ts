@@ -3,6 +3,7 @@ import { exportArn, exportFileName, exportPinName, type Export } from "../../bac
 import type { Services } from "../operation.js";
 import { tableArn } from "../../tables/table-description.js";
 import { tableNameOf } from "../../validation/table-name.js";
+import { failureMembers } from "./bucket-members.js";
 
 /** ARNs are in the region of the current request, which need not be that of the request that started the export. */
 export function exportedTableArn({ state }: Export, { config }: Services): string {
@@ -19,7 +20,7 @@ export function exportSummary(job: Export, services: Services) {
 }
 
 export function exportDescription(job: Export, services: Services): object {
-  const { state, failure, endedAtMs } = job;
+  const { state, endedAtMs } = job;
   const { incremental } = state;
   const summary = exportSummary(job, services);
   const second = state.second ?? services.backup.archives.pinNamed(exportPinName(job.id))?.at?.second;
@@ -44,7 +45,7 @@ export function exportDescription(job: Export, services: Services): object {
             ExportViewType: incremental.view,
           },
         }),
-    ...(failure && { FailureCode: failure.code, FailureMessage: failure.message }),
+    ...failureMembers(job),
     ...(summary.ExportStatus === "COMPLETED" && {
       ExportManifest: exportFileName(job, "manifest-summary.json"),
       BilledSizeBytes: state.bytes,

@@ -4,6 +4,7 @@ import type { BulkJob } from "../../backup/records/bulk-jobs.js";
 import { CANCELLED, type ImportState } from "../../backup/records/load-jobs.js";
 import type { DatabaseConfig } from "../../database-config.js";
 import { seconds, tableArn } from "../../tables/table-description.js";
+import { failureMembers } from "./bucket-members.js";
 
 const IMPORT_ARN = /^(arn:aws[a-z-]*:dynamodb:[a-z0-9-]+:\d{12}:table\/([\w.-]{3,255}))\/import\/([\w-]+)$/;
 
@@ -42,8 +43,7 @@ export function importDescription(config: DatabaseConfig, job: BulkJob<ImportSta
     ProcessedSizeBytes: processedBytes,
     ProcessedItemCount: job.itemCount + errorCount,
     ImportedItemCount: job.itemCount,
-    FailureCode: job.failure?.code,
-    FailureMessage: job.failure?.message,
+    ...failureMembers(job),
   };
 }
 

@@ -318,12 +318,13 @@ describe("the job of an export", () => {
       return `${FailureCode}: ${FailureMessage}`;
     };
     reasons.push("denied");
-    expect(await failureOf()).toBe("S3AccessDenied: denied");
+    expect(await failureOf()).toMatch(/^S3AccessDenied: /);
     node.objects.missingBuckets.add("none");
-    expect(await failureOf({ S3Bucket: "none" })).toBe("S3NoSuchBucket: the bucket none does not exist");
+    expect(await failureOf({ S3Bucket: "none" })).toBe("S3NoSuchBucket: The bucket does not exist");
     const name = node.backupObjects("/base/")[0]!;
     node.damage(name, "delete");
-    expect(await failureOf()).toBe(`DamagedObject: the backup object ${name} is missing`);
+    expect(await failureOf()).toMatch(/^DamagedObject: /);
+    expect(node.database.backupStatus.failures()[0]!.message).toBe(`the backup object ${name} is missing`);
     expect(node.group.list("archive/pin/")).toEqual([]);
   });
 });

@@ -219,3 +219,39 @@ describe("the slots for restores (B23)", () => {
     await fill(8, "restore");
   });
 });
+
+describe("the store's path", () => {
+  const PATH = "/mnt/store";
+
+  it.each(["denied", "no-bucket", "no-object"] as const)(
+    "is not in a job's description: %s",
+    async (reason) => {
+      const node = await startNode();
+      node.objects.before = (action, name) => {
+        if (name.includes("AWSDynamoDB") || (action === "get" && name === "input"))
+          throw new ObjectStoreError(reason, PATH);
+      };
+      const { ImportArn } = (await start(node, "import")).ImportTableDescription;
+      const { ExportArn } = (await start(node, "export")).ExportDescription;
+      for (const kind of ["import", "export"] as const)
+        expect((await failureOf(node, kind))!.message).toBe(PATH);
+      const described = [
+        await node.run("DescribeImport", { ImportArn }),
+        await node.run("DescribeExport", { ExportArn }),
+      ];
+      expect(JSON.stringify(described)).not.toContain(PATH);
+    },
+  );
+
+  it.each(["restore", "import", "export"] as const)(
+    "is not in the refusal of a tenant's %s",
+    async (kind) => {
+      const node = await startNode();
+      node.objects.before = () => Promise.reject(new ObjectStoreError("unreachable", PATH));
+      await expect(start(node, kind, { tenant: "alice" })).rejects.toThrow(
+        /^The object store cannot be used now/,
+      );
+      await expect(start(node, kind)).rejects.toThrow(PATH);
+    },
+  );
+});
