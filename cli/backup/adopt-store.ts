@@ -9,12 +9,17 @@ export interface AdoptOptions extends DataOptions {
   readonly admin: string;
 }
 
-export async function adoptStore(context: DataContext, options: AdoptOptions): Promise<void> {
+/** Returns the client of a command that does not use the DynamoDB API. */
+export function adminOnly(options: AdoptOptions): AdminClient {
   if (options.endpoint !== undefined || options.profile !== undefined)
     throw new CommandError(
       "this command uses only the admin port: name the node with --admin, not with --endpoint or --profile",
     );
-  const admin = new AdminClient(options.admin, Connection.of(options));
+  return new AdminClient(options.admin, Connection.of(options));
+}
+
+export async function adoptStore(context: DataContext, options: AdoptOptions): Promise<void> {
+  const admin = adminOnly(options);
   const { store, backups } = await admin.call("backupStatus");
   if (store === undefined)
     throw new CommandError("the node has no object store: set objectStore, and restart it");

@@ -45,6 +45,20 @@ export function addBackupCommands(
   program.commandsGroup("Back up and restore:");
   const backup = program.command("backup").description("create, list, describe, verify and delete backups");
   addBackupSubcommands(backup, run, adminOption);
+  add(backup, "jobs", "list the running backups, restores, imports, exports and verifications", [
+    "covey backup jobs",
+  ])
+    .addOption(outputOption())
+    .addOption(adminOption())
+    .action((options: AdoptOptions) =>
+      report(import("./handlers.js").then(({ listJobs }) => listJobs(context, options))),
+    );
+  add(backup, "cancel <id>", "cancel one of those jobs", ["covey backup cancel 01893456000000-0a1b2c3d"])
+    .addOption(yesOption())
+    .addOption(adminOption())
+    .action((id: string, options: AdoptOptions) =>
+      report(import("./handlers.js").then(({ cancelJob }) => cancelJob(context, id, options))),
+    );
   add(backup, "adopt-store", "forget all backups, and continue with a new, empty object store", [
     "covey backup adopt-store --yes",
   ])

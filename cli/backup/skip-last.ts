@@ -1,17 +1,11 @@
 /** `covey backup skip-last`: ends the deletion of a table that waits for the object store (B11). */
 import { formatTime } from "../../core/format-time.js";
-import { AdminClient } from "../admin/admin-client.js";
 import { CommandError } from "../command-context.js";
-import { Connection } from "../connection.js";
 import type { DataContext } from "../data/context.js";
-import type { AdoptOptions } from "./adopt-store.js";
+import { adminOnly, type AdoptOptions } from "./adopt-store.js";
 
 export async function skipLast(context: DataContext, name: string, options: AdoptOptions): Promise<void> {
-  if (options.endpoint !== undefined || options.profile !== undefined)
-    throw new CommandError(
-      "this command uses only the admin port: name the node with --admin, not with --endpoint or --profile",
-    );
-  const admin = new AdminClient(options.admin, Connection.of(options));
+  const admin = adminOnly(options);
   const { deleting, nodes } = await admin.call("backupStatus");
   const table = deleting?.find((one) => one.name === name);
   if (table === undefined)

@@ -6,8 +6,7 @@ import { awaitsBackups, lacksSystemBackup } from "./deleted-table.js";
 import { isDamaged, type Span } from "./records/archive-record.js";
 import type { Gap } from "./records/archives.js";
 import { createdAtMsOf, parseBackupArn, pinNameOf, type BackupRecord } from "./records/backup-record.js";
-import type { BulkJob } from "./records/bulk-jobs.js";
-import { CANCELLED } from "./records/load-jobs.js";
+import { CANCELLED, type BulkJob } from "./records/bulk-jobs.js";
 
 export const JOB_KINDS = ["backup", "restore", "import", "export", "verification"] as const;
 /** A failure is reported for this long. */
@@ -23,6 +22,7 @@ interface JobSummary {
 export interface RunningJob extends JobSummary {
   readonly fraction?: number;
   readonly itemCount?: number;
+  readonly startedBy?: string | undefined;
 }
 
 export interface FailedJob extends JobSummary {
@@ -189,7 +189,8 @@ export class BackupStatus {
     const add = (kind: JobSummary["kind"], table: string, job: BulkJob): void => {
       const { id, startedAtMs, endedAtMs, fraction, itemCount, failure } = job;
       const summary = { kind, id, table, startedAtMs };
-      if (endedAtMs === undefined) jobs.running.push({ ...summary, fraction, itemCount });
+      if (endedAtMs === undefined)
+        jobs.running.push({ ...summary, fraction, itemCount, startedBy: job.tenant });
       else if (failure !== undefined && failure.code !== CANCELLED)
         jobs.failed.push({
           ...summary,

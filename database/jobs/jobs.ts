@@ -1,7 +1,9 @@
 /** All background jobs of a node. README.md says how to add one. */
-import { CoveyError } from "../../core/errors.js";
+import { CoveyError, validationError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
 import type { BackupServices } from "../backup/backup-services.js";
+import { markDeleting } from "../backup/records/backups.js";
+import { commitPlan } from "../backup/records/record-map.js";
 import type { DeletedTable, TableDefinition } from "../tables/table-definition.js";
 import { ArchiveGarbage } from "./archive/archive-garbage.js";
 import { ArchiveKeeper } from "./archive/archive-keeper.js";
@@ -54,7 +56,8 @@ export class Jobs {
   readonly restoreTest: RestoreTest;
   readonly keyRotation: KeyRotation;
   readonly backlog: BacklogBound;
-  readonly #context: JobContext;
+  readonly #context: JobContext & { readonly backup: BackupServices };
+  readonly #bulkDrivers: readonly Pick<BulkJobDriver<unknown>, "cancel">[];
   readonly #runners = new Map<Job, JobRunner>();
   /** Runners for jobs that run only when an operator requests them. */
   readonly #onDemand: TaskRunner[] = [];
@@ -82,10 +85,12 @@ export class Jobs {
     this.backlog = this.#add(new BacklogBound(options));
     const sweepTable = (table: DeletedTable): void =>
       this.runnerOf(this.tableSweeper).runNow(this.tableSweeper.taskFor(table));
-    this.#add(new BulkJobDriver(restoreWork({ ...options, sweepTable }), options));
-    this.#add(new BulkJobDriver(importWork({ ...options, sweepTable }), options));
-    this.#add(new BulkJobDriver(exportWork(options), options));
-    this.#add(new BulkJobDriver(verificationWork(options), options));
+    this.#bulkDrivers = [
+      this.#add(new BulkJobDriver(restoreWork({ ...options, sweepTable }), options)),
+      this.#add(new BulkJobDriver(importWork({ ...options, sweepTable }), options)),
+      this.#add(new BulkJobDriver(exportWork(options), options)),
+      this.#add(new BulkJobDriver(verificationWork(options), options)),
+    ];
     this.#add(new BackupCheck(options));
     this.restoreTest = this.#add(new RestoreTest(options));
     this.keyRotation = new KeyRotation(options, this.#addOnDemand("key-rotation"));
@@ -123,6 +128,26 @@ export class Jobs {
     }
     for (const { partition, position } of local.localPartitions())
       await untilDelivered(partitions, partition, position, wait);
+  }
+
+  /**
+   * Cancels a running restore, import, export, verification or backup, without using the object store. Rejects with
+   * ResourceNotFoundException if none has this id.
+   */
+  async cancel(id: string): Promise<void> {
+    const { group, backups } = this.#context.backup;
+    await group.refresh();
+    for (const driver of this.#bulkDrivers) if (await driver.cancel(id)) return;
+    const isCanceled = await commitPlan(group, () => {
+      const entry = backups.byId(id);
+      if (entry?.backup.state !== "creating") return undefined;
+      if (entry.backup.origin === "deletedTable")
+        throw validationError(
+          'this is the last backup of a deleted table: only "covey backup skip-last" gives it up',
+        );
+      return [markDeleting(entry)];
+    });
+    if (!isCanceled) throw new CoveyError("ResourceNotFoundException", `no job with the id ${id} is running`);
   }
 
   stats(): readonly JobStats[] {

@@ -132,6 +132,7 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     backupStatus: () => requireCluster(services.backups()).status(),
     adoptStore: () => requireCluster(services.backups()).adoptStore(),
     skipLastBackup: (table) => requireCluster(services.backups()).skipLastBackup(table),
+    cancelJob: ({ id }) => requireCluster(services.backups()).cancelJob(id),
     secret: () => secrets().report(),
     rewrap: async () => ({ rewrapped: await secrets().rewrap() }),
     rotateKey: ({ table }) => keys().rotate(table),

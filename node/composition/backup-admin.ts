@@ -62,6 +62,11 @@ export class BackupAdmin {
     return {};
   }
 
+  async cancelJob(id: string): Promise<RouteOutput<"cancelJob">> {
+    await this.#services.database.jobs.cancel(id);
+    return {};
+  }
+
   async adoptStore(): Promise<RouteOutput<"adoptStore">> {
     return {
       backupsForgotten: await adoptStore(

@@ -31,6 +31,9 @@ const HISTORY_BYTES_MAX = 4 * 2 ** 20;
 const DELETIONS_MAX = 16;
 const ATTEMPTS_MAX = 32;
 
+/** The failure code of a job that an operator has canceled, or whose new table was deleted before it was complete. */
+export const CANCELLED = "Cancelled";
+
 export interface JobFailure {
   readonly code: string;
   readonly message: string;
@@ -327,6 +330,6 @@ function tooManyJobs(limit: string): CoveyError {
   );
 }
 
-function tooManyChanges(): CoveyError {
+export function tooManyChanges(): CoveyError {
   return new CoveyError("ThrottlingException", "too many restores, imports and exports at the same time");
 }

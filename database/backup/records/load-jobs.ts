@@ -69,9 +69,6 @@ export const IMPORTS: JobKind<ImportState> = {
   conflict: "ImportConflictException",
 };
 
-/** The failure code of a job whose table was deleted before it was complete. */
-export const CANCELLED = "Cancelled";
-
 /** Names a restore's pin, or its hold on a backup. */
 export function restorePinName(jobId: string): string {
   return `restore/${jobId}`;

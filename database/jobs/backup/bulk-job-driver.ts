@@ -9,13 +9,21 @@
 import { CoveyError } from "../../../core/errors.js";
 import { reached } from "../../../core/reached.js";
 import type { BackupServices } from "../../backup/backup-services.js";
-import type { BulkJob, BulkJobs, JobFailure, JobUpdate } from "../../backup/records/bulk-jobs.js";
+import {
+  CANCELLED,
+  tooManyChanges,
+  type BulkJob,
+  type BulkJobs,
+  type JobFailure,
+  type JobUpdate,
+} from "../../backup/records/bulk-jobs.js";
 import { DamagedObjectError } from "../../backup/store/backup-store.js";
 import type { Attempt, Job, JobContext, JobHandle, Task } from "../runner/job.js";
 import { BucketUnreachable, failureOf } from "./job-failure.js";
 
 /** High enough for a rolling restart, which can hit one owner after another while a job sorts its changes. */
 const TAKEOVERS_MAX = 4;
+const CANCEL_ATTEMPTS_MAX = 32;
 /** A server may answer every request for one name with an error that looks like an outage. */
 const BUCKET_WAIT_MS = 24 * 3_600_000;
 
@@ -120,6 +128,18 @@ export class BulkJobDriver<State> implements Job<BulkTask> {
       isEnded = failure !== undefined && (await this.#work.fail(job, failure));
     }
     if (!isEnded) reached("a node finds that its bulk job was taken over");
+  }
+
+  /** Ends a job, whichever node runs it. Resolves to false if no such job is running. Rejects with CoveyError. */
+  async cancel(id: string): Promise<boolean> {
+    const { jobs } = this.#work;
+    for (let attempt = 0; attempt < CANCEL_ATTEMPTS_MAX; attempt++) {
+      const job = jobs.get(id);
+      if (job === undefined || job.endedAtMs !== undefined) return false;
+      if (await this.#work.fail(job, { code: CANCELLED, message: "An operator canceled the job" }))
+        return true;
+    }
+    throw tooManyChanges();
   }
 
   #failureAfterWaiting({ id, fraction, itemCount }: BulkJob<State>, error: unknown): JobFailure | undefined {

@@ -1,7 +1,7 @@
 /** The ARNs and descriptions of imports. */
 import { validationError } from "../../../core/errors.js";
-import type { BulkJob } from "../../backup/records/bulk-jobs.js";
-import { CANCELLED, type ImportState } from "../../backup/records/load-jobs.js";
+import { CANCELLED, type BulkJob } from "../../backup/records/bulk-jobs.js";
+import type { ImportState } from "../../backup/records/load-jobs.js";
 import type { DatabaseConfig } from "../../database-config.js";
 import { seconds, tableArn } from "../../tables/table-description.js";
 import { failureMembers } from "./bucket-members.js";

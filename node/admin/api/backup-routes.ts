@@ -39,6 +39,17 @@ export const BACKUP_ROUTES = {
     audit: "body",
     timeoutMs: COMMIT_TIMEOUT_MS,
   },
+  cancelJob: {
+    method: "POST",
+    path: "/backups/cancel",
+    permission: "covey:Administer",
+    description:
+      "Cancels a running backup, restore, import, export or verification. A restore or an import loses its new table (B22).",
+    input: z.strictObject({ id: z.string().max(64).describe("From `running` in the status.") }),
+    output: z.object({}),
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
   verifyBackup: {
     method: "POST",
     path: "/backups/verify",

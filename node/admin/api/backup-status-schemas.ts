@@ -78,6 +78,7 @@ export const backupStatus = z.object({
     job.extend({
       fraction: count.optional().describe("From 0 to 1; absent for a backup"),
       itemCount: count.optional(),
+      startedBy: z.string().optional().describe("The user or role that started a restore, import or export"),
     }),
   ),
   failures: z

@@ -48,7 +48,9 @@ async function covey(node: DevNode, line: string, nowMs?: number): Promise<strin
   for (const add of [addDataCommands, addBackupCommands]) add(program, context, (done) => done);
   const words = [...line.matchAll(/(['"])(.*?)\1|\S+/g)].map(([word, , quoted]) => quoted ?? word);
   // The flag keeps the AWS settings of this machine from redirecting the test.
-  const endpoint = /^(restore --|backup adopt-store)/.test(line) ? [] : ["--endpoint", node.endpoint];
+  const endpoint = /^(restore --|backup (adopt-store|jobs|cancel))/.test(line)
+    ? []
+    : ["--endpoint", node.endpoint];
   await program
     .parseAsync([...words, ...endpoint], { from: "user" })
     .catch(({ message }: Error) => print(`error: ${message}\n`));
@@ -78,9 +80,17 @@ it("brings back a deleted table, and names the missing object of a damaged backu
 });
 
 it("runs every example in the help of backup and restore", async () => {
-  const names = ["pitr", "create", "list", "describe", "verify", "delete", "adopt-store"].map(
-    (name) => `backup ${name}`,
-  );
+  const names = [
+    "pitr",
+    "create",
+    "list",
+    "describe",
+    "verify",
+    "delete",
+    "jobs",
+    "cancel",
+    "adopt-store",
+  ].map((name) => `backup ${name}`);
   const helps = await Promise.all([...names, "restore"].map((name) => covey(old, `${name} --help`)));
   const examples = new Set(helps.flatMap((help) => help.match(/(?<=^ {2}covey ).*/gm)!));
   const example = (line: string, node = old, nowMs?: number): Promise<string> => {
@@ -151,6 +161,14 @@ it("runs every example in the help of backup and restore", async () => {
   expect(await covey(old, "backup verify orders --timeout 1s")).toMatch(
     /^error: .* cannot use the object store/m,
   );
+  const jobs = (await example("backup jobs")).trim().split("\n");
+  const { id } = JSON.parse(jobs.find((job) => job.includes('"verification"'))!);
+  expect(await example("backup cancel 01893456000000-0a1b2c3d")).toContain("error: no job");
+  expect(await covey(old, `backup cancel ${id}`)).toContain("error: the job continues");
+  expect(await covey(old, `backup cancel ${id} --yes`)).toContain(
+    'canceled the verification of table "orders"',
+  );
+  expect(await covey(old, "backup jobs")).not.toContain(id);
   expect(await covey(old, "backup adopt-store")).toContain("error: canceled");
   expect(await example("backup adopt-store --yes")).toContain("the cluster now uses");
   expect(await covey(old, "backup list")).not.toContain("AVAILABLE");

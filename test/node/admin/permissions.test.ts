@@ -42,6 +42,7 @@ const EXPECTED: Record<RouteName, Expected> = {
   backupStatus: { action: "Read" },
   adoptStore: { action: "Administer", input: { forgetBackups: true }, audit: "call" },
   skipLastBackup: { action: "Administer", input: { table: "Orders", tableId: "id" }, audit: "body" },
+  cancelJob: { action: "Administer", input: { id: "id" }, audit: "body" },
   topology: { action: "Read" },
   drain: { action: "ChangeTopology", input: {}, audit: "body" },
   undrain: { action: "ChangeTopology", input: {}, audit: "body" },

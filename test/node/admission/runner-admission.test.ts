@@ -1,11 +1,13 @@
 /** What the operation runner tells admission about real operations, and how waits affect the CPU budget (S23, W9). */
 import { describe, expect, it, vi } from "vitest";
+import type { Caller } from "../../../access/principal.js";
 import { CoveyError } from "../../../core/errors.js";
 import { Admission } from "../../../node/admission/admission.js";
 import { MemoryAccount } from "../../../node/memory/memory-account.js";
 import { createLogger } from "../../../node/logging.js";
 import { OperationRunner, type OperationRunnerOptions } from "../../../node/operation-runner.js";
 import { CpuBudget } from "../../../node/security/cpu-budget.js";
+import { alice, ALICE } from "../../support/policies.js";
 import { ManualClock, SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 
@@ -25,7 +27,7 @@ function runnerOf(execute: OperationRunnerOptions["database"]["execute"]) {
     requestTimeoutMs: 10_000,
     requestsInFlightMax: 1_000,
   });
-  const run = (operation: string, input: object, requestBytes = 100) =>
+  const run = (operation: string, input: object, requestBytes = 100, caller?: Caller) =>
     runner.run({
       operation,
       input,
@@ -33,7 +35,7 @@ function runnerOf(execute: OperationRunnerOptions["database"]["execute"]) {
       operationId: undefined,
       retry: false,
       isClientGone: () => false,
-      auth: { cpuBudget, renew: () => true, record: () => undefined },
+      auth: { ...(caller && { caller }), cpuBudget, renew: () => true, record: () => undefined },
       arrivedMs: clock.nowMs,
       timeoutMs: undefined,
       session: undefined,
@@ -41,6 +43,16 @@ function runnerOf(execute: OperationRunnerOptions["database"]["execute"]) {
     });
   return { clock, admission, cpuBudget, run };
 }
+
+it("names the user or role as the tenant, but not the administrator (B23)", async () => {
+  const tenants: unknown[] = [];
+  const { run } = runnerOf((_operation, _input, { tenant }) =>
+    Promise.resolve(Buffer.from([tenants.push(tenant)])),
+  );
+  for (const more of [{}, { kind: "session", roleArn: "role" }, { kind: "administrator" }] as const)
+    await run("ListTables", {}, 100, alice([], more));
+  expect(tenants).toEqual([ALICE, "role", undefined]);
+});
 
 describe("admission is told", () => {
   const three = [{}, {}, {}];

@@ -255,3 +255,33 @@ describe("the store's path", () => {
     },
   );
 });
+
+describe("an operator", () => {
+  const cancel = (node: ArchivedNode, id: string) => runThrough(node.clock, node.database.jobs.cancel(id));
+
+  it.each(KINDS)("can cancel a job while the store is away: %s", async (kind) => {
+    const node = await startNode();
+    onRead(node, away);
+    await start(node, kind);
+    node.objects.isAway = true;
+    const { id } = node.database.backupStatus.running()[0]!;
+    await cancel(node, id);
+    expect(jobsOf(node, kind).list()).toMatchObject([{ failure: { code: "Cancelled" } }]);
+    await expectNothingLeft(node);
+    await expect(cancel(node, id)).rejects.toMatchObject({ code: "ResourceNotFoundException" });
+    if (kind === "verification")
+      expect(await node.database.backup.verifications.report(id)).toMatchObject({ state: "failed" });
+  });
+
+  it("can cancel a backup, but not the last one of a deleted table", async () => {
+    const node = await startNode();
+    const running = () => node.database.backupStatus.running();
+    node.objects.before = (action) => (action === "put" ? away() : undefined);
+    await node.call("CreateBackup", { TableName, BackupName: "first" });
+    await cancel(node, running()[0]!.id);
+    expect(running()).toEqual([]);
+    await node.call("DeleteTable", { TableName });
+    await runUntil(node.clock, () => running().length > 0);
+    await expect(cancel(node, running()[0]!.id)).rejects.toThrow("skip-last");
+  });
+});
