@@ -17,6 +17,8 @@ export interface AuditEvent {
   readonly requestId?: string | undefined;
   /** Must not contain items, secrets or signatures. */
   readonly parameters?: unknown;
+  /** Identifies what the request created. */
+  readonly result?: unknown;
   readonly errorCode?: string | undefined;
   readonly errorMessage?: string | undefined;
 }
@@ -30,7 +32,9 @@ const REPEATS_MS = 60_000;
 const REFUSALS_MAX = 1_000;
 const UNAUTHENTICATED_MAX = 200;
 /** Large enough for a 20 KB resource policy plus the longest other parameters, even if every character is escaped. */
-const PARAMETERS_LENGTH_MAX = 65_536;
+const LINE_BYTES_MAX = 48 * 1024;
+/** The length of the longest valid text, an IAM policy with its white space. */
+const TEXT_LENGTH_MAX = 131_072;
 const OTHERS: AuditEvent = { service: "covey", name: "OtherRefusals" };
 
 export class AuditLog {
@@ -100,8 +104,8 @@ export class AuditLog {
         accessKeyId: event.accessKeyId,
       },
       sourceIPAddress: event.sourceIp,
-      requestParameters:
-        JSON.stringify(parameters).length > PARAMETERS_LENGTH_MAX ? { omitted: true } : parameters,
+      requestParameters: parameters,
+      responseElements: event.result,
       errorCode: event.errorCode,
       errorMessage: event.errorMessage,
       additionalEventData: repeats && { repeats },
@@ -109,6 +113,24 @@ export class AuditLog {
       eventID: randomUUID(),
       recipientAccountId: this.#accountId(),
     };
-    this.#write(`${JSON.stringify(record)}\n`);
+    this.#write(lineOf(record));
   }
+}
+
+/** Shortens the longest texts until the line fits, so that padding one parameter cannot hide the others. */
+function lineOf(record: object): string {
+  for (let lengthMax = LINE_BYTES_MAX; ; lengthMax = Math.floor(lengthMax * 0.75)) {
+    const json = JSON.stringify(record, (_, value: unknown) =>
+      typeof value === "string" ? shortened(value, lengthMax) : value,
+    );
+    if (Buffer.byteLength(json) < LINE_BYTES_MAX || lengthMax === 0) return `${json}\n`;
+  }
+}
+
+/** Drops repeated white space first, so that it cannot push a policy's statements out. */
+function shortened(text: string, lengthMax: number): string {
+  if (text.length <= lengthMax) return text;
+  const dense = text.slice(0, TEXT_LENGTH_MAX).replace(/\s+/g, " ");
+  const isWhole = dense.length <= lengthMax && text.length <= TEXT_LENGTH_MAX;
+  return isWhole ? dense : `${dense.slice(0, lengthMax).replace(/\p{Cs}$/u, "")}…`;
 }

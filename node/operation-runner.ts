@@ -190,8 +190,8 @@ export class OperationRunner {
       if (hasWaited) auth?.cpuBudget?.start();
       const running = database.execute(operation, input, context);
       if (hasWaited) auth?.cpuBudget?.stop();
-      const isAudited = auth !== undefined && operationNamed(operation)?.effect === "definition";
-      const response = await (isAudited ? audited(auth, operation, input, running) : running);
+      const known = auth && operationNamed(operation);
+      const response = await (known ? audited(auth, known, input, running) : running);
       responseBytes = response.length;
       return response;
     } finally {

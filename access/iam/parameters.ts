@@ -44,8 +44,6 @@ export type TextName = keyof typeof FORMATS;
 
 /** Form fields that belong to the protocol rather than the action. */
 const ENVELOPE = /^(?:Action$|Version$|X-Amz-)/;
-/** Values in the audit log are truncated to this length, which fits the longest valid value. */
-const AUDITED_LENGTH_MAX = 131_072;
 
 /** The constructor and the methods throw IamError ValidationError on invalid input. */
 export class Parameters {
@@ -123,9 +121,7 @@ export class Parameters {
    */
   forAudit(): Record<string, string> {
     const known = [...this.#values].filter(([name]) => this.#read.has(name) && name !== "ExternalId");
-    return Object.fromEntries(
-      known.map(([name, value]) => [lowerFirst(name), value.slice(0, AUDITED_LENGTH_MAX)]),
-    );
+    return Object.fromEntries(known.map(([name, value]) => [lowerFirst(name), value]));
   }
 
   #take(name: string): string | undefined {

@@ -1,4 +1,4 @@
-/** Properties of an operation that the servers need without running it. Every operation declares all of them. */
+/** Properties of an operation that the servers need without running it. */
 
 /**
  * - `read` changes nothing, so it can still be rejected after it has run.
@@ -11,6 +11,9 @@ export type Effect = "read" | "write" | "definition";
 /** A request as parsed JSON, before validation: any member may be missing or have any type. */
 export type RawInput = Readonly<Record<string, unknown>>;
 
+/** Maps names in the audit log to the paths of members, such as `S3BucketSource.S3Bucket`. A path may lead through lists. */
+export type AuditedMembers = Readonly<Record<string, string>>;
+
 export interface OperationTraits {
   /** The operation's DynamoDB name. */
   readonly name: string;
@@ -21,6 +24,8 @@ export interface OperationTraits {
    * request cannot change anything.
    */
   readonly effect: Effect | ((input: RawInput) => "read" | "write");
+  /** The members that tell what was changed (W4). Present exactly if the effect is `definition`. */
+  readonly audit?: { readonly request: AuditedMembers; readonly response?: AuditedMembers };
   /** Bytes to reserve for the result while the request runs, or 0 if the result has at most one item. */
   readonly resultBytesMax: (input: RawInput) => number;
   /** The number of items or statements in a batch or transaction. Absent for other operations. */

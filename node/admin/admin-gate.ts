@@ -8,7 +8,6 @@ import { readBody } from "./request-body.js";
 
 const SERVICES = ["covey"];
 const NAME_LENGTH_MAX = 300;
-const BODY_LENGTH_MAX = 4_096;
 
 export interface AdmittedRequest {
   readonly body: Buffer;
@@ -48,10 +47,18 @@ export function audit(
 ): void {
   const level = route?.method === "POST" ? route.audit : "call";
   if (request.method === "GET" || request.method === "HEAD" || level === "nothing") return;
-  const parameters =
-    level === "body" ? { body: body.toString().replace(/\s+/g, " ").slice(0, BODY_LENGTH_MAX) } : undefined;
+  const parameters = level === "body" ? { body: textOf(body) } : undefined;
   const errorCode = status < 300 ? undefined : String(status);
   auth?.record({ service: "covey", name: nameOf(request), parameters, errorCode });
+}
+
+/** Returns the body as the route reads it, so that a member that is given twice cannot hide its real value. */
+function textOf(body: Buffer): string {
+  try {
+    return JSON.stringify(JSON.parse(body.toString()));
+  } catch {
+    return body.toString();
+  }
 }
 
 /** The URL without its query string. */

@@ -3,9 +3,11 @@ import type { AuditEvent } from "../../access/audit-log.js";
 import type { Authorize } from "../../access/permission.js";
 import type { Caller, Principal } from "../../access/principal.js";
 import { CoveyError } from "../../core/errors.js";
+import type { Operation } from "../../database/operations/operation.js";
+import type { AuditedMembers, RawInput } from "../../database/operations/traits.js";
 import type { CpuBudget } from "./cpu-budget.js";
 
-export type Change = Pick<AuditEvent, "service" | "name" | "parameters" | "errorCode">;
+export type Change = Pick<AuditEvent, "service" | "name" | "parameters" | "result" | "errorCode">;
 
 /**
  * `caller`, `scope` and `authorize` are absent if no signature was verified. That never happens with `auth = "verify"`.
@@ -59,39 +61,48 @@ export function unrecognized(): CoveyError {
   );
 }
 
-const TEXT_LENGTH_MAX = 1_024;
-/** Length of the longest valid resource policy. */
-const POLICY_LENGTH_MAX = 20 * 1024;
-const MEMBERS_MAX = 24;
+/** No valid request has a longer list among its audited members. */
+const LIST_LENGTH_MAX = 100;
 
 /**
  * Writes the outcome of a table change to the audit log (W4), and returns `response` unchanged. `input` has not been
  * validated yet.
  */
-export function audited<Result>(
+export function audited(
   auth: AuthContext,
-  operation: string,
+  { name, shape, audit }: Operation,
   input: unknown,
-  response: Promise<Result>,
-): Promise<Result> {
-  const { TableName, ResourceArn, ...others } = input as Record<string, unknown>;
-  const parameters = {
-    tableName: textOf(TableName),
-    resourceArn: textOf(ResourceArn),
-    policy: textOf(others[operation === "CreateTable" ? "ResourcePolicy" : "Policy"], POLICY_LENGTH_MAX),
-    members: Object.keys(others)
-      .filter((name) => /^\w{1,64}$/.test(name))
-      .slice(0, MEMBERS_MAX),
-  };
-  const record = (errorCode?: string): void =>
-    auth.record({ service: "dynamodb", name: operation, parameters, errorCode });
+  response: Promise<Uint8Array>,
+): Promise<Uint8Array> {
+  if (audit === undefined) return response;
+  const members = shape.members
+    .map(([member]) => member)
+    .filter((member) => member !== "TableName" && member !== "ResourceArn")
+    .filter((member) => (input as RawInput | undefined)?.[member] !== undefined);
+  const change = { service: "dynamodb", name, parameters: { ...valuesOf(input, audit.request), members } };
   response.then(
-    () => record(),
-    (error: unknown) => record(error instanceof CoveyError ? error.code : "InternalServerError"),
+    (json) => {
+      const result = audit.response && valuesOf(JSON.parse(Buffer.from(json).toString()), audit.response);
+      auth.record({ ...change, result });
+    },
+    (error: unknown) =>
+      auth.record({ ...change, errorCode: error instanceof CoveyError ? error.code : "InternalServerError" }),
   );
   return response;
 }
 
-function textOf(value: unknown, lengthMax = TEXT_LENGTH_MAX): string | undefined {
-  return typeof value === "string" ? value.slice(0, lengthMax) : undefined;
+function valuesOf(document: unknown, members: AuditedMembers): Record<string, unknown> {
+  return Object.fromEntries(
+    Object.entries(members).map(([name, path]) => [name, valueAt(document, path.split("."))]),
+  );
+}
+
+/** Returns a string, number or boolean, a list of those, or undefined. */
+function valueAt(value: unknown, path: readonly string[], isInList = false): unknown {
+  if (Array.isArray(value) && !isInList)
+    return value.slice(0, LIST_LENGTH_MAX).flatMap((element) => valueAt(element, path, true) ?? []);
+  if (typeof value !== "object") return path.length === 0 ? value : undefined;
+  return path.length === 0
+    ? undefined
+    : valueAt((value as RawInput | null)?.[path[0]!], path.slice(1), isInList);
 }

@@ -12,6 +12,10 @@ export const createBackup: Operation<{ readonly TableName: string; readonly Back
   name: "CreateBackup",
   api: "DynamoDB",
   effect: "definition",
+  audit: {
+    request: { tableName: "TableName", backupName: "BackupName" },
+    response: { backupArn: "BackupDetails.BackupArn" },
+  },
   resultBytesMax: () => 0,
   hasResponseBody: true,
   shape: structure("CreateBackupInput", {

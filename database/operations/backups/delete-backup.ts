@@ -17,6 +17,7 @@ export const deleteBackup: Operation<{ readonly BackupArn: string }> = {
   name: "DeleteBackup",
   api: "DynamoDB",
   effect: "definition",
+  audit: { request: { backupArn: "BackupArn" } },
   resultBytesMax: () => 0,
   hasResponseBody: true,
   removes: () => true,

@@ -53,6 +53,15 @@ export const exportTableToPointInTime: Operation<ExportRequest> = {
   name: "ExportTableToPointInTime",
   api: "DynamoDB",
   effect: "definition",
+  audit: {
+    request: {
+      tableArn: "TableArn",
+      s3Bucket: "S3Bucket",
+      s3BucketOwner: "S3BucketOwner",
+      s3Prefix: "S3Prefix",
+    },
+    response: { exportArn: "ExportDescription.ExportArn" },
+  },
   resultBytesMax: () => 0,
   hasResponseBody: true,
   shape: structure("ExportTableToPointInTimeInput", {

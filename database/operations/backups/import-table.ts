@@ -31,6 +31,15 @@ export const importTable: Operation<ImportTableRequest> = {
   name: "ImportTable",
   api: "DynamoDB",
   effect: "definition",
+  audit: {
+    request: {
+      tableName: "TableCreationParameters.TableName",
+      s3Bucket: "S3BucketSource.S3Bucket",
+      s3BucketOwner: "S3BucketSource.S3BucketOwner",
+      s3KeyPrefix: "S3BucketSource.S3KeyPrefix",
+    },
+    response: { importArn: "ImportTableDescription.ImportArn" },
+  },
   resultBytesMax: () => 0,
   hasResponseBody: true,
   shape: structure("ImportTableInput", {

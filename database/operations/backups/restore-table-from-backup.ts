@@ -14,6 +14,7 @@ export const restoreTableFromBackup: Operation<RestoreRequest & { readonly Backu
   name: "RestoreTableFromBackup",
   api: "DynamoDB",
   effect: "definition",
+  audit: { request: { backupArn: "BackupArn", targetTableName: "TargetTableName" } },
   resultBytesMax: () => 0,
   hasResponseBody: true,
   shape: structure("RestoreTableFromBackupInput", {

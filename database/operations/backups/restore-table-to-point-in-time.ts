@@ -23,6 +23,14 @@ export const restoreTableToPointInTime: Operation<PointInTimeRequest> = {
   name: "RestoreTableToPointInTime",
   api: "DynamoDB",
   effect: "definition",
+  audit: {
+    request: {
+      sourceTableArn: "SourceTableArn",
+      sourceTableName: "SourceTableName",
+      targetTableName: "TargetTableName",
+      restoreDateTime: "RestoreDateTime",
+    },
+  },
   resultBytesMax: () => 0,
   hasResponseBody: true,
   shape: structure("RestoreTableToPointInTimeInput", {

@@ -22,6 +22,13 @@ export const updateContinuousBackups: Operation<UpdateContinuousBackupsRequest> 
   name: "UpdateContinuousBackups",
   api: "DynamoDB",
   effect: "definition",
+  audit: {
+    request: {
+      tableName: "TableName",
+      pointInTimeRecoveryEnabled: "PointInTimeRecoverySpecification.PointInTimeRecoveryEnabled",
+      recoveryPeriodInDays: "PointInTimeRecoverySpecification.RecoveryPeriodInDays",
+    },
+  },
   resultBytesMax: () => 0,
   hasResponseBody: true,
   removes: (request) => !request.PointInTimeRecoverySpecification.PointInTimeRecoveryEnabled,

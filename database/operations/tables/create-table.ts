@@ -39,6 +39,7 @@ export const createTable: Operation<CreateTableRequest> = {
   name: "CreateTable",
   api: "DynamoDB",
   effect: "definition",
+  audit: { request: { tableName: "TableName", policy: "ResourcePolicy" } },
   resultBytesMax: () => 0,
   hasResponseBody: true,
   shape: structure("CreateTableInput", {

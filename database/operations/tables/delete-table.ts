@@ -23,6 +23,7 @@ export const deleteTable: Operation<{ readonly TableName: string }> = {
   name: "DeleteTable",
   api: "DynamoDB",
   effect: "definition",
+  audit: { request: { tableName: "TableName" } },
   resultBytesMax: () => 0,
   hasResponseBody: true,
   removes: () => true,

@@ -16,6 +16,7 @@ export const tagResource: Operation<TagResourceRequest> = {
   name: "TagResource",
   api: "DynamoDB",
   effect: "definition",
+  audit: { request: { resourceArn: "ResourceArn", tagKeys: "Tags.Key" } },
   resultBytesMax: () => 0,
   hasResponseBody: false,
   shape: structure("TagResourceInput", {

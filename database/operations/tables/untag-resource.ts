@@ -16,6 +16,7 @@ export const untagResource: Operation<UntagResourceRequest> = {
   name: "UntagResource",
   api: "DynamoDB",
   effect: "definition",
+  audit: { request: { resourceArn: "ResourceArn", tagKeys: "TagKeys" } },
   resultBytesMax: () => 0,
   hasResponseBody: false,
   removes: () => true,

@@ -21,6 +21,13 @@ export const updateTable: Operation<UpdateTableRequest> = {
   name: "UpdateTable",
   api: "DynamoDB",
   effect: "definition",
+  audit: {
+    request: {
+      tableName: "TableName",
+      createdIndexes: "GlobalSecondaryIndexUpdates.Create.IndexName",
+      deletedIndexes: "GlobalSecondaryIndexUpdates.Delete.IndexName",
+    },
+  },
   resultBytesMax: () => 0,
   hasResponseBody: true,
   // The other settings have a fixed size.

@@ -27,6 +27,13 @@ export const updateTimeToLive: Operation<UpdateTimeToLiveRequest> = {
   name: "UpdateTimeToLive",
   api: "DynamoDB",
   effect: "definition",
+  audit: {
+    request: {
+      tableName: "TableName",
+      attributeName: "TimeToLiveSpecification.AttributeName",
+      enabled: "TimeToLiveSpecification.Enabled",
+    },
+  },
   resultBytesMax: () => 0,
   hasResponseBody: true,
   removes: (request) => !request.TimeToLiveSpecification.Enabled,

@@ -81,8 +81,13 @@ async function start() {
   const { port } = await startAdminServer({}, { handlers, gate: world.gate, clock: world.clock });
 
   /** Sends `path` exactly as written, signed if there are credentials. Resolves to the status. */
-  const send = async (method: string, path: string, credentials?: Credentials, input?: object) => {
-    const body = Buffer.from(input === undefined ? "" : JSON.stringify(input));
+  const send = async (
+    method: string,
+    path: string,
+    credentials?: Credentials,
+    input: object | string = "",
+  ) => {
+    const body = Buffer.from(typeof input === "string" ? input : JSON.stringify(input));
     const unsigned = { host: "a", "content-type": "application/json" };
     const signed =
       credentials && world.sign({ method, path, headers: unsigned, body }, { service: "covey", credentials });
@@ -147,6 +152,12 @@ it("audits a failed change with its status", async () => {
     ["POST /topology/commit", { body: "{}" }, "400"],
     ["POST /new", null, "404"],
   ]);
+});
+
+it("audits the value that counts if a member is given twice", async () => {
+  const { world, send, changes } = await start();
+  await send("POST", "/keys/rotate", world.alice, `{"table":"${"x".repeat(60_000)}","table":"real"}`);
+  expect(changes()).toMatchObject([{ requestParameters: { body: '{"table":"real"}' } }]);
 });
 
 it("refreshes old identities before it authorizes (F6)", async () => {

@@ -1,27 +1,119 @@
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
+import { AuditLog } from "../../../access/audit-log.js";
+import { operationNamed, OPERATIONS } from "../../../database/operations/index.js";
+import type { Shape } from "../../../database/validation/shape.js";
 import { audited } from "../../../node/security/auth-context.js";
+import { ManualClock } from "../../support/single-node.js";
 import { TestGate } from "./gate/test-gate.js";
+
+async function eventOf(operation: string, input: object, response = {}) {
+  const { audit, events } = new TestGate();
+  const auth = { renew: () => true, record: audit.changed.bind(audit) };
+  await audited(
+    auth,
+    operationNamed(operation)!,
+    input,
+    Promise.resolve(Buffer.from(JSON.stringify(response))),
+  );
+  return events[0]!;
+}
+
+function shapeAt(shape: Shape | undefined, path: string[]): Shape | undefined {
+  if (shape?.kind === "list") return shapeAt(shape.of, path);
+  if (path.length === 0) return shape;
+  return shape?.kind === "structure"
+    ? shapeAt(new Map(shape.members).get(path[0]!), path.slice(1))
+    : undefined;
+}
+
+it("every change of a table declares audited members, which its request has", () => {
+  for (const { name, effect, audit, shape } of OPERATIONS) {
+    expect(audit !== undefined, name).toBe(effect === "definition");
+    for (const path of Object.values(audit?.request ?? {}))
+      expect(shapeAt(shape, path.split("."))?.kind, `${name} ${path}`).toMatch(
+        /^(string|tableName|boolean|integer|timestamp)$/,
+      );
+  }
+});
+
+it.each([
+  [
+    "ExportTableToPointInTime",
+    { TableArn: "t", S3Bucket: "b", S3Prefix: "p" },
+    { tableArn: "t", s3Bucket: "b", s3Prefix: "p" },
+  ],
+  [
+    "ImportTable",
+    { TableCreationParameters: { TableName: "t" }, S3BucketSource: { S3Bucket: "b", S3KeyPrefix: "p" } },
+    { tableName: "t", s3Bucket: "b", s3KeyPrefix: "p" },
+  ],
+  ["DeleteBackup", { BackupArn: "b" }, { backupArn: "b" }],
+  [
+    "RestoreTableFromBackup",
+    { BackupArn: "b", TargetTableName: "t" },
+    { backupArn: "b", targetTableName: "t" },
+  ],
+  [
+    "RestoreTableToPointInTime",
+    { SourceTableName: "s", TargetTableName: "t", RestoreDateTime: 5 },
+    { sourceTableName: "s", targetTableName: "t", restoreDateTime: 5 },
+  ],
+  [
+    "TagResource",
+    { ResourceArn: "t", Tags: [{ Key: "k" }, null, [{}]] },
+    { resourceArn: "t", tagKeys: ["k"] },
+  ],
+])(
+  "says what %s touched, and ignores members that it does not have",
+  async (operation, input, parameters) => {
+    const { requestParameters } = await eventOf(operation, { TableName: "decoy", Other: 1, ...input });
+    const members = Object.keys(input).filter((name) => name !== "ResourceArn");
+    expect(requestParameters).toEqual({ ...parameters, members: expect.arrayContaining(members) as unknown });
+  },
+);
+
+it("names a new backup", async () => {
+  const response = { BackupDetails: { BackupArn: "arn" } };
+  expect(await eventOf("CreateBackup", { TableName: "t", BackupName: "b" }, response)).toMatchObject({
+    requestParameters: { tableName: "t", backupName: "b" },
+    responseElements: { backupArn: "arn" },
+  });
+});
 
 it.each([
   ["PutResourcePolicy", "Policy"],
   ["CreateTable", "ResourcePolicy"],
-])("records the policy of %s", async (operation, member) => {
-  const record = vi.fn();
-  const policy = "{}".padEnd(20_480);
-  await audited({ renew: () => true, record }, operation, { [member]: policy }, Promise.resolve());
-  expect(record.mock.calls).toMatchObject([[{ parameters: { policy } }]]);
-});
-
-it("does not let members that CreateTable ignores hide its policy", async () => {
-  const { audit, events } = new TestGate();
+])("records the whole policy of %s, whatever else the request holds", async (operation, member) => {
   const policy = "{}".padEnd(20_480, "\n");
   const padding = "\u0001".repeat(1_024);
-  const input = { TableName: padding, ResourceArn: padding, Policy: "decoy", ResourcePolicy: policy };
-  await audited(
-    { renew: () => true, record: (one) => audit.changed(one) },
-    "CreateTable",
-    input,
-    Promise.resolve(),
-  );
-  expect(events).toMatchObject([{ requestParameters: { policy } }]);
+  const others = { TableName: padding, ResourceArn: padding, Policy: "decoy", ResourcePolicy: "decoy" };
+  expect(await eventOf(operation, { ...others, [member]: policy })).toMatchObject({
+    requestParameters: { policy },
+  });
 });
+
+it("does not let white space hide a policy or its user", () => {
+  const { audit, events } = new TestGate();
+  const parameters = { policyDocument: `{${" ".repeat(100_000)}"Statement":1}`, userName: "eve" };
+  audit.changed({ service: "iam", name: "PutUserPolicy", parameters });
+  expect(events).toMatchObject([
+    { requestParameters: { policyDocument: '{ "Statement":1}', userName: "eve" } },
+  ]);
+});
+
+it.each(["\u0001", "€", "\udc00", "😀"])(
+  "keeps a line full of %j within 48 KiB, with its short values",
+  (character) => {
+    let line = "";
+    const log = new AuditLog(
+      new ManualClock(),
+      (text) => (line = text),
+      () => "1",
+    );
+    const long = character.repeat(200_000);
+    const parameters = { tagKeys: Array(100).fill(long.slice(0, 5_000)), policy: long, tableName: "orders" };
+    log.changed({ service: "iam", name: long, errorMessage: long, parameters });
+    expect(Buffer.byteLength(line)).toBeLessThanOrEqual(48 * 1024);
+    expect(JSON.parse(line)).toMatchObject({ requestParameters: { tableName: "orders" } });
+  },
+);
