@@ -30,7 +30,7 @@ export interface Principal {
 }
 
 /**
- * Returns the principal's account id. A cluster is a single account, so this is also the account id of every resource.
+ * Returns the principal's account id. A cluster is a single account, so this is also the account id of every resource in it.
  */
 export function accountIdOf({ arn }: Principal): string {
   return arn.split(":", 5)[4]!;

@@ -2,8 +2,13 @@
 import { CoveyError, quoted, validationError } from "./errors.js";
 
 export interface ObjectStore {
-  /** Does not check that the bucket exists. Throws ValidationException if the name is invalid. */
-  bucket(name: string): Bucket;
+  /** True if a bucket may belong to another account, as in S3. */
+  readonly hasOwners?: boolean;
+  /**
+   * Does not check that the bucket exists. With `hasOwners`, its calls are denied if `owner` is given and is not the id
+   * of the account that owns it. Throws ValidationException if the name is invalid.
+   */
+  bucket(name: string, owner?: string): Bucket;
 }
 
 export interface ListedObject {

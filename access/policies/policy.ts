@@ -23,7 +23,6 @@ type PrincipalMatch = "itself" | "account" | "not";
 export interface Statement extends StatementArns {
   readonly isDeny: boolean;
   readonly names: (principal: Principal) => PrincipalMatch;
-  readonly coversAction: (action: string) => boolean;
   readonly coversResource: (request: PolicyRequest) => boolean;
   /** True if `coversResource` depends on policy variables as well as the resource. */
   readonly hasVariableResource: boolean;

@@ -26,7 +26,14 @@ const GLOBAL_KEYS = new Map<string, KeyReader>([
   ["aws:principalarn", ({ caller }) => caller.principal.roleArn ?? caller.principal.arn],
   ["aws:principaltype", ({ caller }) => PRINCIPAL_TYPES[caller.principal.kind]],
   ["aws:principalaccount", ({ caller }) => accountIdOf(caller.principal)],
-  ["aws:resourceaccount", ({ caller }) => accountIdOf(caller.principal)],
+  // Only a bucket can belong to another account.
+  [
+    "aws:resourceaccount",
+    ({ caller, permission }) => {
+      const owner = permission.values?.["aws:resourceaccount"];
+      return owner === undefined ? accountIdOf(caller.principal) : owner();
+    },
+  ],
   // Use the cluster's region from the resource ARN. The region in the signature is chosen by the caller.
   ["aws:requestedregion", ({ permission }) => permission.resource.split(":", 4)[3] || undefined],
   // Always false, but these keys must exist. Policies that deny by IP address often test them to exempt AWS services,

@@ -16,6 +16,7 @@ export interface StatementArns {
   readonly principals: readonly string[];
   readonly conditions: readonly Condition[];
   readonly hasVariables: boolean;
+  readonly coversAction: (action: string) => boolean;
 }
 
 /** The fields before the resource: `arn`, partition, service, region and account. */
@@ -43,7 +44,7 @@ export function unmatchableArnProblem(
 
 /** Yields each value with its correction, if it needs one. */
 function* corrections(
-  { resources, isNotResource, principals, conditions, hasVariables }: StatementArns,
+  { resources, isNotResource, principals, conditions, hasVariables, coversAction }: StatementArns,
   scope: ArnScope,
   attachedTo: string | undefined,
 ): Generator<readonly [text: string, correction: string | undefined]> {
@@ -63,6 +64,8 @@ function* corrections(
   for (const text of principals) yield [text, /^\d+$/.test(text) ? ofAccount(text) : ofArn(text)];
   for (const { key, operator, values } of conditions) {
     if (operator === "Null") continue;
+    // A bucket can belong to any account.
+    if (key === "aws:resourceaccount" && ["s3:GetObject", "s3:PutObject"].some(coversAction)) continue;
     if (ACCOUNT_KEYS.includes(key)) for (const text of values) yield [text, ofAccount(text)];
     if (!ARN_KEYS.includes(key)) continue;
     for (const text of values) {

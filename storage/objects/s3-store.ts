@@ -41,6 +41,11 @@ export interface S3Options {
   readonly pageLength?: number;
 }
 
+interface S3Bucket {
+  readonly name: string;
+  readonly owner: string | undefined;
+}
+
 interface S3Request {
   readonly method: "GET" | "PUT" | "DELETE";
   readonly name?: string;
@@ -50,6 +55,7 @@ interface S3Request {
 }
 
 export class S3Store implements ObjectStore {
+  readonly hasOwners = true;
   readonly #options: S3Options;
   readonly #origin: string;
   #chain: Promise<() => Promise<S3Credentials>> | undefined;
@@ -59,8 +65,9 @@ export class S3Store implements ObjectStore {
     this.#origin = originOf(options.endpoint);
   }
 
-  bucket(bucket: string): Bucket {
-    checkBucketName(bucket);
+  bucket(bucketName: string, owner?: string): Bucket {
+    checkBucketName(bucketName);
+    const bucket = { name: bucketName, owner };
     return {
       prepare: () => Promise.resolve(),
       put: async (name, body, signal) => {
@@ -109,13 +116,13 @@ export class S3Store implements ObjectStore {
     return () => provider({ callerClientConfig: { region: () => Promise.resolve(this.#options.region) } });
   }
 
-  async *#stream(bucket: string, name: string, signal: AbortSignal): AsyncIterable<Uint8Array> {
+  async *#stream(bucket: S3Bucket, name: string, signal: AbortSignal): AsyncIterable<Uint8Array> {
     let version: string | undefined;
     for (let at = 0; ;) {
       const headers = { range: `bytes=${at}-${at + RANGE_BYTES - 1}` };
       const reply = await this.#request(bucket, { method: "GET", name, headers }, signal);
       if (isMissing(reply))
-        throw new ObjectStoreError("no-object", `the bucket ${bucket} has no object ${name}`);
+        throw new ObjectStoreError("no-object", `the bucket ${bucket.name} has no object ${name}`);
       // An empty object has no range at all.
       if (reply.status === 416 && at === 0) return;
       const { body, headers: received } = this.#check(bucket, reply);
@@ -131,7 +138,7 @@ export class S3Store implements ObjectStore {
   }
 
   async *#list(
-    bucket: string,
+    bucket: S3Bucket,
     prefix: string,
     after: string,
     signal: AbortSignal,
@@ -160,12 +167,16 @@ export class S3Store implements ObjectStore {
   }
 
   /** Resolves to the last response, whatever its status. Every request that this class sends is safe to repeat. */
-  async #request(bucket: string, request: S3Request, signal: AbortSignal): Promise<Reply> {
-    const { method, name, query = {}, headers = {}, body = "" } = request;
+  async #request(bucket: S3Bucket, request: S3Request, signal: AbortSignal): Promise<Reply> {
+    const { method, name, query = {}, body = "" } = request;
+    const headers = {
+      ...request.headers,
+      ...(bucket.owner && { "x-amz-expected-bucket-owner": bucket.owner }),
+    };
     if (name !== undefined) checkObjectName(name);
     const path = name === undefined ? "" : `/${name.split("/").map(encodeURIComponent).join("/")}`;
     const search = Object.entries(query).map(([key, value]) => `${key}=${encodeURIComponent(value)}`);
-    const url = `${this.#options.endpoint.replace(/\/$/, "")}/${bucket}${path}${search.length > 0 ? "?" : ""}${search.join("&")}`;
+    const url = `${this.#options.endpoint.replace(/\/$/, "")}/${bucket.name}${path}${search.length > 0 ? "?" : ""}${search.join("&")}`;
     const deadlineMs = performance.now() + TIMEOUT_MS;
     for (let attempt = 0; ; attempt++) {
       const { accessKeyId, secretAccessKey, sessionToken = "" } = await this.credentials(signal);
@@ -185,12 +196,12 @@ export class S3Store implements ObjectStore {
   }
 
   /** Returns a successful response. Throws ObjectStoreError for any other. */
-  #check(bucket: string, reply: Reply): Reply {
+  #check(bucket: S3Bucket, reply: Reply): Reply {
     const { status, excerpt } = reply;
     if (status < 300) return reply;
     const code = textOf(excerpt, "Code");
     if (code === "NoSuchBucket")
-      throw new ObjectStoreError("no-bucket", `the bucket ${bucket} does not exist at ${this.#origin}`);
+      throw new ObjectStoreError("no-bucket", `the bucket ${bucket.name} does not exist at ${this.#origin}`);
     const detail = code === undefined ? excerpt : `${code}: ${textOf(excerpt, "Message") ?? ""}`;
     // A redirect means that the bucket is in another region.
     const isRefused = [400, 405].includes(status) && code !== undefined && !PASSING_CODES.test(code);

@@ -30,6 +30,9 @@ type Action = "put" | "get" | "list" | "delete";
 export class MemoryObjectStore implements ObjectStore {
   /** While true, every call fails as unreachable. */
   isAway = false;
+  hasOwners = false;
+  /** With `hasOwners`, the account that owns every bucket. */
+  owner = "000000000000";
   /** Every bucket exists, except these. */
   readonly missingBuckets = new Set<string>();
   /** Runs before each call takes effect. It can count the call, delay it, or fail it. */
@@ -42,13 +45,14 @@ export class MemoryObjectStore implements ObjectStore {
     return this.#buckets.get(bucket)!;
   }
 
-  bucket(bucket: string): Bucket {
+  bucket(bucket: string, owner = this.owner): Bucket {
     checkBucketName(bucket);
     const reach = async (action: Action, name: string, signal: AbortSignal) => {
       (action === "list" ? checkPrefix : checkObjectName)(name);
       await this.before?.(action, name);
       if (this.isAway || signal.aborted)
         throw new ObjectStoreError("unreachable", "the object store cannot be reached");
+      if (this.hasOwners && owner !== this.owner) throw new ObjectStoreError("denied", "Access Denied");
       if (this.missingBuckets.has(bucket))
         throw new ObjectStoreError("no-bucket", `the bucket ${bucket} does not exist`);
       return this.objectsIn(bucket);

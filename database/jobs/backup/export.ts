@@ -172,7 +172,8 @@ class ExportRun {
     const { objects } = this.#options.backup;
     if (objects === undefined) throw new CoveyError("ServiceUnavailable", "this node has no objectStore");
     try {
-      return await call(objects.bucket(this.#run.job.state.bucket));
+      const { bucket, bucketOwner } = this.#run.job.state;
+      return await call(objects.bucket(bucket, bucketOwner));
     } catch (error) {
       throw bucketError(error);
     }

@@ -58,8 +58,8 @@ class ImportSource implements LoadSource<ImportState> {
 
   async read(sink: ItemSink<ImportState>): Promise<JobUpdate<ImportState> & { state: ImportState }> {
     const state = this.#state;
-    const { S3Bucket, S3KeyPrefix } = state.request.S3BucketSource;
-    const bucket = this.#options.backup.objects?.bucket(S3Bucket);
+    const { S3Bucket, S3BucketOwner, S3KeyPrefix } = state.request.S3BucketSource;
+    const bucket = this.#options.backup.objects?.bucket(S3Bucket, S3BucketOwner);
     if (bucket === undefined) throw new CoveyError("ServiceUnavailable", "this node has no objectStore");
     try {
       const files = await listImportFiles(bucket, S3KeyPrefix, this.#run.signal);

@@ -14,15 +14,40 @@ export const S3_PREFIX: Shape = { kind: "string", lengthMax: 1024 };
 const PAGE_SIZE_MAX = 25;
 export const PAGE_SIZE: Shape = { kind: "integer", javaType: "Integer", min: 1, max: PAGE_SIZE_MAX };
 
-export function objectPermission(action: `s3:${string}`, bucket: string, name: string): OperationPermission {
-  return { action, resource: `arn:aws:s3:::${bucket}/${name}` };
+interface BucketMembers {
+  readonly S3Bucket: string;
+  readonly S3BucketOwner?: string | undefined;
+}
+
+export function objectPermission(
+  action: `s3:${string}`,
+  { S3Bucket, S3BucketOwner }: BucketMembers,
+  name: string,
+  services: Services,
+): OperationPermission {
+  const account = () => ownerOf(S3BucketOwner, services);
+  const values = { "aws:resourceaccount": account, "s3:resourceaccount": account };
+  return { action, resource: `arn:aws:s3:::${S3Bucket}/${name}`, values };
+}
+
+/**
+ * Returns the account that owns a bucket, or null if that is unknown (P6). S3 refuses a false claim, and without a claim
+ * the bucket may be anyone's. A folder's buckets are the cluster's own.
+ */
+function ownerOf(claim: string | undefined, { backup, config }: Services): string | null {
+  if (backup.objects?.hasOwners === true) return claim ?? null;
+  return claim === undefined || claim === config.accountId ? config.accountId : null;
 }
 
 /**
  * Returns the bucket of an import or export. Throws ValidationException for an invalid name or prefix and for the
  * backup bucket, and ContinuousBackupsUnavailableException if this node has no store.
  */
-export function clientBucket(name: string, prefix: string, { backup }: Services): Bucket {
+export function clientBucket(
+  { S3Bucket: name, S3BucketOwner }: BucketMembers,
+  prefix: string,
+  { backup }: Services,
+): Bucket {
   if (backup.objects === undefined)
     throw new CoveyError(
       "ContinuousBackupsUnavailableException",
@@ -32,7 +57,7 @@ export function clientBucket(name: string, prefix: string, { backup }: Services)
   if (name.toLowerCase() === backup.backupBucket.toLowerCase())
     throw validationError(`The bucket ${name} holds the backups, and cannot be used for imports or exports`);
   checkPrefix(prefix);
-  return backup.objects.bucket(name);
+  return backup.objects.bucket(name, S3BucketOwner);
 }
 
 /** Returns what identifies a request across retries. Each principal has its own client tokens (A5). */

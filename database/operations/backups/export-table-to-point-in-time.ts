@@ -82,9 +82,9 @@ export const exportTableToPointInTime: Operation<ExportRequest> = {
     }),
     FilterSpecification: { kind: "unsupported", feature: "Filtered exports" },
   }),
-  permissions: ({ TableArn, S3Bucket, S3Prefix }, services) => [
-    permissionOn("dynamodb:ExportTableToPointInTime", targetOf(services, TableArn)),
-    objectPermission("s3:PutObject", S3Bucket, `${exportsFolder(S3Prefix)}*`),
+  permissions: (request, services) => [
+    permissionOn("dynamodb:ExportTableToPointInTime", targetOf(services, request.TableArn)),
+    objectPermission("s3:PutObject", request, `${exportsFolder(request.S3Prefix)}*`, services),
   ],
 
   async run(request, context, services) {
@@ -101,7 +101,7 @@ export const exportTableToPointInTime: Operation<ExportRequest> = {
 };
 
 function checkTarget(request: ExportRequest, services: Services): void {
-  clientBucket(request.S3Bucket, exportsFolder(request.S3Prefix), services);
+  clientBucket(request, exportsFolder(request.S3Prefix), services);
   if (request.S3SseAlgorithm === "KMS")
     throw validationError(
       "Exports cannot choose a KMS key: make it the default encryption of the bucket instead",

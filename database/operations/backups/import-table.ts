@@ -79,9 +79,9 @@ export const importTable: Operation<ImportTableRequest> = {
     ),
   }),
 
-  permissions: ({ TableCreationParameters: table, S3BucketSource: source }, { config }) => [
-    { action: "dynamodb:ImportTable", resource: tableArn(config, table.TableName) },
-    objectPermission("s3:GetObject", source.S3Bucket, source.S3KeyPrefix ?? ""),
+  permissions: ({ TableCreationParameters: table, S3BucketSource: source }, services) => [
+    { action: "dynamodb:ImportTable", resource: tableArn(services.config, table.TableName) },
+    objectPermission("s3:GetObject", source, source.S3KeyPrefix ?? "", services),
   ],
 
   async run(request, context, services) {
@@ -129,11 +129,12 @@ function checkFormatOptions({ InputFormat: format, InputFormatOptions: options }
  * bucket that is missing or forbidden fails the job rather than the request.
  */
 async function allowedFiles(
-  { S3BucketSource: { S3Bucket: name, S3KeyPrefix: prefix = "" } }: ImportRequest,
+  { S3BucketSource: source }: ImportRequest,
   context: RequestContext,
   services: Services,
 ): Promise<readonly ListedObject[]> {
-  const bucket = clientBucket(name, prefix, services);
+  const { S3Bucket: name, S3KeyPrefix: prefix = "" } = source;
+  const bucket = clientBucket(source, prefix, services);
   // The usual message would name a file that the caller may not see.
   const refusal = `Not authorized to perform: s3:GetObject on every file under arn:aws:s3:::${name}/${prefix}`;
   try {
@@ -142,7 +143,7 @@ async function allowedFiles(
     );
     for (const file of files)
       await services.slice.run(() => {
-        context.authorize?.({ ...objectPermission("s3:GetObject", name, file.name), refusal });
+        context.authorize?.({ ...objectPermission("s3:GetObject", source, file.name, services), refusal });
         // S3 allows names that the job could not open, such as "a//b".
         checkObjectName(file.name);
       });

@@ -68,7 +68,14 @@ describe("an ARN that can never match", () => {
     ["Null", "aws:PrincipalAccount", "true", undefined],
     ["StringEquals", "dynamodb:LeadingKeys", "arn:aws:dynamodb:x:1:table/a", undefined],
   ])("is looked for in %s on %s: %s", (operator, key, value, correction) => {
-    expect(advice({ Resource: "*", Condition: { [operator]: { [key]: value } } })).toBe(correction);
+    expect(advice({ Action: "dynamodb:*", Resource: "*", Condition: { [operator]: { [key]: value } } })).toBe(
+      correction,
+    );
+  });
+
+  it("is not the account of a bucket, which may be any", () => {
+    const Condition = { StringNotEquals: { "aws:ResourceAccount": "111111111111" } };
+    expect(advice({ Action: "s3:*", Resource: "*", Condition })).toBeUndefined();
   });
 
   it("is refused in a resource policy if it is about another resource", () => {

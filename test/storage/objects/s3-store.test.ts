@@ -41,6 +41,13 @@ describe("requests to S3", () => {
     expect(headers.authorization).toContain("content-md5");
   });
 
+  it("name the bucket's expected owner, if there is one", async () => {
+    await storeAt(receiver.url).bucket(BUCKET, "111111111111").put("a", Buffer.of(1), NEVER);
+    await bucket().put("a", Buffer.of(1), NEVER);
+    const owners = receiver.requests.map(({ headers }) => headers["x-amz-expected-bucket-owner"]);
+    expect(owners).toEqual(["111111111111", undefined]);
+  });
+
   it("do not take another server's pages for a missing object or an empty list", async () => {
     receiver.respond = () => ({ status: 404, body: "<h1>Not Found</h1>" });
     await expect(bucket().get("a", NEVER)).rejects.toMatchObject({ reason: "unreachable" });

@@ -385,6 +385,30 @@ describe("requests", () => {
       expect((await node.error("DescribeExport", { ExportArn })).code).toBe("ExportNotFoundException");
   });
 
+  it.each(["aws:ResourceAccount", "s3:ResourceAccount"])(
+    "go to no foreign bucket if %s forbids it",
+    async (key) => {
+      const node = await ArchivedNode.start();
+      const [own, foreign] = ["000000000000", "999999999999"];
+      const s3 = { Effect: "Allow", Action: "s3:*", Resource: "*" };
+      const caller = asAlice(allow("*"), s3, {
+        ...s3,
+        Effect: "Deny",
+        Condition: { StringNotEquals: { [key]: own } },
+      });
+      const attempt = async (S3BucketOwner?: string) =>
+        await ended(node, (await node.call(EXPORT, { ...REQUEST, S3BucketOwner }, caller)).ExportDescription);
+      await expect(attempt(foreign)).rejects.toThrow("explicit deny");
+      expect(await attempt()).toMatchObject({ ExportStatus: "COMPLETED" });
+
+      node.objects.hasOwners = true;
+      for (const owner of [foreign, undefined]) await expect(attempt(owner)).rejects.toThrow("explicit deny");
+      expect(await attempt(own)).toMatchObject({ ExportStatus: "COMPLETED" });
+      node.objects.owner = foreign;
+      expect(await attempt(own)).toMatchObject({ FailureCode: "S3AccessDenied" });
+    },
+  );
+
   it("need s3:PutObject for the bucket and prefix", async () => {
     const node = await ArchivedNode.start();
     const caller = asAlice(allow("*"), {

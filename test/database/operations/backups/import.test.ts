@@ -331,6 +331,20 @@ describe("the requests", () => {
     expect((await node.error("ImportTable", requestFor())).code).toBe("ResourceInUseException");
   });
 
+  it("come from no foreign bucket if aws:ResourceAccount forbids it, whatever owner they claim", async () => {
+    const node = nodeWith({ "1": line("a") });
+    const [own, foreign] = ["000000000000", "999999999999"];
+    [node.objects.hasOwners, node.objects.owner] = [true, foreign];
+    const s3 = { Effect: "Allow", Action: "s3:*", Resource: "*" };
+    const Condition = { StringNotEquals: { "aws:ResourceAccount": own } };
+    const caller = asAlice(allow("ImportTable"), s3, { ...s3, Effect: "Deny", Condition });
+    const attempt = (S3BucketOwner?: string) =>
+      node.call("ImportTable", requestFor({ S3BucketSource: { S3Bucket: "data", S3BucketOwner } }), caller);
+    for (const owner of [foreign, undefined]) await expect(attempt(owner)).rejects.toThrow("explicit deny");
+    const { ImportArn } = (await attempt(own)).ImportTableDescription;
+    expect(await ended(node, ImportArn)).toMatchObject({ FailureCode: "S3AccessDenied" });
+  });
+
   it("need s3:GetObject for every file", async () => {
     const node = nodeWith({ "1": line("a"), private: line("b") });
     const s3 = (Effect: string, name: string) => ({
