@@ -24,7 +24,7 @@ import { CallRunner } from "./grpc/call-runner.js";
 import { PipelineHandler } from "./grpc/pipeline-service.js";
 import { createDynamoDbServer, type DynamoDbServer } from "./http/dynamodb-server.js";
 import { Arrivals } from "../replication/requests/arrivals.js";
-import { hostsOf } from "./known-hosts.js";
+import { browserHostsOf, hostsOf } from "./known-hosts.js";
 import { BoundedReads } from "./memory/bounded-reads.js";
 import type { MemoryAccount } from "./memory/memory-account.js";
 import type { Metrics } from "./metrics/metrics.js";
@@ -225,7 +225,11 @@ export class Endpoints {
       usesRequestRegion: config.isDev,
       gate,
       iam: identities && new IamApi({ identities, clock, agreedMs }),
-      pageGuard: new PageGuard({ hosts: hostsOf(config), origins: config.allowedOrigins }),
+      pageGuard: new PageGuard({
+        hosts: hostsOf(config),
+        browserHosts: browserHostsOf(config),
+        origins: config.allowedOrigins,
+      }),
       liveNodes: () => status.liveEndpoints(),
       consoleUrl: (host) => this.#ports && consoleUrl(config, this.#ports.adminPort, host),
     });
@@ -268,14 +272,14 @@ export class Endpoints {
       verifiesSignatures: isVerified,
     });
     // Without signatures, only the host name keeps a rebound page from passing for one of this port's own.
-    const ownPages = isVerified ? "all" : "listed";
+    const browserHosts = isVerified ? undefined : browserHostsOf(config);
     const server = createAdminServer({
       tls: this.#options.tls,
       clock,
       logger,
       // Allow no other origins here. `allowedOrigins` gives web pages access to data, not to admin operations such as
       // removing nodes.
-      pageGuard: new PageGuard({ hosts: hostsOf(config), origins: [], ownPages }),
+      pageGuard: new PageGuard({ hosts: hostsOf(config), browserHosts, origins: [], hasPages: true }),
       gate,
       handlers: this.#options.supervise?.(this.#supervised(handlers, dynamoDb)) ?? handlers,
       consoleFiles: new ConsoleFiles(CONSOLE_DIRECTORY),

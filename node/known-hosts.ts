@@ -4,8 +4,8 @@
  * server, so no cross-origin rules apply. The `Host` header still says evil.example, which is how the attack is
  * detected.
  *
- * Any IP address is accepted, because only names can be rebound. Names without a dot, such as Docker Compose or
- * Kubernetes services, are accepted too, because an attacker cannot register them in public DNS.
+ * Any IP address is accepted, because only names can be rebound. Someone on the local network can rebind even a name
+ * that public DNS lacks, such as one without a dot or in `.local`. So browsers get a shorter list than other clients.
  */
 import { isIP } from "node:net";
 import { hostname } from "node:os";
@@ -16,12 +16,29 @@ export const HOST_PATTERN = /^(?:\*|(?:\*\.)?[a-z0-9_](?:[a-z0-9._-]{0,251}[a-z0
 /** Matches a host name or address with an optional port. */
 const HOST_HEADER = /^(?:\[([0-9a-f:.]+)\]|([^:[\]]+))(?::\d*)?$/i;
 
-type HostSettings = Readonly<Record<"name" | "advertiseHost" | "httpHost" | "adminHost", string>>;
+/** Container tools use names such as host.docker.internal. */
+const DEV_HOSTS = ["*.internal", "*.local", "*.svc", "*.test"];
 
-/** Returns the host names that clients may use for a node with these settings. */
-export function hostsOf(config: HostSettings & { readonly allowedHosts: readonly string[] }): string[] {
-  const { name, advertiseHost, httpHost, adminHost, allowedHosts } = config;
-  return [name, hostname(), advertiseHost, httpHost, adminHost, ...allowedHosts];
+type HostSettings = Readonly<Record<"name" | "advertiseHost" | "httpHost" | "adminHost", string>> & {
+  readonly allowedHosts: readonly string[];
+  /** See `NodeConfig`. */
+  readonly firstNodeName?: string;
+  readonly isDev?: boolean;
+};
+
+/** Returns the host names that clients other than browsers may use for a node with these settings. */
+export function hostsOf(config: HostSettings): string[] {
+  const { name, firstNodeName, isDev } = config;
+  const more = [
+    ...(firstNodeName === undefined ? [] : [firstNodeName]),
+    ...(isDev === true ? DEV_HOSTS : []),
+  ];
+  return [name, hostname(), ...browserHostsOf(config), ...more];
+}
+
+/** Returns the host names that browsers may use: only those that the operator has set as addresses. */
+export function browserHostsOf({ advertiseHost, httpHost, adminHost, allowedHosts }: HostSettings): string[] {
+  return [advertiseHost, httpHost, adminHost, ...allowedHosts];
 }
 
 export class KnownHosts {

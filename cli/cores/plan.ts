@@ -103,8 +103,7 @@ function identityOf(machine: NodeConfig, { core, path }: CoreDirectory): Partial
     dataDirectory: path,
     name: `${machine.name}-core${core}`,
     ...Object.fromEntries(OWN_PORTS.map((port) => [port, machine[port] && machine[port] + core - 1])),
-    // Any node may get a connection that was made to the machine's name.
-    allowedHosts: [...machine.allowedHosts, machine.name],
+    firstNodeName: machine.name,
     // The supervisor stops a node that has left, and deletes its directory.
     whenRemoved: "wait",
   };

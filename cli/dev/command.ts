@@ -20,8 +20,6 @@ const DEFAULTS = {
   adminPort: "0",
   gossipHost: "127.0.0.1",
   insecure: "true",
-  // Container tools use names such as host.docker.internal. Nobody can register these domains for DNS rebinding.
-  allowedHosts: "*.internal,*.local,*.svc,*.test",
   indexes: "synchronous",
   clockStepDelayMs: "1s",
   // A test that polls for a new index is a client too, and should not slow down what it waits for.

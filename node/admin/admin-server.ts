@@ -187,9 +187,15 @@ async function dispatch(
  * other sites work. That is safe because the linking page cannot read the response.
  */
 function sourceOf({ method, headers }: IncomingMessage): RequestSource {
-  const { host, origin } = headers;
-  const isLink = method === "GET" && headers["sec-fetch-mode"] === "navigate";
-  return { host, origin, fetchSite: isLink ? undefined : headers["sec-fetch-site"] };
+  const { host, origin, "sec-fetch-mode": fetchMode, "accept-language": acceptLanguage } = headers;
+  const isLink = method === "GET" && fetchMode === "navigate";
+  return {
+    host,
+    origin,
+    fetchMode,
+    acceptLanguage,
+    fetchSite: isLink ? undefined : headers["sec-fetch-site"],
+  };
 }
 
 function isRead({ method }: IncomingMessage): boolean {

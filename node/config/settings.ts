@@ -180,7 +180,7 @@ const network = {
     expected: `at most ${ALLOWED_MAX} host names without ports, "*.example.com" for all subdomains, or "*" for any host`,
     summary:
       "Additional host names that the DynamoDB endpoint and the admin port accept, such as the name of a load balancer or a Kubernetes service",
-    cost: "Requests for unknown host names are refused, because a malicious web page can point its own host name at this node (DNS rebinding). IP addresses, names without a dot, `name`, `advertiseHost`, the hosts on which the node listens and the machine's host name are always accepted. `*` disables the protection.",
+    cost: "Requests for unknown host names are refused, because a malicious web page can point its own host name at this node (DNS rebinding). IP addresses, `localhost`, `advertiseHost` and the hosts on which the node listens are always accepted. Clients other than browsers may also use names without a dot, `name` and the machine's host name, and with `*` any name.",
   }),
   allowedOrigins: setting(z.array(z.string().refine(isOrigin)).max(ALLOWED_MAX).readonly().default([]), {
     kind: "list",
@@ -420,6 +420,8 @@ export type NodeConfig = Readonly<
 > & {
   /** The number of nodes on this machine. */
   readonly cores: number;
+  /** Set for the further nodes of a machine, which may get a connection that was made to this name. */
+  readonly firstNodeName?: string;
   /** Set by `covey dev`; see `node/composition/dev-mode.ts`. */
   readonly isDev?: boolean;
   /** The values that the operator set, without defaults. */

@@ -10,6 +10,9 @@ export interface RequestHeaders {
   origin: string | undefined;
   /** `Sec-Fetch-Site`, sent only by browsers. */
   fetchSite: string | undefined;
+  /** `Sec-Fetch-Mode`. */
+  fetchMode: string | undefined;
+  acceptLanguage: string | undefined;
   contentType: string | undefined;
   contentEncoding: string | undefined;
   /** The declared length in bytes, or `undefined` for a chunked body. */
@@ -34,6 +37,8 @@ export function noHeaders(): RequestHeaders {
     host: undefined,
     origin: undefined,
     fetchSite: undefined,
+    fetchMode: undefined,
+    acceptLanguage: undefined,
     contentType: undefined,
     contentEncoding: undefined,
     contentLength: undefined,
@@ -84,6 +89,12 @@ export function addHeader(headers: RequestHeaders, name: string, value: string):
       break;
     case "sec-fetch-site":
       headers.fetchSite ??= value;
+      break;
+    case "sec-fetch-mode":
+      headers.fetchMode ??= value;
+      break;
+    case "accept-language":
+      headers.acceptLanguage ??= value;
       break;
     case "traceparent":
       headers.traceparent ??= value;

@@ -22,7 +22,7 @@ describe("each node", () => {
     expect(first).toMatchObject({ ...shared, name: "db", dataDirectory: "/data/core-1", adminPort: 8080 });
     expect(first).toMatchObject({ expect: 3, seeds: ["localhost:9000"] });
     expect(third).toMatchObject({ ...shared, name: "db-core3", dataDirectory: "/data/core-3" });
-    expect(third).toMatchObject({ gossipPort: 7948, grpcPort: 7002, adminPort: 8082, allowedHosts: ["db"] });
+    expect(third).toMatchObject({ gossipPort: 7948, grpcPort: 7002, adminPort: 8082, firstNodeName: "db" });
     expect(third).toMatchObject({ expect: 0, seeds: ["127.0.0.1:7946", "localhost:9000"] });
   });
 

@@ -2,10 +2,12 @@
  * Pages in a real browser must not reach a node on the same machine unless their origin is allowed. The individual
  * rules are tested in test/node/http/web-pages.test.ts and test/node/admin/web-pages.test.ts.
  */
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { needs } from "../../harness/requirements.js";
 import { signedRequest } from "../../node/http/endpoint.js";
-import { LocalNodes } from "../../support/local-nodes.js";
+import { LocalNodes, MAIN } from "../../support/local-nodes.js";
 import { Browser } from "../support/browser.js";
 import { createMessageTable } from "../support/message-table.js";
 
@@ -77,5 +79,36 @@ describe("a web page", needs("chromium"), () => {
     expect(await browser.runRebound(admin, listTables("/"))).toMatch(
       /^400 .*AccessDeniedException.*allowedHosts/,
     );
+  });
+
+  /** Builds a script that returns the statuses of GET requests, most of which try not to look like a browser's. */
+  const get = (path: string): string => `
+    const disguises = [{}, { "accept-language": "" }, { "accept-language": "*", "sec-fetch-mode": "cors", "user-agent": "node" }];
+    const init = { referrerPolicy: "no-referrer", cache: "no-store" };
+    return Promise.all(disguises.map(async (headers) => (await fetch("${path}", { ...init, headers })).status));`;
+
+  it("whose name has no dot reads neither hot keys nor nodes", async () => {
+    const [http, admin] = [portOf(nodes.http[0]!), portOf(nodes.admin[0]!)];
+    expect(await browser.runRebound(admin, get("/cluster/hot"), "evil")).toEqual([403, 403, 403]);
+    expect(await browser.runRebound(http, get("/localnodes"), "evil")).toEqual([400, 400, 400]);
+  });
+
+  it("whose name ends in .local neither reads nor resets covey dev", async () => {
+    const dev = spawn(process.execPath, [MAIN, "dev", "--memory", "--port", "0"]);
+    const ended = once(dev, "close");
+    onTestFinished(async () => void (dev.kill(), await ended));
+    const [banner] = (await once(dev.stdout, "data")) as [Buffer];
+    const admin = portOf(/^admin +(\S+)/m.exec(banner.toString())![1]!);
+    const scripts = [
+      listTables("/"),
+      post("/dev/reset", { "content-type": "application/json" }, {}),
+      get("/cluster/hot"),
+    ];
+    const all = `return Promise.all([${scripts.map((script) => `(async () => { ${script} })()`).join()}]);`;
+    expect(await browser.runRebound(admin, all, "evil.local")).toEqual([
+      expect.stringMatching(/^400 .*allowedHosts/),
+      expect.stringMatching(/^403 .*allowedHosts/),
+      [403, 403, 403],
+    ]);
   });
 });

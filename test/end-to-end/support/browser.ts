@@ -53,10 +53,10 @@ export class Browser {
   }
 
   /**
-   * Like `run`, but after DNS rebinding. The page loads from the attacker's server at `http://evil.example:<port>`, and
+   * Like `run`, but after DNS rebinding. The page loads from the attacker's server at `http://<host>:<port>`, and
    * then that name points to the local `port`. A relay simulates the address change.
    */
-  async runRebound(port: number, script: string): Promise<unknown> {
+  async runRebound(port: number, script: string, host = FOREIGN_HOST): Promise<unknown> {
     const relay = createTcpServer((client) => {
       client.on("error", () => client.destroy());
       client.once("data", (head) => {
@@ -71,8 +71,8 @@ export class Browser {
     relay.listen(0, LOCAL);
     await once(relay, "listening");
     try {
-      const rule = `MAP ${FOREIGN_HOST} ${LOCAL}:${portOf(relay)}`;
-      return await this.#visit(`http://${FOREIGN_HOST}:${port}${PAGE}`, script, rule);
+      const rule = `MAP ${host} ${LOCAL}:${portOf(relay)}`;
+      return await this.#visit(`http://${host}:${port}${PAGE}`, script, rule);
     } finally {
       relay.close();
       await once(relay, "close");

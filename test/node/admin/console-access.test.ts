@@ -5,6 +5,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { consoleDataRefusal, consoleUrl } from "../../../node/admin/console-access.js";
 import { ConsoleFiles } from "../../../node/admin/console-files.js";
 import { resolveConfig } from "../../../node/config/resolve.js";
+import { browserHostsOf, hostsOf } from "../../../node/known-hosts.js";
 import { PageGuard } from "../../../node/page-guard.js";
 import { TemporaryDirectory } from "../../support/guard.js";
 
@@ -50,9 +51,34 @@ it.each([
   ["a rebound name that only * allows", { host: "evil.example", origin: "http://evil.example" }, false],
   ["a rebound name without a dot", { host: "evil:8080", origin: "http://evil:8080" }, false],
   ["a tool that uses a name without a dot", { host: "covey:8080" }, true],
+  ["Node.js's fetch with such a name", { host: "covey:8080", acceptLanguage: "*", fetchMode: "cors" }, true],
+  ["a rebound page's GET", { host: "evil:8080", acceptLanguage: "en" }, false],
+  ["one that has emptied its languages", { host: "evil:8080", acceptLanguage: "" }, false],
 ])("whether the admin port accepts %s", (_, source, isAccepted) => {
-  const guard = new PageGuard({ hosts: ["*", "db.example"], origins: [], ownPages: "listed" });
+  const guard = new PageGuard({
+    hosts: ["*", "db.example"],
+    browserHosts: ["*", "db.example"],
+    origins: [],
+    hasPages: true,
+  });
   expect(guard.refusal(source) === undefined).toBe(isAccepted);
+});
+
+it("accepts the names of containers and nodes from tools and allowed origins, but not from rebound pages", () => {
+  const addresses = { advertiseHost: "::1", httpHost: "::1", adminHost: "::1", allowedHosts: [] };
+  const config = { ...addresses, name: "node-1", firstNodeName: "db.example", isDev: true };
+  const origin = "http://app:3000";
+  const guard = new PageGuard({
+    hosts: hostsOf(config),
+    browserHosts: browserHostsOf(config),
+    origins: [origin],
+    hasPages: true,
+  });
+  for (const host of ["covey", "a.local", "host.docker.internal", "node-1", "db.example"]) {
+    expect(guard.refusal({ host }) ?? guard.refusal({ host, origin }), host).toBeUndefined();
+    expect(guard.refusal({ host, origin: `http://${host}` }), host).toContain("allowedHosts");
+    expect(guard.refusal({ host, acceptLanguage: "en" }), host).toContain("allowedHosts");
+  }
 });
 
 it("unpacks a file once for all clients that accept no gzip (W7)", async () => {
