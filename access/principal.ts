@@ -36,6 +36,11 @@ export function accountIdOf({ arn }: Principal): string {
   return arn.split(":", 5)[4]!;
 }
 
+/** Returns true if the principal has signed with credentials from GetSessionToken, such as a console link's (U9). */
+export function isKeySession({ kind, issuedAtMs }: Principal): boolean {
+  return kind !== "session" && issuedAtMs !== undefined;
+}
+
 /** A secret key and its owner. It is immutable, and the same object is reused until the key changes. */
 export interface AccessKey {
   readonly secretAccessKey: string;

@@ -36,6 +36,7 @@ export function addClusterCommands(program: Command, context: CommandContext): v
       }),
     )
     .option("--open", "also open it in a browser")
+    .option("--end-links", "instead, end all of the administrator's links")
     .action((options: ConsoleOptions) => run(({ showConsoleLink }) => showConsoleLink(options, context)));
 
   add("drain", "prepare a node to stop: other nodes take over as leaders, and it reports not ready", [

@@ -12,6 +12,7 @@ export interface ConsoleOptions extends ConnectionOptions {
   /** In milliseconds. */
   readonly duration: number;
   readonly open?: true;
+  readonly endLinks?: true;
 }
 
 export async function showConsoleLink(
@@ -19,7 +20,13 @@ export async function showConsoleLink(
   { print }: Pick<CommandContext, "print">,
 ): Promise<void> {
   const connection = Connection.of(options);
-  const { verifiesSignatures } = await new AdminClient(options.admin, connection).call("authentication");
+  const admin = new AdminClient(options.admin, connection);
+  if (options.endLinks) {
+    await admin.call("endLinks", {});
+    print("the administrator's console links have ended\n");
+    return;
+  }
+  const { verifiesSignatures } = await admin.call("authentication");
   const link = new URL("/", await connection.originOf(options.admin));
   if (verifiesSignatures) {
     const credentials = await temporaryCredentials(connection, options);

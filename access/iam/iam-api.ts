@@ -107,7 +107,11 @@ export class IamApi {
     if (name === "GetSessionToken") {
       await authorize?.confirm?.();
       const { accessKeyId } = caller ?? administratorKey(secrets.first);
-      return getSessionToken({ parameters, principal, secrets, ...now() }, accessKeyId);
+      return getSessionToken(
+        { parameters, principal, secrets, ...now() },
+        accessKeyId,
+        this.#identities.linksVersion,
+      );
     }
     const action = ACTIONS.get(name);
     if (action === undefined)

@@ -11,7 +11,7 @@ import type { Account } from "./account.js";
 import type { StoredKey } from "./entity.js";
 import { IdentityCatalog } from "./identity-catalog.js";
 import { administratorOf, sessionPrincipal, userPrincipal } from "./principals.js";
-import { openSession } from "./session-token.js";
+import { openSession, type KeySession } from "./session-token.js";
 
 const CACHED_KEYS_MAX = 10_000;
 
@@ -57,6 +57,11 @@ export class Identities implements AccessKeys, WrappedKeys {
 
   get administrator(): Principal {
     return this.#administrator;
+  }
+
+  /** The administrator's credentials from GetSessionToken work only until this increases (U9). */
+  get linksVersion(): number {
+    return this.#catalog?.linksVersion ?? 0;
   }
 
   get isAttached(): boolean {
@@ -148,8 +153,12 @@ export class Identities implements AccessKeys, WrappedKeys {
     return principal && { secretAccessKey, principal };
   }
 
-  #ownerOf(account: Account, accessKeyId: string, issuedAtMs: number): Principal | undefined {
-    const key = this.#administratorKey(accessKeyId) ?? this.#userKey(account, accessKeyId);
+  #ownerOf(
+    account: Account,
+    { sourceKeyId, issuedAtMs, linksVersion = 0 }: KeySession,
+  ): Principal | undefined {
+    const key = this.#administratorKey(sourceKeyId) ?? this.#userKey(account, sourceKeyId);
+    if (key?.principal.kind === "administrator" && linksVersion < this.linksVersion) return undefined;
     return key && { ...key.principal, issuedAtMs };
   }
 
@@ -157,9 +166,7 @@ export class Identities implements AccessKeys, WrappedKeys {
     const session = openSession(this.secrets, accessKeyId, token);
     if (session === undefined) return undefined;
     const principal =
-      "sourceKeyId" in session
-        ? this.#ownerOf(account, session.sourceKeyId, session.issuedAtMs)
-        : sessionPrincipal(account, session);
+      "sourceKeyId" in session ? this.#ownerOf(account, session) : sessionPrincipal(account, session);
     return (
       principal && { secretAccessKey: session.secretAccessKey, principal, expiresAtMs: session.expiresAtMs }
     );

@@ -14,6 +14,8 @@ import type { Entity } from "./entity.js";
 
 const ENTITY_PREFIX = "identity/";
 const GUARD_KEY = "identity-guard";
+/** An empty record, written to end the administrator's console links. Needs cluster version 2. */
+const LINKS_KEY = "administrator-links";
 /** A change fails after this many consecutive conflicts with other nodes. */
 const ATTEMPTS_MAX = 32;
 const WAITING_MAX = 256;
@@ -54,15 +56,31 @@ export class IdentityCatalog {
     for (const { key } of group.list(ENTITY_PREFIX)) this.#load(key);
     group.onChange((keys) => {
       for (const key of keys) if (key.startsWith(ENTITY_PREFIX)) this.#load(key);
+      if (keys.includes(LINKS_KEY)) this.#account = undefined;
     });
   }
 
-  /** This node's local snapshot of the account. Returns the same object until an entity changes. */
+  /** This node's local snapshot of the account. Returns the same object until an entity or `linksVersion` changes. */
   get account(): Account {
     return (this.#account ??= new Account(
       Array.from(this.#entries.values(), ({ entity }) => entity),
       this.#scope,
     ));
+  }
+
+  /** A number that increases with every `endLinks`. */
+  get linksVersion(): number {
+    return this.#versionOf(LINKS_KEY);
+  }
+
+  /** Ends the credentials that the administrator has got from GetSessionToken (U9). Throws CoveyError. */
+  async endLinks(): Promise<void> {
+    await this.#group.refresh();
+    const change = { key: LINKS_KEY, expectedVersion: this.linksVersion, value: new Uint8Array() };
+    // After a conflict, another call has ended them since the refresh.
+    await this.#group.compareAndSet([change]);
+    await this.#group.refresh();
+    await this.#group.untilEverywhere();
   }
 
   /** Resolves to a snapshot that includes everything committed before the call. Throws CoveyError. */

@@ -20,8 +20,10 @@ export interface RoleSession {
 }
 
 /** Temporary credentials that stand in for a user's or the administrator's access key (U9). */
-interface KeySession extends Pick<RoleSession, "secretAccessKey" | "issuedAtMs" | "expiresAtMs"> {
+export interface KeySession extends Pick<RoleSession, "secretAccessKey" | "issuedAtMs" | "expiresAtMs"> {
   readonly sourceKeyId: string;
+  /** `Identities.linksVersion` when it was issued. Absent, and taken as 0, if 0.1.0 issued it. */
+  readonly linksVersion?: number;
 }
 
 type Session = RoleSession | KeySession;

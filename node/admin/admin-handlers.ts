@@ -1,10 +1,11 @@
 /** Handlers for the admin routes. The server has already checked the permission and validated the input. */
 import type { Identities } from "../../access/identities/identities.js";
-import type { Caller } from "../../access/principal.js";
+import { isKeySession, type Caller } from "../../access/principal.js";
 import type { Refused } from "../../cluster/changes/refusal.js";
 import type { ChangeOutcome } from "../../cluster/changes/topology-change.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
-import { CoveyError } from "../../core/errors.js";
+import { CoveyError, validationError } from "../../core/errors.js";
+import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import type { Verifications } from "../../database/backup/records/verifications.js";
 import type { ClusterRestore } from "../../database/cluster-restore/cluster-restore.js";
 import type { KeyRotation } from "../../database/jobs/key-rotation.js";
@@ -72,10 +73,14 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
   const restore = () => requireCluster(services.restore());
   // These steps create tables, policies and identities without the checks that a user's own requests would pass.
   const restoreAs = (caller: Caller | undefined) => {
-    if (caller === undefined || caller.principal.kind === "administrator") return restore();
+    if (
+      caller === undefined ||
+      (caller.principal.kind === "administrator" && !isKeySession(caller.principal))
+    )
+      return restore();
     throw new CoveyError(
       "AccessDeniedException",
-      "only the administrator can restore a cluster: pass the cluster secret",
+      "only the administrator can restore a cluster, and not with a console link: pass the cluster secret",
     );
   };
   const secrets = () => {
@@ -135,6 +140,14 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     cancelJob: ({ id }) => requireCluster(services.backups()).cancelJob(id),
     secret: () => secrets().report(),
     rewrap: async () => ({ rewrapped: await secrets().rewrap() }),
+    endLinks: async () => {
+      if (services.identities === undefined) throw noSecret();
+      // A node of 0.1.0 would go on accepting them.
+      if (topology().view().clusterVersion < CLUSTER_VERSION_0_2)
+        throw validationError('ending links needs cluster version 2: run "covey upgrade finish"');
+      await services.identities.catalog.endLinks();
+      return {};
+    },
     rotateKey: ({ table }) => keys().rotate(table),
     reseal: async ({ table, from }) => {
       const cursor = from && {

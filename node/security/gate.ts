@@ -7,7 +7,7 @@ import type { AuditEvent, AuditLog } from "../../access/audit-log.js";
 import type { Permission } from "../../access/permission.js";
 import { mayAllow, mayGrant } from "../../access/policies/applicable.js";
 import { refusalOf } from "../../access/policies/authorizer.js";
-import type { AccessKey, AccessKeys, Caller } from "../../access/principal.js";
+import { isKeySession, type AccessKey, type AccessKeys, type Caller } from "../../access/principal.js";
 import { scopeOf } from "../../access/signatures/client-scope.js";
 import { FailureCounts } from "../../access/signatures/failure-counts.js";
 import { identitiesUnavailable, SharedRefresh } from "../../access/signatures/shared-refresh.js";
@@ -193,8 +193,8 @@ export class Gate {
       if (!this.#mayBeAllowed(caller, actions))
         this.#authorize(request, caller, { action: actions[0]!, resource: "*" });
     };
-    // The administrator needs no refresh, because its key and permissions do not come from the system group.
-    if (principal.kind !== "administrator") {
+    // The administrator's own key needs no refresh, because neither it nor its permissions come from the system group.
+    if (principal.kind !== "administrator" || isKeySession(principal)) {
       authorize.confirm = () =>
         this.#options.freshness?.recent()?.then(() => {
           if (!renew()) this.#refuseSignature(request, claim, unrecognized());

@@ -9,6 +9,7 @@ import { SESSION_SECONDS, timeOfIssue } from "./assume-role.js";
 export function getSessionToken(
   call: Omit<Call, "account" | "authorize">,
   sourceKeyId: string,
+  linksVersion: number,
 ): ActionResult {
   // Otherwise, temporary credentials could renew themselves forever.
   if (sourceKeyId.startsWith("ASIA"))
@@ -18,7 +19,13 @@ export function getSessionToken(
   call.parameters.refuseUnread();
   const { accessKeyId, secretAccessKey } = newCredentials("ASIA");
   const issuedAtMs = timeOfIssue(call);
-  const session = { secretAccessKey, sourceKeyId, issuedAtMs, expiresAtMs: issuedAtMs + seconds * 1_000 };
+  const session = {
+    secretAccessKey,
+    sourceKeyId,
+    linksVersion,
+    issuedAtMs,
+    expiresAtMs: issuedAtMs + seconds * 1_000,
+  };
   const Credentials = {
     AccessKeyId: accessKeyId,
     SecretAccessKey: secretAccessKey,

@@ -255,6 +255,16 @@ export const ADMIN_ROUTES = {
     // Allow extra time, because rewrapping takes one commit for each table and each user.
     timeoutMs: 10 * COMMIT_TIMEOUT_MS,
   },
+  endLinks: {
+    method: "POST",
+    path: "/console/end-links",
+    permission: "covey:Administer",
+    description: "Ends all of the administrator's console links (U9). Needs cluster version 2.",
+    input: noInput,
+    output: z.object({}),
+    audit: "call",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
   rotateKey: {
     method: "POST",
     path: "/keys/rotate",

@@ -1,7 +1,11 @@
 import { beforeEach, expect, test } from "vitest";
 import { AuditLog } from "../../../access/audit-log.js";
+import { refusalOf } from "../../../access/policies/authorizer.js";
 import { administratorKey } from "../../../access/secret/administrator.js";
-import { allow, ARN, IamNode, outcome, SECRET, type Key } from "./iam-node.js";
+import { createAdminHandlers } from "../../../node/admin/admin-handlers.js";
+import { allow, ARN, IamNode, outcome, SECRET, trust, type Key } from "./iam-node.js";
+
+const ADMINISTRATOR = { AccessKeyId: administratorKey(SECRET).accessKeyId };
 
 let node: IamNode;
 let alice: Key;
@@ -37,8 +41,45 @@ test("they end with the access key that asked for them", async () => {
 });
 
 test("the administrator gets them too", async () => {
-  const session = await sessionOf({ AccessKeyId: administratorKey(SECRET).accessKeyId });
+  const session = await sessionOf(ADMINISTRATOR);
   expect(node.find(session)?.principal.kind).toBe("administrator");
+});
+
+test("the administrator's can be ended on every node, which spares later ones and those of users", async () => {
+  const other = new IamNode(node.group);
+  const [before, ofAlice] = [await sessionOf(ADMINISTRATOR), await sessionOf(alice)];
+  expect(other.find(before)).toBeDefined();
+  const endLinksAt = (clusterVersion: number) =>
+    createAdminHandlers({
+      identities: node.identities,
+      topology: () => ({ view: () => ({ clusterVersion }) }),
+    } as never).endLinks({}, undefined);
+  await expect(endLinksAt(1)).rejects.toThrow("needs cluster version 2");
+  await endLinksAt(2);
+  const sessions = [before, ofAlice, await sessionOf(ADMINISTRATOR)];
+  expect(sessions.map((session) => other.find(session) !== undefined)).toEqual([false, true, true]);
+});
+
+test("they cannot create access that outlasts them, whoever asked for them", async () => {
+  const AssumeRolePolicyDocument = trust("root");
+  const RoleArn = (await node.iam.createRole({ RoleName: "r", AssumeRolePolicyDocument })).Role!.Arn;
+  for (const key of [ADMINISTRATOR, await node.createUser("boss", allow("*"))]) {
+    const session = await sessionOf(key);
+    const iam = node.iamAs(session);
+    const outcomes = [
+      iam.createUser({ UserName: "eve" }),
+      iam.createAccessKey({ UserName: "alice" }),
+      iam.deleteUserPolicy({ UserName: "alice", PolicyName: "own" }),
+      node.stsAs(session).assumeRole({ RoleArn, RoleSessionName: "eve" }),
+    ].map(outcome);
+    expect(new Set(await Promise.all(outcomes))).toEqual(new Set(["403 AccessDenied"]));
+    expect(await outcome(iam.listUsers())).toBe("ok");
+    const caller = node.caller(session);
+    for (const action of ["dynamodb:PutResourcePolicy", "dynamodb:DeleteResourcePolicy"])
+      expect(refusalOf(caller, { action, resource: "*" }, 0)).toContain("needs an access key");
+    const handlers = createAdminHandlers({ identities: node.identities } as never);
+    await expect(handlers.restoreIdentities({ cluster: "lost" }, caller)).rejects.toThrow("console link");
+  }
 });
 
 test("they cannot be renewed with themselves, last longer than 12 hours, or claim MFA", async () => {

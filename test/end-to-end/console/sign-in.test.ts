@@ -87,6 +87,13 @@ describe("the console of a secured cluster", needs("chromium"), () => {
     await page.getByText("The cluster does not know this access key.").waitFor();
   });
 
+  it("signs the administrator's links out after covey console --end-links", async () => {
+    const page = await covey.open(new URL(await consoleCommand({})).hash.slice(1), { as: "nobody" });
+    await page.getByText(HEALTHY).waitFor();
+    await consoleCommand({}, "--end-links");
+    await page.getByText("The cluster does not know this access key.").waitFor();
+  });
+
   it("returns to the form when the credentials expire", async () => {
     const page = await covey.open();
     // The shortest session lasts 15 minutes, so send the node's refusal in its place.

@@ -59,6 +59,7 @@ const EXPECTED: Record<RouteName, Expected> = {
   },
   secret: { action: "ManageKeys" },
   rewrap: { action: "ManageKeys", input: {}, audit: "call" },
+  endLinks: { action: "Administer", input: {}, audit: "call" },
   rotateKey: { action: "ManageKeys", input: { table: "t" }, audit: "body" },
   reseal: { action: "ManageKeys", input: { table: "t" }, audit: "body" },
   verifyBackup: { action: "Administer", input: { table: "t" }, audit: "body" },
