@@ -63,6 +63,33 @@ it("no two rules have the same id, because the code cites them by id alone", () 
   expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
 });
 
+describe("the promises of SECURITY.md", () => {
+  const [promises, tests] = readFileSync(join(root, "SECURITY.md"), "utf8").split("\n## Tests\n") as [
+    string,
+    string,
+  ];
+  const rows = [...tests.matchAll(/^\| (.+?) \| (`.+) \|$/gm)];
+
+  it("each have a test", () => {
+    const attackers = /^\| someone who .*\n.*\n((?:\|.*\n)+)/m
+      .exec(promises)![1]!
+      .replace(/\[|\]\(.*?\)/g, "");
+    const wanted = [
+      ...attackers.match(/(?<=^\| ).+?(?= \||,| or a copy)/gm)!,
+      ...promises.match(/(?<=^\| )[A-Z]\d+(?= \|)/gm)!.map((id) => `rule ${id}`),
+    ];
+    expect(wanted.filter((one) => !rows.some(([, promise]) => promise!.split(":")[0] === one))).toEqual([]);
+  });
+
+  it("name tests that exist", () => {
+    for (const [, file, titles] of tests.matchAll(/`(\S+\.ts)`([^`|]*)/g)) {
+      const source = readFileSync(join(root, "test", file!), "utf8");
+      for (const [, title] of titles!.matchAll(/"(.+?)"/g))
+        expect(source.includes(title!), `${file}: ${title}`).toBe(true);
+    }
+  });
+});
+
 /** Lists all files and folders under `folder`, relative to the root. */
 function pathsIn(folder: string): string[] {
   return readdirSync(join(root, folder), { withFileTypes: true })

@@ -4,7 +4,7 @@
 import { execFileSync } from "node:child_process";
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -83,6 +83,8 @@ describe("npm start", needs("ps"), () => {
     await first.shown(/^covey ready/);
     expect(nodePids()).toHaveLength(3);
     for (const endpoint of endpoints) expect(first.output).toContain(endpoint);
+    const [, secretFile] = /the cluster secret is in (.*);/.exec(first.output)!;
+    expect(statSync(secretFile!).mode & 0o777).toBe(0o600);
     await createMessageTable(endpoints[0]!, "messages");
     const client = sdkClient(endpoints[1]!);
     for (let i = 0; i < 20; i++) await putBySdk(client, "messages")(`${i}`);
