@@ -14,6 +14,7 @@ import {
   type ListedObject,
   type ObjectStore,
 } from "../../core/object-store.js";
+import { readListPage, textOf } from "./s3-xml.js";
 import { TIMEOUT_MS, withTimeLimit } from "./time-limit.js";
 
 /** The waits before each repeat of a request that failed quickly. S3 expects its clients to retry. */
@@ -23,7 +24,6 @@ const RANGE_BYTES = 4 * 1024 * 1024;
 const CHUNK_BYTES = 256 * 1024;
 /** Of the errors with status 400, only these can pass. Others, such as InvalidBucketName, would keep a job waiting forever. */
 const PASSING_CODES = /^(RequestTimeout|IncompleteBody|BadDigest|ExpiredToken|TokenRefreshRequired)$/;
-const ENTITIES: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
 
 export interface S3Credentials {
   readonly accessKeyId: string;
@@ -152,17 +152,12 @@ export class S3Store implements ObjectStore {
         bucket,
         await this.#request(bucket, { method: "GET", query }, signal),
       ).body.toString();
-      const token = textOf(xml, "NextContinuationToken");
-      const isLast = textOf(xml, "IsTruncated") === "false";
-      if (!isLast && !token)
+      const page = readListPage(xml);
+      if (page === undefined)
         throw new ObjectStoreError("unreachable", `${this.#origin} did not respond with an S3 object list`);
-      for (const [entry] of xml.matchAll(/<Contents>.*?<\/Contents>/gs)) {
-        const name = textOf(entry, "Key")!;
-        // Web consoles create such objects to stand for folders.
-        if (!name.endsWith("/")) yield { name, bytes: Number(textOf(entry, "Size")) };
-      }
-      if (isLast) return;
-      position = { "continuation-token": token! };
+      yield* page.objects;
+      if (page.token === undefined) return;
+      position = { "continuation-token": page.token };
     }
   }
 
@@ -216,15 +211,6 @@ export class S3Store implements ObjectStore {
 /** A 404 from a proxy or a wrong URL must not pass for a missing object. */
 function isMissing({ status, body }: Reply): boolean {
   return status === 404 && textOf(body.toString(), "Code") === "NoSuchKey";
-}
-
-/** Returns the text of the first element with this name. S3's responses are flat enough to need no XML parser. */
-function textOf(xml: string, element: string): string | undefined {
-  return new RegExp(`<${element}>([^<]*)</${element}>`)
-    .exec(xml)?.[1]!
-    .replace(/&(?:#(x[0-9a-f]{1,5}|\d{1,6})|(\w+));/gi, (whole, number?: string, name?: string) =>
-      number === undefined ? (ENTITIES[name!] ?? whole) : String.fromCodePoint(Number(`0${number}`)),
-    );
 }
 
 /** Lets other work run between megabytes. */
