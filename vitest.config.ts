@@ -20,6 +20,7 @@ const INTEGRATION = [
   "test/structure.test.ts",
   // These send requests through a whole node.
   "test/database/operations/**/*.test.ts",
+  "test/fuzz/**/*.test.ts",
   // These compare thousands of responses with dynalite's.
   "test/database/**/{compatibility,differential,dynalite-agreement}.test.ts",
   // These send messages of the largest size.

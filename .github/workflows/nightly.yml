@@ -21,6 +21,7 @@ jobs:
             sim,
             mutants,
             fuzz,
+            properties,
             chaos,
             network,
             kills,

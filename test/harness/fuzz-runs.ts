@@ -3,7 +3,7 @@ import { IS_LONG } from "./mode.js";
 
 /**
  * Returns the parameters that limit a fuzzer's run. Under `npm test` it tries `runs` cases, so that a slow machine
- * tests as much as a fast one. Under `npm run test:long fuzz` it tries as many as fit into `longMs`.
+ * tests as much as a fast one. Under `npm run test:long properties` it tries as many as fit into `longMs`.
  */
 export function runsFor(longMs: number, runs: number): fc.Parameters<unknown> {
   if (!IS_LONG) return { numRuns: runs };

@@ -30,7 +30,11 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
     command: () => ["node", "dist/test/mutants/main.js"],
   },
   fuzz: {
-    summary: "runs the unit and integration tests with new random cases, and each fuzzer for up to a minute",
+    summary: "feeds every parser of untrusted bytes with inputs that a coverage-guided fuzzer makes",
+    command: () => ["node", "dist/test/fuzz/main.js"],
+  },
+  properties: {
+    summary: "runs the unit and integration tests with new random cases, for up to a minute per property",
     command: () => ["vitest", "run", "--project", "unit", "--project", "integration"],
   },
   chaos: {

@@ -1,5 +1,5 @@
 /**
- * For any input, a parser either accepts it or throws a ValidationException. `npm run test:long fuzz` runs more cases.
+ * For any input, a parser either accepts it or throws a ValidationException. `npm run test:long properties` runs more cases.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";

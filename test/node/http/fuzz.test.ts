@@ -1,7 +1,7 @@
 /**
  * Fuzzes the DynamoDB endpoint, which must always respond and never with an internal error. Uses the real handler and
  * operations on an in-memory store. Inputs are mutated valid requests (members dropped, renamed, or replaced by other
- * types and extreme values), malformed bodies, and headers that no SDK sends. `npm run test:long fuzz` runs more cases.
+ * types and extreme values), malformed bodies, and headers that no SDK sends. `npm run test:long properties` runs more cases.
  */
 import { connect } from "node:net";
 import { gzipSync } from "node:zlib";

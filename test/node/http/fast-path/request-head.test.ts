@@ -2,13 +2,12 @@
  * Tests the fast path's header parser. It must never accept more than `node:http` does, or parse a request differently.
  * Two parsers that disagree on where a request ends allow request smuggling.
  */
-import { createServer } from "node:http";
-import { Duplex } from "node:stream";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { HEAD_BYTES_MAX, INCOMPLETE, OTHER, readHead } from "../../../../node/http/fast-path/request-head.js";
 import { readRequestHeaders } from "../../../../node/http/request-headers.js";
 import { runsFor } from "../../../harness/fuzz-runs.js";
+import { readByNode } from "./read-by-node.js";
 
 const REQUEST_LINE = "POST / HTTP/1.1";
 const JAVASCRIPT = [
@@ -328,49 +327,6 @@ describe("of heads near those of SDKs", () => {
 });
 
 const NEXT = Buffer.from("GET /next HTTP/1.1\r\nHost: a\r\n\r\n");
-
-interface NodeRequest {
-  readonly method: string;
-  readonly url: string;
-  readonly version: string;
-  readonly rawHeaders: readonly string[];
-  readonly shouldKeepAlive: boolean;
-  body: Buffer | undefined;
-}
-
-/** Returns the requests that `node:http` parses from these bytes. An incomplete body is undefined. */
-function readByNode(bytes: Buffer): Promise<readonly NodeRequest[]> {
-  return new Promise((resolve) => {
-    const requests: NodeRequest[] = [];
-    const server = createServer((request, response) => {
-      const { rawHeaders } = request;
-      const one: NodeRequest = {
-        method: request.method!,
-        url: request.url!,
-        version: request.httpVersion,
-        rawHeaders,
-        shouldKeepAlive: response.shouldKeepAlive,
-        body: undefined,
-      };
-      requests.push(one);
-      const chunks: Buffer[] = [];
-      request.on("data", (chunk: Buffer) => chunks.push(chunk));
-      request.on("end", () => {
-        one.body = Buffer.concat(chunks);
-        response.end();
-      });
-      request.on("error", () => undefined); // The body was truncated. The test checks the part that arrived.
-    });
-    const socket = new Duplex({
-      read: () => undefined,
-      write: (_chunk, _encoding, done) => done(),
-    });
-    socket.on("close", () => resolve(requests));
-    server.emit("connection", socket);
-    socket.push(bytes);
-    socket.push(null);
-  });
-}
 
 function changeLines(lines: string[], change: LineChange): void {
   const at = change.at % lines.length;

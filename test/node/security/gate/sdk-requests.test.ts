@@ -3,7 +3,7 @@
  * token to a bare TCP listener, using default settings and the made-up credentials below. `sdk-requests.json` holds the
  * received bytes as Latin-1, split at CRLF.
  *
- * `npm run test:long fuzz` tries all 255 other values of each byte instead of three.
+ * `npm run test:long properties` tries all 255 other values of each byte instead of three.
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

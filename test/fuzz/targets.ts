@@ -1,0 +1,14 @@
+import type { Target } from "./target.js";
+import { ACCESS } from "./targets/access.js";
+import { FILES } from "./targets/files.js";
+import { PEERS } from "./targets/peers.js";
+import { PORTS } from "./targets/ports.js";
+import { REQUESTS } from "./targets/requests.js";
+
+export const TARGETS: Readonly<Record<string, Target>> = {
+  ...PORTS,
+  ...ACCESS,
+  ...REQUESTS,
+  ...FILES,
+  ...PEERS,
+};

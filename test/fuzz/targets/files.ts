@@ -1,0 +1,117 @@
+/** What a node reads from an object store: the files of imports, backup objects, and the store's own responses. */
+import assert from "node:assert/strict";
+import { Readable } from "node:stream";
+import { CoveyError } from "../../../core/errors.js";
+import { canonicalItem, decodeItem } from "../../../core/items/item-codec.js";
+import { RecordSplitter } from "../../../core/record-splitter.js";
+import { itemLine } from "../../../database/backup/formats/export-lines.js";
+import { newLineParser, type ImportFormat } from "../../../database/backup/formats/import-lines.js";
+import { InvalidInput, SlowInput, type Within } from "../../../database/backup/formats/invalid-input.js";
+import { unzstd } from "../../../database/backup/formats/zstd.js";
+import { ArchiveKeys } from "../../../database/backup/store/archive-keys.js";
+import { DamagedObjectError } from "../../../database/backup/store/backup-store.js";
+import { LAZY_FORMATS } from "../../../node/composition/lazy-formats.js";
+import { readListPage } from "../../../storage/objects/s3-xml.js";
+import { IS_LONG } from "../../harness/mode.js";
+import { chunksOf, mustAccept, type Seed, type Target } from "../target.js";
+import { ITEM } from "./requests.js";
+
+/** Some inputs make the libraries loop until the time limit, so the fuzzer gets a shorter one. */
+const within: Within = (limitMs, work) => LAZY_FORMATS.within(IS_LONG ? limitMs / 20 : limitMs, work);
+const REFUSALS = [InvalidInput, SlowInput, CoveyError];
+const KEYS = ArchiveKeys.generate("cluster", (length) => Buffer.alloc(length));
+const SEALED = KEYS.seal("name", Buffer.from("content"));
+
+function recordsOf(chunks: readonly Buffer[], delimiter: string | undefined) {
+  const splitter = new RecordSplitter(delimiter);
+  const records = [...chunks.flatMap((chunk) => [...splitter.split(chunk)]), ...splitter.end()];
+  return records.map((record) => ({ ...record, bytes: Buffer.from(record.bytes!) }));
+}
+
+/** A file has the same records however it is cut, and each imported item survives an export in Ion. */
+function importTarget(name: ImportFormat["name"], library: readonly string[], seeds: () => Seed[]): Target {
+  const parserOf = (name: ImportFormat["name"], within: Within) =>
+    newLineParser(
+      { name, delimiter: ",", header: undefined, keys: [{ name: "n", type: "N" }] },
+      { ...LAZY_FORMATS, within },
+    );
+  return {
+    covers: ["core/record-splitter", "core/items", "database/backup/formats", ...library],
+    seeds,
+    refusals: REFUSALS,
+    run: async (bytes) => {
+      const delimiter = name === "CSV" ? "," : undefined;
+      const records = recordsOf([bytes], delimiter);
+      assert.deepEqual(recordsOf(chunksOf(bytes), delimiter), records);
+      const [parser, ion] = [await parserOf(name, within), await parserOf("ION", (_limitMs, work) => work())];
+      const lines = records.map((record) => record.bytes.toString());
+      parser.readHeader?.(lines.shift() ?? "");
+      for (const line of lines) {
+        const { json } = canonicalItem(parser.parse(line));
+        const again = mustAccept(() => canonicalItem(ion.parse(itemLine("ION", json).toString())));
+        // Ion has no lone surrogates, which are the only ones that JSON.stringify escapes.
+        if (!json.includes("\\ud")) assert.deepEqual(decodeItem(again.json), decodeItem(json));
+      }
+      return lines.length > 0;
+    },
+  };
+}
+
+export const FILES: Record<string, Target> = {
+  "import-json": importTarget("DYNAMODB_JSON", [], () => [
+    JSON.stringify({ Item: ITEM }),
+    '{"Item":{"\\u0000 a":{"S":"\\ud83d\\ude00\\u007f"}}}\n',
+  ]),
+  "import-ion": importTarget("ION", ["node_modules/ion-js/dist/commonjs/es6/IonParserTextRaw"], () => [
+    itemLine("ION", canonicalItem(structuredClone(ITEM)).json),
+    `$ion_symbol_table::{symbols:["a"]} {Item:{$10:0x1F,'b':'''long''' /* c */,d:1d-2,e:null.int,f:"\\U0001F600\\x41"}}`,
+  ]),
+  "import-csv": importTarget("CSV", ["node_modules/csv-parse/lib/api"], () => [
+    'n,name,text\n1.0,"a ""b""\nc",\n2,✓,""\n',
+  ]),
+  zstd: {
+    covers: ["database/backup/formats/zstd", "node_modules/fzstd"],
+    seeds: () =>
+      [
+        "KLUv/QRYBQEAyHsiSXRlbSI6eyJwIjp7IlMiOiJhIn19fQoBACGjcwzJpimq",
+        "KLUv/QBo9QUAsoslGVDXA9PIh2Q8BjQ2AjKRL3ue+ydoNJkpgjDYvs01Yp/V27v74+Xfb529zRp7m+vzbt/+d+uf6+2e4+rGPwgAybPGHWec3fmSsJKGVlQzo2JNiU4L/bhQ1lOJeSqSmqqZkaT8jJCnILpU/w8AAucEbWtZJQiCgnB4vW/GMBQf7vrl6nwcZPFZY77v9cDl+WL4+bth1UM+DgBOSEGnDWcduWpZiFguERrUXJyUsOoE7eJAFV80rBYM2AAHQg==",
+      ].map((text) => Buffer.from(text, "base64")),
+    refusals: REFUSALS,
+    run: async (bytes) => {
+      for await (const block of unzstd(Readable.from([bytes]), within))
+        assert.ok(block.length <= 128 * 1024, `a block of ${block.length} bytes`);
+    },
+  },
+  // What is inside an object is read only after its seal was found intact.
+  "backup-object": {
+    covers: ["database/backup/store/archive-keys", "core/crypto/aead"],
+    seeds: () => [SEALED],
+    refusals: [],
+    run: (bytes) => {
+      try {
+        KEYS.open("name", bytes);
+      } catch (error) {
+        if (error instanceof DamagedObjectError) return false;
+        throw error;
+      }
+      return assert.ok(bytes.equals(SEALED));
+    },
+  },
+  "s3-list": {
+    covers: ["storage/objects/s3-xml"],
+    seeds: () =>
+      ["<IsTruncated>false</IsTruncated>", "<NextContinuationToken>a&#x3d;</NextContinuationToken>"].map(
+        (end) =>
+          `<Contents><Key>a&amp;b&#233;</Key><Size>12</Size></Contents><Contents><Key>c/</Key><Size>0</Size></Contents>${end}`,
+      ),
+    refusals: [],
+    run: (bytes) => {
+      const page = readListPage(bytes.toString());
+      for (const object of page?.objects ?? []) {
+        assert.ok(Number.isSafeInteger(object.bytes) && object.bytes >= 0, `a size of ${object.bytes}`);
+        assert.ok(object.name !== "" && !object.name.includes("[native code]"), `the name "${object.name}"`);
+      }
+      return page !== undefined;
+    },
+  },
+};
