@@ -1,7 +1,7 @@
 /** Reads S3's responses, which are flat enough to need no XML parser. */
 import type { ListedObject } from "../../core/object-store.js";
 
-const ENTITIES: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
+const ENTITIES = new Map(Object.entries({ amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" }));
 
 interface ListPage {
   readonly objects: readonly ListedObject[];
@@ -15,10 +15,12 @@ export function readListPage(xml: string): ListPage | undefined {
   const isLast = textOf(xml, "IsTruncated") === "false";
   if (!isLast && !token) return undefined;
   const objects: ListedObject[] = [];
-  for (const [entry] of xml.matchAll(/<Contents>.*?<\/Contents>/gs)) {
-    const name = textOf(entry, "Key")!;
+  // Without the "$", each entry that is never closed would be searched to the end.
+  for (const [entry, end] of xml.matchAll(/<Contents>.*?(<\/Contents>|$)/gs)) {
+    const [name, size = ""] = [textOf(entry, "Key"), textOf(entry, "Size")];
+    if (!end || !name || !/^\d{1,15}$/.test(size)) return undefined;
     // Web consoles create such objects to stand for folders.
-    if (!name.endsWith("/")) objects.push({ name, bytes: Number(textOf(entry, "Size")) });
+    if (!name.endsWith("/")) objects.push({ name, bytes: Number(size) });
   }
   return { objects, token: isLast ? undefined : token };
 }
@@ -28,6 +30,6 @@ export function textOf(xml: string, element: string): string | undefined {
   return new RegExp(`<${element}>([^<]*)</${element}>`)
     .exec(xml)?.[1]!
     .replace(/&(?:#(x[0-9a-f]{1,5}|\d{1,6})|(\w+));/gi, (whole, number?: string, name?: string) =>
-      number === undefined ? (ENTITIES[name!] ?? whole) : String.fromCodePoint(Number(`0${number}`)),
+      number === undefined ? (ENTITIES.get(name!) ?? whole) : String.fromCodePoint(Number(`0${number}`)),
     );
 }
