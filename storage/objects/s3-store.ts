@@ -131,9 +131,17 @@ export class S3Store implements ObjectStore {
       if (at > 0 && received.etag !== version)
         throw new ObjectStoreError("unreachable", `the object ${name} was replaced while it was being read`);
       version = received.etag;
+      const range = received["content-range"];
+      const size = Number(range?.split("/")[1] ?? body.length);
+      const start = Number(range?.match(/\d+/)?.[0] ?? 0);
+      if (start !== at || (body.length === 0 && size !== 0))
+        throw new ObjectStoreError(
+          "unreachable",
+          `${this.#origin} sent the wrong part of the object ${name}`,
+        );
       for (let i = 0; i < body.length; i += CHUNK_BYTES) yield body.subarray(i, i + CHUNK_BYTES);
       at += body.length;
-      if (at >= Number(received["content-range"]?.split("/")[1] ?? 0)) return;
+      if (at >= size) return;
     }
   }
 
@@ -155,6 +163,8 @@ export class S3Store implements ObjectStore {
       const page = readListPage(xml);
       if (page === undefined)
         throw new ObjectStoreError("unreachable", `${this.#origin} did not respond with an S3 object list`);
+      if (page.token !== undefined && page.token === position["continuation-token"])
+        throw new ObjectStoreError("unreachable", `${this.#origin} repeats a page of an object list`);
       yield* page.objects;
       if (page.token === undefined) return;
       position = { "continuation-token": page.token };

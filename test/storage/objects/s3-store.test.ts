@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { buffer } from "node:stream/consumers";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { OBJECT_BYTES_MAX } from "../../../core/object-store.js";
 import { S3Store } from "../../../storage/objects/s3-store.js";
@@ -62,6 +63,19 @@ describe("requests to S3", () => {
   ])("that fail with %s count as %s", async (code, reason) => {
     receiver.respond = () => ({ status: 400, body: `<Error><Code>${code}</Code></Error>` });
     await expect(bucket().put("a", Buffer.of(1), NEVER)).rejects.toMatchObject({ reason });
+  });
+
+  it("end if the server repeats a page of a list", async () => {
+    receiver.respond = () => ({ status: 200, body: "<NextContinuationToken>a</NextContinuationToken>" });
+    await expect(namesIn(bucket(), "")).rejects.toThrow("repeats a page");
+  });
+
+  it.each([
+    ["nothing", ""],
+    ["the first part again", "a"],
+  ])("end if the server sends %s for a part of an object", async (_, body) => {
+    receiver.respond = () => ({ status: 206, body, headers: { "content-range": "bytes 0-0/2" } });
+    await expect(buffer(bucket().stream("a", NEVER))).rejects.toThrow("the wrong part");
   });
 
   it("do not read a huge object into memory", async () => {
