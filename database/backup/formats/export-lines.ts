@@ -65,14 +65,14 @@ function ionValue(value: AttributeValue): string {
   if (value.BOOL !== undefined) return String(value.BOOL);
   if (value.M !== undefined) return ionStruct(value.M);
   if (value.L !== undefined) return `[${value.L.map(ionValue).join(",")}]`;
-  if (value.SS !== undefined) return `$dynamodb_SS::[${value.SS.map(ionString).join(",")}]`;
+  if (value.SS !== undefined) return `$dynamodb_SS::[${[...new Set(value.SS.map(ionString))].join(",")}]`;
   if (value.NS !== undefined) return `$dynamodb_NS::[${value.NS.map(ionDecimal).join(",")}]`;
   if (value.BS !== undefined) return `$dynamodb_BS::[${value.BS.map(ionBlob).join(",")}]`;
   return "null";
 }
 
-/** Every JSON string is also an Ion string. */
-const ionString = (text: string): string => JSON.stringify(text);
+/** A JSON string is also an Ion string, unless it has a lone surrogate. That becomes U+FFFD, as it does in a key. */
+const ionString = (text: string): string => JSON.stringify(text.replace(/\p{Surrogate}/gu, "\ufffd"));
 
 const ionBlob = (base64: string): string => `{{${base64}}}`;
 
