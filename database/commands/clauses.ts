@@ -6,7 +6,7 @@
  *     flags (1), then for each flag set: text or JSON as length-prefixed UTF-8
  */
 import type { AttributeValue } from "../../core/items/attribute-value.js";
-import type { ByteReader, ByteWriter } from "../../core/byte-writer.js";
+import { MalformedRecordError, type ByteReader, type ByteWriter } from "../../core/byte-writer.js";
 import {
   bindCondition,
   bindProjection,
@@ -83,8 +83,8 @@ export function readClauses(reader: ByteReader): Clauses {
     condition: readClause<ConditionClause>(reader, flags, Flag.conditionText, Flag.conditionLegacy),
     update: readClause<UpdateClause>(reader, flags, Flag.updateText, Flag.updateLegacy),
     projection: readClause<ProjectionClause>(reader, flags, Flag.projectionText, Flag.projectionLegacy),
-    names: flags & Flag.names ? (JSON.parse(reader.string()) as Record<string, string>) : undefined,
-    values: flags & Flag.values ? (JSON.parse(reader.string()) as Record<string, AttributeValue>) : undefined,
+    names: flags & Flag.names ? (readJson(reader) as Record<string, string>) : undefined,
+    values: flags & Flag.values ? (readJson(reader) as Record<string, AttributeValue>) : undefined,
   };
 }
 
@@ -144,5 +144,14 @@ export function bindProjectionClause(
 
 function readClause<T>(reader: ByteReader, flags: number, text: number, legacy: number): T | undefined {
   if (flags & text) return { kind: "expression", text: reader.string() } as T;
-  return flags & legacy ? (JSON.parse(reader.string()) as T) : undefined;
+  return flags & legacy ? (readJson(reader) as T) : undefined;
+}
+
+function readJson(reader: ByteReader): unknown {
+  const text = reader.string();
+  try {
+    return JSON.parse(text);
+  } catch (cause) {
+    throw new MalformedRecordError("a clause is not valid JSON", { cause });
+  }
 }
