@@ -5,7 +5,7 @@
 import { CoveyError } from "../../../core/errors.js";
 import { canonicalItem, type CanonicalItem } from "../../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX } from "../../../core/items/item-size.js";
-import type { Bucket, ListedObject } from "../../../core/object-store.js";
+import { ObjectStoreError, type Bucket, type ListedObject } from "../../../core/object-store.js";
 import { RECORD_BYTES_MAX, RecordSplitter, type InputRecord } from "../../../core/record-splitter.js";
 import { decompress, digestOfFiles, listImportFiles } from "../../backup/formats/import-files.js";
 import { newLineParser, type LineParser } from "../../backup/formats/import-lines.js";
@@ -67,7 +67,7 @@ class ImportSource implements LoadSource<ImportState> {
       this.#totalBytes = bytesOf(files);
       this.#readBytes = bytesOf(files.slice(0, state.file));
       for (; state.file < files.length; state.file++, state.line = 0)
-        await this.#readFile(bucket, files[state.file]!.name, sink);
+        await this.#readFile(bucket, files[state.file]!, sink);
     } catch (error) {
       const hasMoreFiles = error instanceof CoveyError && error.code === "LimitExceededException";
       throw hasMoreFiles ? filesChanged() : bucketError(error);
@@ -83,7 +83,8 @@ class ImportSource implements LoadSource<ImportState> {
     };
   }
 
-  async #readFile(bucket: Bucket, name: string, sink: ItemSink<ImportState>): Promise<void> {
+  async #readFile(bucket: Bucket, file: ListedObject, sink: ItemSink<ImportState>): Promise<void> {
+    const { name } = file;
     const { backup } = this.#options;
     const { InputFormat, InputFormatOptions, InputCompressionType = "NONE" } = this.#state.request;
     const { Delimiter: delimiter = ",", HeaderList: header } = InputFormatOptions?.Csv ?? {};
@@ -103,7 +104,7 @@ class ImportSource implements LoadSource<ImportState> {
       }
     };
     try {
-      const stored = this.#counted(bucket.stream(name, this.#run.signal));
+      const stored = this.#counted(file, bucket.stream(name, this.#run.signal));
       for await (const chunk of decompress(stored, InputCompressionType, backup)) {
         await take(splitter.split(chunk));
         await sink.checkpoint(() => this.#progress());
@@ -152,11 +153,16 @@ class ImportSource implements LoadSource<ImportState> {
     this.#options.logger.warn(fields, "import skipped invalid input");
   }
 
-  async *#counted(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  /** Throws ObjectStoreError unless the file has its listed size. The next attempt finds out whether it was changed. */
+  async *#counted(file: ListedObject, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    let leftBytes = file.bytes;
     for await (const chunk of chunks) {
+      if ((leftBytes -= chunk.length) < 0) break;
       this.#readBytes += chunk.length;
       yield chunk;
     }
+    if (leftBytes !== 0)
+      throw new ObjectStoreError("unreachable", `the file ${file.name} was not read with its listed size`);
   }
 
   #progress(): JobUpdate<ImportState> & { state: ImportState } {

@@ -234,6 +234,18 @@ describe("the job", () => {
     await runUntil(node.clock, () => node.tables.byName("New") === undefined);
   });
 
+  it("reads a file again if it arrives cut off", async () => {
+    const node = nodeWith({ "1": line("a") + line("b") });
+    const files = node.objects.objectsIn("data");
+    let reads = 0;
+    node.objects.before = (action) => {
+      const isCut = action === "get" && ++reads === 1;
+      files.set("in/1", Buffer.from(line("a") + (isCut ? "" : line("b"))));
+    };
+    const description = await ended(node, await start(node));
+    expect(description).toMatchObject({ ImportStatus: "COMPLETED", ImportedItemCount: 2 });
+  });
+
   it("is taken over from its cursor, and the stalled owner's loads cannot bring back an earlier duplicate", async () => {
     const versions = ["1", "2", "3"].map((N) => [N, `bad\n${line("a", { g: { N } })}`]);
     const node = nodeWith(Object.fromEntries(versions));
