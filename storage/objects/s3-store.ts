@@ -23,7 +23,8 @@ const RETRY_DELAYS_MS = [50, 400];
 const RANGE_BYTES = 4 * 1024 * 1024;
 const CHUNK_BYTES = 256 * 1024;
 /** Of the errors with status 400, only these can pass. Others, such as InvalidBucketName, would keep a job waiting forever. */
-const PASSING_CODES = /^(RequestTimeout|IncompleteBody|BadDigest|ExpiredToken|TokenRefreshRequired)$/;
+const PASSING_CODES =
+  /^(RequestTimeout|IncompleteBody|BadDigest|XAmzContentSHA256Mismatch|ExpiredToken|TokenRefreshRequired)$|Throttl|SlowDown/;
 
 export interface S3Credentials {
   readonly accessKeyId: string;
@@ -78,7 +79,10 @@ export class S3Store implements ObjectStore {
       get: async (name, signal) => {
         const reply = await this.#request(bucket, { method: "GET", name }, signal);
         checkObjectSize(name, reply.body.length);
-        return isMissing(reply) ? undefined : this.#check(bucket, reply).body;
+        if (isMissing(reply)) return undefined;
+        // Otherwise an intact backup would count as damaged.
+        if (this.#check(bucket, reply).status !== 200) throw this.#unexpected(`the whole of ${name}`);
+        return reply.body;
       },
       delete: async (name, signal) => {
         const reply = await this.#request(bucket, { method: "DELETE", name }, signal);
@@ -125,23 +129,20 @@ export class S3Store implements ObjectStore {
         throw new ObjectStoreError("no-object", `the bucket ${bucket.name} has no object ${name}`);
       // An empty object has no range at all.
       if (reply.status === 416 && at === 0) return;
-      const { body, headers: received } = this.#check(bucket, reply);
+      const { status, body, headers: received } = this.#check(bucket, reply);
       // A server that ignores the range sends the whole object, which may have been cut off.
       checkObjectSize(name, body.length);
       if (at > 0 && received.etag !== version)
         throw new ObjectStoreError("unreachable", `the object ${name} was replaced while it was being read`);
+      const isAsked =
+        status === 206
+          ? received["content-range"]?.startsWith(`bytes ${at}-${at + body.length - 1}/`) === true
+          : status === 200 && at === 0;
+      if (!isAsked) throw this.#unexpected(`the requested part of ${name}`);
       version = received.etag;
-      const range = received["content-range"];
-      const size = Number(range?.split("/")[1] ?? body.length);
-      const start = Number(range?.match(/\d+/)?.[0] ?? 0);
-      if (start !== at || (body.length === 0 && size !== 0))
-        throw new ObjectStoreError(
-          "unreachable",
-          `${this.#origin} sent the wrong part of the object ${name}`,
-        );
       for (let i = 0; i < body.length; i += CHUNK_BYTES) yield body.subarray(i, i + CHUNK_BYTES);
       at += body.length;
-      if (at >= size) return;
+      if (at >= Number(received["content-range"]?.split("/")[1] ?? 0)) return;
     }
   }
 
@@ -154,6 +155,7 @@ export class S3Store implements ObjectStore {
     checkPrefix(prefix);
     const pageLength = String(this.#options.pageLength ?? 1_000);
     let position: Record<string, string> = after === "" ? {} : { "start-after": after };
+    const tokens = new Set<string | undefined>();
     for (;;) {
       const query = { "list-type": "2", "max-keys": pageLength, prefix, ...position };
       const xml = this.#check(
@@ -161,12 +163,16 @@ export class S3Store implements ObjectStore {
         await this.#request(bucket, { method: "GET", query }, signal),
       ).body.toString();
       const page = readListPage(xml);
-      if (page === undefined)
-        throw new ObjectStoreError("unreachable", `${this.#origin} did not respond with an S3 object list`);
-      if (page.token !== undefined && page.token === position["continuation-token"])
-        throw new ObjectStoreError("unreachable", `${this.#origin} repeats a page of an object list`);
+      // Callers delete what they have listed, so a name outside the prefix is not passed on.
+      if (
+        page === undefined ||
+        tokens.has(page.token) ||
+        page.objects.some(({ name }) => !name.startsWith(prefix))
+      )
+        throw this.#unexpected("an S3 object list");
       yield* page.objects;
       if (page.token === undefined) return;
+      tokens.add(page.token);
       position = { "continuation-token": page.token };
     }
   }
@@ -198,6 +204,10 @@ export class S3Store implements ObjectStore {
       }
       await setTimeout(RETRY_DELAYS_MS[attempt]);
     }
+  }
+
+  #unexpected(wanted: string): ObjectStoreError {
+    return new ObjectStoreError("unreachable", `${this.#origin} did not respond with ${wanted}`);
   }
 
   /** Returns a successful response. Throws ObjectStoreError for any other. */

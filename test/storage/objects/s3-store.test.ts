@@ -60,22 +60,40 @@ describe("requests to S3", () => {
     ["InvalidBucketName", "denied"],
     ["KeyTooLongError", "denied"],
     ["RequestTimeout", "unreachable"],
+    ["KMS.ThrottlingException", "unreachable"],
   ])("that fail with %s count as %s", async (code, reason) => {
     receiver.respond = () => ({ status: 400, body: `<Error><Code>${code}</Code></Error>` });
     await expect(bucket().put("a", Buffer.of(1), NEVER)).rejects.toMatchObject({ reason });
   });
 
-  it("end if the server repeats a page of a list", async () => {
-    receiver.respond = () => ({ status: 200, body: "<NextContinuationToken>a</NextContinuationToken>" });
-    await expect(namesIn(bucket(), "")).rejects.toThrow("repeats a page");
+  it.each([
+    ["an entry without a name", "<Contents><Size>1</Size></Contents>"],
+    ["an entry without a size", "<Contents><Key>a/b</Key></Contents>"],
+    ["a name outside the prefix", "<Contents><Key>b</Key><Size>1</Size></Contents>"],
+    ["entries that never end", "<Contents>".repeat(1_000)],
+  ])("refuse a list with %s", async (_, entries) => {
+    receiver.respond = () => ({ status: 200, body: `<IsTruncated>false</IsTruncated>${entries}` });
+    await expect(namesIn(bucket(), "a/")).rejects.toMatchObject({ reason: "unreachable" });
+  });
+
+  it("do not follow a list that goes in a circle", async () => {
+    receiver.respond = () => {
+      const count = receiver.requests.length;
+      const token = `<NextContinuationToken>page-${count % 2}</NextContinuationToken>`;
+      return { status: 200, body: `<IsTruncated>${count < 10}</IsTruncated>${token}` };
+    };
+    await expect(namesIn(bucket(), "")).rejects.toMatchObject({ reason: "unreachable" });
   });
 
   it.each([
-    ["nothing", ""],
-    ["the first part again", "a"],
-  ])("end if the server sends %s for a part of an object", async (_, body) => {
-    receiver.respond = () => ({ status: 206, body, headers: { "content-range": "bytes 0-0/2" } });
-    await expect(buffer(bucket().stream("a", NEVER))).rejects.toThrow("the wrong part");
+    ["no bytes", { status: 206, headers: { "content-range": "bytes 0-1/4" } }],
+    ["the same range again", { status: 206, body: "ab", headers: { "content-range": "bytes 0-1/4" } }],
+    ["an unnamed range", { status: 206, body: "ab" }],
+    ["no content", { status: 204 }],
+  ])("do not take %s for an object", async (_, response) => {
+    receiver.respond = () => (receiver.requests.length < 10 ? response : { status: 403 });
+    await expect(buffer(bucket().stream("a", NEVER))).rejects.toMatchObject({ reason: "unreachable" });
+    await expect(bucket().get("a", NEVER)).rejects.toMatchObject({ reason: "unreachable" });
   });
 
   it("do not read a huge object into memory", async () => {
