@@ -42,6 +42,8 @@ export interface PipelineOptions {
 
 /** A frame is sent once its reply bodies reach this size. A single reply may be larger. */
 const FRAME_BYTES = 1024 * 1024;
+/** The memory that an entry of a call's `written` takes once it is decoded. */
+const WRITTEN_BYTES = 100;
 
 /** Tracks all pipeline streams on a server. */
 export class PipelineHandler {
@@ -164,11 +166,13 @@ class PipelineStream {
     }
     const { messages, responses } = this.#memory;
     const callBytes = call.body?.length ?? 0;
-    if (!messages.fits(callBytes)) {
+    if (!messages.fits(heldBytesOf(call))) {
       this.#fail(call, throttled("memory for calls"));
       return;
     }
-    messages.add(callBytes);
+    messages.add(heldBytesOf(call));
+    // The body is a view of its frame, which may be far larger than the calls that are charged for it (W10).
+    if (call.body && callBytes < call.body.buffer.byteLength / 2) call.body = Buffer.from(call.body);
     this.#inFlight++;
     const session = new CallSession(call.written ?? []);
     this.#options.runner
@@ -211,7 +215,7 @@ class PipelineStream {
 
   #finish(reply: Reply, call: Call): void {
     this.#inFlight--;
-    this.#memory.messages.release(call.body?.length ?? 0);
+    this.#memory.messages.release(heldBytesOf(call));
     const partition = call.leaderOfPartition;
     if (typeof partition === "number") {
       const leader = this.#options.cluster.leaderOf(partition);
@@ -280,6 +284,10 @@ class PipelineStream {
     this.#release(this.#heldBytes);
     this.#onClosed();
   }
+}
+
+function heldBytesOf({ body, written }: Call): number {
+  return (body?.length ?? 0) + WRITTEN_BYTES * (written?.length ?? 0);
 }
 
 function attemptOf(call: Call): RequestAttempt & { readonly operation: string } {

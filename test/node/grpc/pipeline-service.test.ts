@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
 import { covey } from "../../../proto/generated/covey.js";
 import { FRAME_CALLS_MAX } from "../../../proto/services.js";
@@ -40,6 +40,24 @@ describe("Database.Pipeline", () => {
     stream.write({ calls: Array(FRAME_CALLS_MAX + 1).fill(call(1)) });
     await expect(collectFrames(stream, 1)).rejects.toThrow(/more than 4096 calls/);
     expect(fixture.database.executions).toEqual([]);
+  });
+
+  it("keeps no more of a frame than it charges for the calls that still run", async () => {
+    fixture = await startFixture();
+    const decode = vi.spyOn(covey.v1.PipelineRequest, "decode");
+    onTestFinished(() => decode.mockRestore());
+    const written = Array.from({ length: 1_000 }, (_, partition) => ({ partition, index: 1 }));
+    let chargedBytes = 0;
+    fixture.database.respond = () => ({ bytes: (chargedBytes = fixture.memory.messages.bytes) });
+    const stream = openPipeline(fixture.client);
+    const frames = collectFrames(stream, 2);
+    stream.write({ calls: [call(1, {}, { written }), call(2, {}, { operation: "x".repeat(2 ** 20) })] });
+    await frames;
+    stream.end();
+    const { calls } = decode.mock.results[0]!.value as covey.v1.PipelineRequest.$Properties;
+    expect(calls![0]!.body!.buffer.byteLength).toBeLessThan(2 ** 20);
+    expect(chargedBytes).toBeGreaterThan(50 * written.length);
+    expect(fixture.memory.messages.bytes).toBe(0);
   });
 
   it("passes the operation id and the shorter deadline on", async () => {
