@@ -14,6 +14,13 @@ export class ReportLimit {
     this.#keysMax = keysMax;
   }
 
+  /** Whether `keysMax` keys were allowed within the last interval. */
+  isFull(nowMs: number): boolean {
+    if (this.#reportedMs.size < this.#keysMax) return false;
+    const [oldestMs] = this.#reportedMs.values();
+    return nowMs - oldestMs! < this.#intervalMs;
+  }
+
   /** Returns true and records the time if `key` is allowed now. */
   allows(key: string, nowMs: number): boolean {
     const before = this.#reportedMs.get(key);

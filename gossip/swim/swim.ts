@@ -38,6 +38,8 @@ import { Roster } from "./roster.js";
 
 const REPORT_INTERVAL_MS = 10_000;
 const REPORT_KEYS_MAX = 256;
+/** In one interval. */
+const PACKET_REPORTS_MAX = 32;
 /**
  * Above this cluster size, full syncs become less frequent, so that their total cost grows less than quadratically.
  * memberlist does the same.
@@ -54,6 +56,8 @@ export class Swim {
   readonly #prober: Prober;
   readonly #relays: Relays;
   readonly #reports = new ReportLimit(REPORT_INTERVAL_MS, REPORT_KEYS_MAX);
+  /** Anyone can cause these reports, from any number of addresses. */
+  readonly #packetReports = new ReportLimit(REPORT_INTERVAL_MS, PACKET_REPORTS_MAX);
   #nextGossipMs: number;
   #nextSyncMs: number;
   #nextReconnectMs: number;
@@ -453,7 +457,8 @@ export class Swim {
   }
 
   #refusePacket(reason: string, from: Address, nowMs: number): void {
-    if (!this.#reports.allows(`packet ${reason} ${from.host}`, nowMs)) return;
+    const reports = this.#packetReports;
+    if (reports.isFull(nowMs) || !reports.allows(`${reason} ${from.host}`, nowMs)) return;
     this.#effects.report({ kind: "packetRefused", reason, address: addressOf(from) });
   }
 

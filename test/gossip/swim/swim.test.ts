@@ -485,3 +485,12 @@ test("the core survives any mixture of good packets, damaged packets and time", 
     { numRuns: 150 },
   );
 });
+
+test("a flood of unreadable packets from many addresses causes few reports", () => {
+  const swim = swimOf(recordOf(4));
+  const reportsAt = (nowMs: number) =>
+    Array.from({ length: 1_000 }, (_, i) => ({ host: `10.0.${i >> 8}.${i & 255}`, port: 1 }))
+      .flatMap((from) => events(swim.refusePacket("plain", from, nowMs)))
+      .filter(({ kind }) => kind === "packetRefused").length;
+  expect([0, 9_999, 10_000].map(reportsAt)).toEqual([32, 0, 32]);
+});
