@@ -214,6 +214,13 @@ export class ByteReader {
     return value;
   }
 
+  /** Reads the length of a list whose elements take at least a byte each, and checks it before anything is allocated. */
+  count(): number {
+    const count = this.varint();
+    this.#need(count);
+    return count;
+  }
+
   uint48(): number {
     this.#need(6);
     const value = this.#buffer.readUIntBE(this.#position, 6);

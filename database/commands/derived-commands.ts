@@ -80,7 +80,7 @@ export function readBackfill(reader: ByteReader): BackfillCommand {
   const tableId = reader.uint32();
   const derivedId = reader.varint();
   const purpose = PURPOSES[reader.byte()]!;
-  const items = Array.from({ length: reader.varint() }, (): BackfilledItem => {
+  const items = Array.from({ length: reader.count() }, (): BackfilledItem => {
     const key = reader.bytes();
     const seen = reader.bytes();
     return seen.length === 0 ? { key } : { key, seen };

@@ -58,7 +58,7 @@ export function encodeFeed({ source, upTo, changes }: FeedCommand): Uint8Array {
 export function readFeed(reader: ByteReader): FeedCommand {
   const source = reader.varint();
   const upTo = decodePosition(reader.raw(POSITION_BYTES));
-  const changes = Array.from({ length: reader.varint() }, (): FedChange => {
+  const changes = Array.from({ length: reader.count() }, (): FedChange => {
     const position = decodePosition(reader.raw(POSITION_BYTES));
     const key = reader.bytes();
     const value = reader.bytes();
@@ -75,7 +75,7 @@ export function encodeFenceCommand({ positions }: FenceCommand): Uint8Array {
 
 /** Decodes the fields after the command code. */
 export function readFenceCommand(reader: ByteReader): FenceCommand {
-  const positions = Array.from({ length: reader.varint() }, () => ({
+  const positions = Array.from({ length: reader.count() }, () => ({
     source: reader.varint(),
     position: decodePosition(reader.raw(POSITION_BYTES)),
   }));

@@ -67,7 +67,7 @@ export function readLoad(reader: ByteReader): LoadCommand {
     tableId: reader.uint32(),
     term: reader.varint(),
     sequence: reader.varint(),
-    puts: Array.from({ length: reader.varint() }, () => decodeItemCommand(reader.bytes()) as PutCommand),
+    puts: Array.from({ length: reader.count() }, () => decodeItemCommand(reader.bytes()) as PutCommand),
   };
 }
 

@@ -184,7 +184,7 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
   switch (code) {
     case ReadCode.get: {
       const clauses = readClauses(reader);
-      const keys = Array.from({ length: reader.varint() }, () => reader.bytes());
+      const keys = Array.from({ length: reader.count() }, () => reader.bytes());
       return { kind: "get", keys, clauses, ...(!reader.atEnd && { asksForLocks: true }) };
     }
     case ReadCode.page: {
@@ -220,7 +220,7 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
     case ReadCode.derived:
       return { kind: "derived", tableId: reader.uint32(), derivedId: reader.varint() };
     case ReadCode.delivery:
-      return { kind: "delivery", keys: Array.from({ length: reader.varint() }, () => reader.bytes()) };
+      return { kind: "delivery", keys: Array.from({ length: reader.count() }, () => reader.bytes()) };
     case ReadCode.clock:
       return { kind: "clock" };
     case ReadCode.changes:

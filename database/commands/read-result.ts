@@ -118,7 +118,7 @@ export function encodeKeys(keys: readonly Uint8Array[]): Uint8Array {
 
 export function decodeKeys(bytes: Uint8Array): readonly Uint8Array[] {
   const reader = new ByteReader(bytes);
-  return Array.from({ length: reader.varint() }, () => reader.bytes());
+  return Array.from({ length: reader.count() }, () => reader.bytes());
 }
 
 /** Encodes the result of a `delivery` request: 1 if the rows have been delivered, and 0 if the wait ended first. */

@@ -39,7 +39,7 @@ export function readReseal(reader: ByteReader): ResealCommand {
     kind: "reseal",
     tableId: reader.uint32(),
     keyId: reader.uint32(),
-    keys: Array.from({ length: reader.varint() }, () => reader.bytes()),
+    keys: Array.from({ length: reader.count() }, () => reader.bytes()),
   };
 }
 

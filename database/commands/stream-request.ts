@@ -111,7 +111,7 @@ export function decodeStreamPage(bytes: Uint8Array): StreamPage {
   const isFed = reader.byte() === 1;
   const trimmedTo = readPoint(reader);
   const isAtEnd = reader.byte() === 1;
-  const records = Array.from({ length: reader.varint() }, (): StreamPageRecord => {
+  const records = Array.from({ length: reader.count() }, (): StreamPageRecord => {
     const point = readPoint(reader);
     const head = reader.bytes();
     const newImage = reader.bytes();

@@ -209,7 +209,7 @@ export function readTransaction(reader: ByteReader): TransactionCommand {
       return {
         ...common,
         step,
-        rows: Array.from({ length: reader.varint() }, () => ({ key: reader.bytes(), value: reader.bytes() })),
+        rows: Array.from({ length: reader.count() }, () => ({ key: reader.bytes(), value: reader.bytes() })),
       };
   }
 }
@@ -222,7 +222,7 @@ function writeActions(writer: ByteWriter, actions: readonly TransactionAction[])
 }
 
 function readActions(reader: ByteReader): readonly TransactionAction[] {
-  return Array.from({ length: reader.varint() }, () => ({
+  return Array.from({ length: reader.count() }, () => ({
     isCheck: reader.byte() === 1,
     write: decodeItemCommand(reader.bytes()),
   }));
@@ -235,5 +235,5 @@ function writeKeys(writer: ByteWriter, keys: readonly Uint8Array[]): ByteWriter 
 }
 
 function readKeys(reader: ByteReader): readonly Uint8Array[] {
-  return Array.from({ length: reader.varint() }, () => reader.bytes());
+  return Array.from({ length: reader.count() }, () => reader.bytes());
 }

@@ -62,7 +62,7 @@ export function readTransactionRead(reader: ByteReader): TransactionRead {
     kind: "inspect",
     showsItems,
     clauses,
-    keys: Array.from({ length: reader.varint() }, () => reader.bytes()),
+    keys: Array.from({ length: reader.count() }, () => reader.bytes()),
   };
 }
 

@@ -150,5 +150,5 @@ function writeList(writer: ByteWriter, elements: readonly Uint8Array[]): ByteWri
 }
 
 function readList(reader: ByteReader): readonly Uint8Array[] {
-  return Array.from({ length: reader.varint() }, () => reader.bytes());
+  return Array.from({ length: reader.count() }, () => reader.bytes());
 }

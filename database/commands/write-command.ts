@@ -115,7 +115,7 @@ export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
     case WriteCode.delete:
       return decodeItemCommand(bytes);
     case WriteCode.sweep: {
-      const keys = Array.from({ length: reader.varint() }, () => reader.bytes());
+      const keys = Array.from({ length: reader.count() }, () => reader.bytes());
       return { kind: "sweep", keys };
     }
     case WriteCode.close:

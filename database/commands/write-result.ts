@@ -84,7 +84,7 @@ export function decodeWriteResult(bytes: Uint8Array): WriteResult {
         oldSize: orUndefined(reader.varint()),
         newSize: orUndefined(reader.varint()),
         collectionBytes: orUndefined(reader.varint()),
-        indexUnits: Array.from({ length: reader.varint() }, () => ({
+        indexUnits: Array.from({ length: reader.count() }, () => ({
           indexId: reader.varint(),
           units: reader.varint(),
         })),

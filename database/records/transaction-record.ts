@@ -180,7 +180,7 @@ export function decodeRecord(value: Uint8Array): TransactionRecord {
     index: reader.varint(),
     decider: reader.varint(),
     clock: reader.varint(),
-    items: Array.from({ length: reader.varint() }, () => ({
+    items: Array.from({ length: reader.count() }, () => ({
       key: reader.bytes(),
       change: readChange(reader),
       ...readPendingIndexIds(reader),
@@ -232,7 +232,7 @@ export function writePlaces(writer: ByteWriter, places: readonly PrepareLocation
 }
 
 export function readPlaces(reader: ByteReader): readonly PrepareLocation[] {
-  return Array.from({ length: reader.varint() }, () => ({
+  return Array.from({ length: reader.count() }, () => ({
     partition: reader.varint(),
     index: reader.varint(),
   }));
@@ -245,7 +245,7 @@ function readChange(reader: ByteReader): PreparedItem["change"] {
 }
 
 function readPendingIndexIds(reader: ByteReader): Pick<PreparedItem, "pendingIndexIds"> {
-  const pendingIndexIds = Array.from({ length: reader.varint() }, () => reader.varint());
+  const pendingIndexIds = Array.from({ length: reader.count() }, () => reader.varint());
   return pendingIndexIds.length === 0 ? {} : { pendingIndexIds };
 }
 
