@@ -31,7 +31,12 @@ export const injected = [
 export const injectedFiles = [
   ...["storage/errors.ts", "storage/store.ts"],
   ...["node-identity", "store-admission", "store-generation"].map((name) => `storage/directory/${name}.ts`),
-  ...["node/attempt.ts", "node/operation-runner.ts", "node/metrics/collectors.ts"],
+  ...[
+    "node/attempt.ts",
+    "node/refused-attempts.ts",
+    "node/operation-runner.ts",
+    "node/metrics/collectors.ts",
+  ],
   ...["node/security/auth-context.ts", "node/security/cpu-budget.ts"],
 ];
 

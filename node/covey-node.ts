@@ -129,6 +129,7 @@ class CoveyNode implements RunningNode {
       ...context,
       supervise,
       drain,
+      refusedAttempts: runtime.refusedAttempts,
       services: () => runtime.services,
       metrics: this.#metrics,
       memory,

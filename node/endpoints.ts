@@ -10,6 +10,7 @@ import { registerAdmissionMetrics } from "./admission/admission-metrics.js";
 import { DevMode } from "./composition/dev-mode.js";
 import type { GatedDatabase } from "./runtime/gated-database.js";
 import type { Drain } from "./runtime/drain.js";
+import type { RefusedAttempts } from "./refused-attempts.js";
 import type { ProcessContext } from "./composition/process-context.js";
 import { NodeLoad } from "./composition/node-load.js";
 import type { NodeStatus } from "./composition/node-status.js";
@@ -52,6 +53,7 @@ export interface EndpointsOptions extends ProcessContext {
   /** Returns the reason to restart the process, or "" if it is healthy. */
   readonly livenessError: () => string;
   readonly drain: Drain;
+  readonly refusedAttempts: RefusedAttempts;
   /** Present if the node is one of several on its machine. */
   readonly supervise: Supervise | undefined;
   /** Returns undefined until the node belongs to a cluster. */
@@ -223,6 +225,7 @@ export class Endpoints {
       memory,
       authentication: config.auth,
       usesRequestRegion: config.isDev,
+      refusedAttempts: this.#options.refusedAttempts,
       gate,
       iam: identities && new IamApi({ identities, clock, agreedMs }),
       pageGuard: new PageGuard({

@@ -24,9 +24,10 @@ import type { MemoryShare } from "../memory/memory-share.js";
 import { countedCodeOf, type RequestMetrics, type RequestRecorder } from "../metrics/request-metrics.js";
 import { errorForClient, LARGE_BODY_BYTES, OperationRunner } from "../operation-runner.js";
 import type { PageGuard } from "../page-guard.js";
+import type { RefusedAttempts } from "../refused-attempts.js";
 import { cpuBudgetExhausted } from "../security/cpu-budget.js";
 import type { Authentication, Connection, Gate, GateRequest } from "../security/gate.js";
-import { ownerOf, type AuthContext } from "../security/auth-context.js";
+import { authRevoked, ownerOf, type AuthContext } from "../security/auth-context.js";
 import type { RequestTracer } from "../tracing/request-tracer.js";
 import { acceptedCoding } from "./accepted-coding.js";
 import { browserPage, NAVIGATION_HEADER } from "./browser-page.js";
@@ -70,6 +71,8 @@ export interface HandlerOptions {
   readonly gate?: Gate | undefined;
   /** Absent if the node has no cluster secret, and therefore no identities. */
   readonly iam?: Pick<IamApi, "handle"> | undefined;
+  /** If absent, the refusals of other nodes are not known. */
+  readonly refusedAttempts?: RefusedAttempts;
   readonly pageGuard: PageGuard;
   /** Returns the addresses of the live DynamoDB endpoints, for `GET /localnodes`. */
   readonly liveNodes: () => readonly string[];
@@ -125,7 +128,7 @@ const CLOSE: readonly string[] = ["Connection", "close"];
 export class DynamoDbHandler {
   readonly #options: HandlerOptions;
   readonly #targets: Targets;
-  readonly #attempts = new SdkAttempts();
+  readonly #attempts: SdkAttempts;
   readonly #early = new EarlyRefusals();
   readonly #requestIds = new RequestIds();
   readonly #date: ResponseDate;
@@ -135,6 +138,7 @@ export class DynamoDbHandler {
   constructor(options: HandlerOptions) {
     if (options.authentication === "verify" && !options.gate) throw new TypeError("verify needs a gate");
     this.#options = options;
+    this.#attempts = new SdkAttempts(options.refusedAttempts);
     this.#date = new ResponseDate(options.clock);
     this.#targets = new Targets(options.database.operations, options.metrics);
     this.#runner = new OperationRunner("HTTP", { ...options.limits, ...options });
@@ -241,6 +245,9 @@ export class DynamoDbHandler {
       exchange.auth = head && gate.admit(head, claim, signed);
       owner = ownerOf(exchange.auth);
       unauthenticated.trust(post.connection, owner);
+      const attempt = this.#begin(exchange);
+      exchange.attempt = attempt instanceof Promise ? await attempt : attempt;
+      if (attempt instanceof Promise && exchange.auth?.renew() === false) throw authRevoked();
       const cpuBudget = exchange.auth?.cpuBudget;
       if (headers.contentEncoding !== undefined) {
         if (cpuBudget?.admitDecoding() === false) throw cpuBudgetExhausted();
@@ -268,7 +275,7 @@ export class DynamoDbHandler {
       }
       this.#early.failed(post.connection, exchange.operation, exchange.auth, thrown);
       problem = thrown instanceof Error ? thrown.name : "unknown";
-      response = this.#closeIfFlooding(post.connection, this.#failure(exchange, recorder, thrown));
+      response = this.#closeIfFlooding(post.connection, await this.#failure(exchange, recorder, thrown));
       // Charge the error response to memory too, because a failed condition check can return items.
       heldBytes = holdResponse(memory.responses.of(owner), response.body.length);
     } finally {
@@ -354,7 +361,7 @@ export class DynamoDbHandler {
     { input, bytes }: { readonly input: unknown; readonly bytes: number },
     contentType: string,
   ): Promise<HttpResponse> {
-    const { operationId, retry } = this.#attemptOf(exchange);
+    const { operationId, retry } = exchange.attempt!;
     exchange.input = input;
     const body = await this.#runner.run({
       operation: target.operation,
@@ -373,10 +380,9 @@ export class DynamoDbHandler {
     return this.#maybeCompressed(exchange.post.headers, contentType, target.hasResponseBody ? body : NO_BODY);
   }
 
-  #attemptOf(exchange: Exchange): SdkAttempt {
-    const { operation, post, auth } = exchange;
+  #begin({ operation, post, auth }: Exchange): SdkAttempt | Promise<SdkAttempt> {
     const scope = auth?.scope ?? (this.#options.authentication === "verify" ? UNVERIFIED_SCOPE : undefined);
-    return (exchange.attempt ??= this.#attempts.begin(operation, post.headers, scope));
+    return this.#attempts.begin(operation, post.headers, scope);
   }
 
   /** Closes the connection after the response if too many signatures have failed (W3). */
@@ -402,7 +408,7 @@ export class DynamoDbHandler {
     }));
   }
 
-  #failure(exchange: Exchange, recorder: RequestRecorder, thrown: unknown): HttpResponse {
+  async #failure(exchange: Exchange, recorder: RequestRecorder, thrown: unknown): Promise<HttpResponse> {
     const contentType = jsonType(exchange.post.headers.contentType) ?? DEFAULT_JSON_TYPE;
     if (thrown instanceof RequestTooLarge) {
       recorder.countError(thrown.name);
@@ -413,7 +419,8 @@ export class DynamoDbHandler {
       return { status: 413, contentType, body: Buffer.from(JSON.stringify(body)), headers: CLOSE };
     }
     const cause = this.#errorForClient(exchange.requestId, exchange.post.headers, thrown);
-    const error = this.#attempts.failed({ ...this.#attemptOf(exchange), input: exchange.input }, cause);
+    const attempt = exchange.attempt ?? (await this.#begin(exchange));
+    const error = await this.#attempts.failed({ ...attempt, input: exchange.input }, cause);
     recorder.countError(countedCodeOf(error));
     if (exchange.iam !== undefined) return formFailure(error, exchange.requestId);
     return { ...errorResponse(error), contentType, headers: NO_HEADERS };

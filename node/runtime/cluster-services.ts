@@ -5,7 +5,9 @@
 import { randomTableKey } from "../../access/sealing/table-keyring.js";
 import { Background } from "../../core/background.js";
 import { CoveyError } from "../../core/errors.js";
-import { ANY_REGION, type NodeId, type PartitionId } from "../../core/ids.js";
+import { ANY_REGION, type NodeId, type OperationId, type PartitionId } from "../../core/ids.js";
+import { partitionOfToken, tokenOf } from "../../core/token.js";
+import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import { BARRIER } from "../../database/commands/write-command.js";
 import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
@@ -306,6 +308,14 @@ export class ClusterServices {
     });
     secretLoader?.protect(this.#database.jobs.keyRotation);
     secretLoader?.protect(this.#database.backup.stores);
+  }
+
+  /** Returns the node that keeps the count of an operation's refused attempts, unless that is this node or cannot be asked. */
+  refusalKeeperOf(id: OperationId): NodeId | undefined {
+    const { clusterVersion, partitionCount } = this.topology.topology;
+    if (clusterVersion < CLUSTER_VERSION_0_2) return undefined;
+    const keeper = this.#firstReplicaOf(partitionOfToken(tokenOf(Buffer.from(id)), partitionCount));
+    return keeper !== undefined && this.#options.transport.isLinked(keeper) ? keeper : undefined;
   }
 
   #backupDependencies(): BackupDependencies {

@@ -37,6 +37,7 @@ import { createGossip } from "./node-gossip.js";
 import { NodeStore } from "./node-store.js";
 import { PeerLinks, storePeersOf } from "./peer-links.js";
 import type { PeerNetwork, RuntimeContext } from "./platform.js";
+import { REFUSALS_TOPIC, RefusedAttempts } from "../refused-attempts.js";
 
 /**
  * How long a restarted member waits for its seeds to reply before it starts serving. A seed may report that the member
@@ -72,6 +73,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   readonly nodeStore: NodeStore;
   readonly transport: T;
   readonly drain: Drain;
+  readonly refusedAttempts: RefusedAttempts;
   #refuse: (why: StartError) => void = () => undefined;
   readonly #context: RuntimeContext<T>;
   readonly #hooks: RuntimeHooks;
@@ -131,6 +133,11 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
       onFailure: (cause) => this.fail(cause instanceof StorageError ? cause : new StoreFailedError(cause)),
     });
     this.drain = new Drain(clock, () => this.#services);
+    this.refusedAttempts = new RefusedAttempts({
+      clock,
+      transport: this.transport,
+      keeperOf: (id) => this.#services?.refusalKeeperOf(id),
+    });
     this.#membership = new Membership({
       ...context,
       transport: this.transport,
@@ -154,6 +161,9 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
         [STORE_TOPIC]: (from) => this.nodeStore.memory?.markChanged(from),
         [CAPACITY_TOPIC]: (from, bytes) => {
           if (this.#memberIds.has(from)) this.#services?.database.grants.receive(from, bytes);
+        },
+        [REFUSALS_TOPIC]: (from, bytes) => {
+          if (this.#memberIds.has(from)) this.refusedAttempts.receive(from, bytes);
         },
         [CLIENTS_TOPIC]: (from) => {
           if (this.#memberIds.has(from)) this.#services?.background.clientsElsewhere();

@@ -2,10 +2,21 @@
 import { caughtBy, patch, type Mutant } from "./mutant.js";
 
 const CAPACITY = "database/capacity/capacity.ts";
+const ATTEMPTS = "node/http/sdk-attempts.ts";
 
 const mutant = caughtBy("capacity");
 
 export const CAPACITY_MUTANTS: readonly Mutant[] = [
+  mutant(
+    "R11",
+    "a refused retry counts as a refusal of all earlier attempts",
+    patch(ATTEMPTS, '!retry && error.outcome === "none" && isTransient(error)', "true"),
+  ),
+  mutant(
+    "R11",
+    "one refused attempt makes every later one the first",
+    patch(ATTEMPTS, "!== number - 1", "=== 0"),
+  ),
   mutant(
     "S21",
     "a retry beyond the provisioned capacity is throttled",

@@ -15,6 +15,7 @@ import type { TableCatalog } from "../../database/tables/table-catalog.js";
 import { NO_METER } from "../../database/tables/table-meter.js";
 import { Admission } from "../../node/admission/admission.js";
 import { errorOfAttempt } from "../../node/attempt.js";
+import { SdkAttempts } from "../../node/http/sdk-attempts.js";
 import type { NodeConfig } from "../../node/config/settings.js";
 import type { Logger } from "../../node/logging.js";
 import { BoundedReads } from "../../node/memory/bounded-reads.js";
@@ -75,6 +76,8 @@ export interface Attempt {
   readonly operationId?: string | undefined;
   /** True if the operation was sent before. */
   readonly retry?: boolean | undefined;
+  /** Replaces `retry`: the node finds out by itself whether an SDK's attempt with this number is one. */
+  readonly sdkNumber?: number | undefined;
   /** The timeout that the client tells the node. */
   readonly timeoutMs?: number;
   /** How long the node has already held the request. */
@@ -173,24 +176,27 @@ export class SimulatedNode extends SimulatedProcess {
   async send<Response = ApiResponse>(
     operation: string,
     input: object,
-    { operationId, retry = false, timeoutMs, heldMs = 0 }: Attempt = {},
+    { operationId, retry = false, sdkNumber, timeoutMs, heldMs = 0 }: Attempt = {},
   ): Promise<Outcome<Response>> {
     const json = JSON.stringify(input);
-    const attempt = { operation, input: JSON.parse(json) as unknown, operationId, retry };
     const outcome = await this.call(async (): Promise<Outcome<Response>> => {
-      const { runner, arrivals } = this.#parts!;
+      const { runner, arrivals, runtime } = this.#parts!;
       const arrival = {
         requestBytes: json.length,
         arrivedMs: arrivals.earliestMs() - heldMs,
         isClientGone: () => false,
       };
+      const attempts = new SdkAttempts(runtime.refusedAttempts);
+      const headers = { invocationId: operationId, sdkRequest: `attempt=${sdkNumber}` };
+      const sdk = sdkNumber === undefined ? undefined : await attempts.begin(operation, headers);
+      const attempt = { operationId, retry, ...sdk, operation, input: JSON.parse(json) as unknown };
       try {
         const rest = { timeoutMs, auth: undefined, session: undefined, trace: undefined };
         const body = await runner.run({ ...attempt, ...arrival, ...rest });
         return { end: "ok", response: JSON.parse(Buffer.from(body).toString() || "{}") as Response };
       } catch (thrown) {
         if (!(thrown instanceof CoveyError)) throw thrown;
-        const error = errorOfAttempt(attempt, thrown);
+        const error = sdk ? await attempts.failed(sdk, thrown) : errorOfAttempt(attempt, thrown);
         return { end: error.outcome === "none" ? "failed" : "unknown", error };
       }
     });

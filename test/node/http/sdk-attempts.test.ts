@@ -1,63 +1,94 @@
 /**
  * Tests SDK retries of rejected writes: whether the next attempt counts as a retry, and which error the client gets.
  */
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
+import { UNVERIFIED_SCOPE } from "../../../access/signatures/client-scope.js";
 import { CoveyError, throttled } from "../../../core/errors.js";
-import { noHeaders } from "../../../node/http/request-headers.js";
+import { SystemClock } from "../../../core/system.js";
 import { SdkAttempts, type SdkAttempt } from "../../../node/http/sdk-attempts.js";
+import { RefusedAttempts } from "../../../node/refused-attempts.js";
 import { Endpoint } from "./endpoint.js";
 
 const THROTTLED = { code: "ThrottlingException", outcome: "none" };
 const UNKNOWN = { code: "InternalServerError", outcome: "unknown" };
 
-describe("an SDK's attempt at a write", () => {
-  const begin = (attempts: SdkAttempts, sdkRequest?: string, invocationId = "call"): SdkAttempt =>
-    attempts.begin("PutItem", { ...noHeaders(), invocationId, sdkRequest });
+const begin = async (
+  attempts: SdkAttempts,
+  sdkRequest?: string,
+  invocationId = "call",
+  scope?: string,
+): Promise<SdkAttempt> => await attempts.begin("PutItem", { invocationId, sdkRequest }, scope);
 
-  it("is a retry unless it says that it is the first", () => {
-    const retries = ["attempt=1", "ttl=20261217T000000Z; attempt=1; max=3", "attempt=2; max=3", "attempt=11"];
-    const attempts = new SdkAttempts();
-    expect(retries.map((sdkRequest) => begin(attempts, sdkRequest).retry)).toEqual([
-      false,
-      false,
-      true,
-      true,
-    ]);
-    expect(begin(attempts).retry).toBe(true);
+describe("an SDK's attempt at a write", () => {
+  it.each([
+    ["attempt=1", false],
+    ["ttl=20261217T000000Z; attempt=1; max=3", false],
+    ["attempt=2; max=3", true],
+    ["attempt=11", true],
+    [undefined, true],
+  ])("is a retry unless it says that it is the first: %s", async (sdkRequest, retry) => {
+    expect(await begin(new SdkAttempts(), sdkRequest)).toMatchObject({ retry });
   });
 
-  it("is as good as the first after this node has refused all before it", () => {
+  it("is as good as the first after this node has refused all before it", async () => {
     const attempts = new SdkAttempts();
     for (const number of [1, 2, 3]) {
-      const attempt = begin(attempts, `attempt=${number}; max=9`);
+      const attempt = await begin(attempts, `attempt=${number}; max=9`);
       expect(attempt.retry).toBe(false);
-      expect(attempts.failed(attempt, throttled("writes"))).toMatchObject(THROTTLED);
+      expect(await attempts.failed(attempt, throttled("writes"))).toMatchObject(THROTTLED);
     }
-    // The fourth attempt went to another node.
-    const fifth = begin(attempts, "attempt=5; max=9");
+    // Nothing is known about the fourth attempt.
+    const fifth = await begin(attempts, "attempt=5; max=9");
     expect(fifth.retry).toBe(true);
-    expect(attempts.failed(fifth, throttled("writes"))).toMatchObject(UNKNOWN);
-    expect(begin(attempts, "attempt=6; max=9").retry).toBe(true);
+    expect(await attempts.failed(fifth, throttled("writes"))).toMatchObject(UNKNOWN);
+    expect(await begin(attempts, "attempt=6; max=9")).toMatchObject({ retry: true });
   });
 
   it.each([
     ["is still under way", undefined],
     ["may have taken effect", new CoveyError("InternalServerError", "lost", { outcome: "unknown" })],
     ["got a response", new CoveyError("ConditionalCheckFailedException", "no")],
-  ])("is a retry when the one before %s", (_, error) => {
+  ])("is a retry when the one before %s", async (_, error) => {
     const attempts = new SdkAttempts();
-    const first = begin(attempts, "attempt=1");
-    if (error !== undefined) expect(attempts.failed(first, error)).toBe(error);
-    expect(begin(attempts, "attempt=2").retry).toBe(true);
+    const first = await begin(attempts, "attempt=1");
+    if (error !== undefined) expect(await attempts.failed(first, error)).toBe(error);
+    expect(await begin(attempts, "attempt=2")).toMatchObject({ retry: true });
   });
 
-  it("is taken for a retry when too many others were refused meanwhile", () => {
-    const attempts = new SdkAttempts(2);
-    const refuse = (id: string): void => {
-      attempts.failed(begin(attempts, "attempt=1", id), throttled("writes"));
-    };
-    for (const id of ["a", "b", "a", "c"]) refuse(id);
-    expect(["a", "b", "c"].map((id) => begin(attempts, "attempt=2", id).retry)).toEqual([false, true, false]);
+  it("is taken for a retry when too many others were refused meanwhile", async () => {
+    const attempts = new SdkAttempts(new RefusedAttempts(undefined, 2));
+    for (const id of ["a", "b", "a", "c"])
+      await attempts.failed(await begin(attempts, "attempt=1", id), throttled("writes"));
+    const seconds = await Promise.all(["a", "b", "c"].map((id) => begin(attempts, "attempt=2", id)));
+    expect(seconds.map(({ retry }) => retry)).toEqual([false, true, false]);
+  });
+});
+
+describe("a keeper that does not reply", () => {
+  function withSilentKeeper() {
+    const send = vi.fn();
+    const peers = { clock: new SystemClock(), transport: { send }, keeperOf: () => "keeper" };
+    return { attempts: new SdkAttempts(new RefusedAttempts(peers)), send };
+  }
+
+  it("only delays a refusal, and leaves a later attempt a retry", async () => {
+    const { attempts, send } = withSilentKeeper();
+    const first = await begin(attempts, "attempt=1; max=3");
+    expect(await attempts.failed(first, throttled("writes"))).toMatchObject(THROTTLED);
+    expect(await begin(attempts, "attempt=3; max=3")).toMatchObject({ retry: true });
+    expect(send).toHaveBeenCalledTimes(2);
+  });
+
+  it("hears nothing of reads, last attempts and requests without a valid signature", async () => {
+    const { attempts, send } = withSilentKeeper();
+    for (const attempt of [
+      await attempts.begin("GetItem", { invocationId: "call", sdkRequest: "attempt=2; max=3" }),
+      await begin(attempts, "attempt=1; max=1"),
+      await begin(attempts, "attempt=1; max=3", "call", UNVERIFIED_SCOPE),
+      await begin(attempts, "attempt=2; max=3", "call", UNVERIFIED_SCOPE),
+    ])
+      await attempts.failed(attempt, throttled("writes"));
+    expect(send).not.toHaveBeenCalled();
   });
 });
 

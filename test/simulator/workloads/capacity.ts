@@ -97,11 +97,16 @@ class Capacity implements Workload {
     }
   }
 
-  /** Sends the operation, and retries it while its outcome is unknown. Resolves to true if it succeeded. */
+  /**
+   * Sends the operation, and retries it while its outcome is unknown. An SDK also retries when it is throttled, and the
+   * application sees only the last error. Resolves to true if it succeeded.
+   */
   async #send(random: Random, operation: Operation): Promise<boolean> {
     const operationId = `call.${++this.#lastNumber}`;
-    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      const outcome = await this.#attempt(random, operation, { operationId, retry: attempt > 0 });
+    const isSdk = this.#lastNumber % 3 === 0;
+    for (let number = 1; number <= ATTEMPTS_MAX; number++) {
+      const attempt = isSdk ? { sdkNumber: number } : { retry: number > 1 };
+      const outcome = await this.#attempt(random, operation, { operationId, ...attempt });
       this.#cluster.world.trace(`${operationId} ${operation.name}: ${outcome.end}`);
       if (outcome.end === "ok") {
         const leftOut = operation.leftOut?.(outcome.response) ?? [];
@@ -111,7 +116,7 @@ class Capacity implements Workload {
       }
       const { end, error } = outcome;
       if (end === "unknown" && /throughput/i.test(error?.message ?? "")) this.counts["refused retries"]++;
-      if (end === "unknown") continue;
+      if (end === "unknown" || (isSdk && number < ATTEMPTS_MAX && isThrottling(error?.code))) continue;
       if (isThrottling(error?.code) || error?.code === "TransactionCanceledException") {
         this.counts.throttled++;
         this.#deny(operation, operation.writes);
