@@ -1,4 +1,4 @@
-/** The backup that DeleteTable makes of a table with point-in-time recovery (B11), and how an operator gives it up. */
+/** DeleteTable backs up a table that has point-in-time recovery (B11). This file makes that backup, and lets an operator skip it. */
 import { validationError } from "../../core/errors.js";
 import { derivedDataOf } from "../tables/derived-data.js";
 import type { TableCatalog } from "../tables/table-catalog.js";

@@ -19,7 +19,7 @@ export interface Violation {
   readonly terse: boolean;
 }
 
-/** Ten violations may each quote a value, and a path with the name of a table or an attribute. */
+/** A message lists up to ten violations. Each quotes a value and a path, and both can be as long as the request (W11). */
 const VALUE_LENGTH_MAX = 4_096;
 const PATH_PART_LENGTH_MAX = 1_024;
 

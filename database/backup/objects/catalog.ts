@@ -145,7 +145,7 @@ export class CatalogWriter {
     return name;
   }
 
-  /** Stores those parts of the last catalog again that are missing, or are named in `damaged`. Rejects with the store's errors. */
+  /** Rewrites each part of the last catalog that is missing or named in `damaged`. Rejects with the store's errors. */
   async repair(store: BackupStore, damaged: readonly string[], signal: AbortSignal): Promise<void> {
     const { parts = [] } = this.#stored ?? {};
     if (parts.length === 0) return;

@@ -160,7 +160,7 @@ export class Verifications {
     const { id, state } = job;
     const { target, pinCount } = state;
     let { shown } = state;
-    // A report tells a failure by its problems.
+    // A report counts as failed only if it lists a problem.
     if (failure !== undefined && !shown.problems.includes(failure.message))
       shown = {
         ...shown,

@@ -74,7 +74,7 @@ export class ArchiveKeys {
     return new ArchiveKeys(this.#clusterId, bytes, this.#randomBytes);
   }
 
-  /** Returns `newer` with those of these keys in front that it lacks, or undefined if it lacks none. */
+  /** Returns `newer`, preceded by any of these keys that it lacks. Returns undefined if it has them all. */
   followedBy(newer: ArchiveKeys): ArchiveKeys | undefined {
     const lacking = this.#keys.flatMap(({ header }, i) =>
       newer.#keys.some((key) => key.header.equals(header))
