@@ -288,7 +288,7 @@ class Coordinator implements DatabaseWithJobs {
       services = { ...services, tables };
     }
     if (operation.effect === "definition" && operation.removes?.(request) !== true)
-      requireRoom(this.backup.group);
+      requireRoom(this.backup.group, context.tenant !== undefined);
     const { generation } = this.#services.tables;
     try {
       return await operation.run(request, context, services);

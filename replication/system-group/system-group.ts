@@ -58,13 +58,16 @@ export function parseRecord<T>(schema: z.ZodType<T>, { key, value }: Pick<System
 
 /** Every node keeps all records in memory, some of them twice. */
 export const GROUP_BYTES_MAX = 128 * 1024 * 1024;
+/** Users and roles stop earlier, so that they cannot keep the administrator from making backups and restoring them. */
+export const TENANT_BYTES_MAX = 112 * 1024 * 1024;
 
 /** Throws LimitExceededException if clients may add nothing more to the group (W13). Covey's own changes always may. */
-export function requireRoom({ bytes }: Pick<SystemGroup, "bytes">): void {
-  if (bytes < GROUP_BYTES_MAX) return;
+export function requireRoom({ bytes }: Pick<SystemGroup, "bytes">, isTenant: boolean): void {
+  const bytesMax = isTenant ? TENANT_BYTES_MAX : GROUP_BYTES_MAX;
+  if (bytes < bytesMax) return;
   throw new CoveyError(
     "LimitExceededException",
-    `Subscriber limit exceeded: There is a limit of ${GROUP_BYTES_MAX} bytes for the definitions of all tables, backups and identities`,
+    `Subscriber limit exceeded: There is a limit of ${bytesMax} bytes for the definitions of all tables, backups and identities`,
   );
 }
 

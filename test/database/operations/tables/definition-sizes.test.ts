@@ -1,7 +1,7 @@
 /** Limits on what clients can store in the system group (W13). */
 import { expect, it } from "vitest";
 import { encodeTable, TABLE_PREFIX } from "../../../../database/tables/table-record.js";
-import { GROUP_BYTES_MAX } from "../../../../replication/system-group/system-group.js";
+import { GROUP_BYTES_MAX, TENANT_BYTES_MAX } from "../../../../replication/system-group/system-group.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable, tableRequest } from "../../../support/tables.js";
 
@@ -48,4 +48,15 @@ it("adds nothing to a full system group, but lets clients make room", async () =
   await node.run("PutItem", { TableName, Item: { p: { S: "a" } } });
   await node.run("UpdateTable", { TableName, DeletionProtectionEnabled: false });
   await node.run("DeleteTable", { TableName });
+});
+
+it("keeps the last part of the system group for the administrator", async () => {
+  const node = new SingleNode({ partitionCount: 1 });
+  node.group.bytes += TENANT_BYTES_MAX;
+  const request = tableRequest(TableName, "p:S");
+  const tenant = "arn:aws:iam::000000000000:user/app";
+  await expect(node.run("CreateTable", request, { tenant })).rejects.toMatchObject({
+    code: "LimitExceededException",
+  });
+  await node.run("CreateTable", request);
 });
