@@ -2,7 +2,7 @@
  * Goal: no mistake of an operator, a clock or the object store costs a backup (B19 to B21, R42, X21). Method: each test makes
  * one mistake with a real node and a real S3 server, and uses only the SDK and the `covey` command.
  */
-import { randomBytes } from "node:crypto";
+import { randomInt } from "node:crypto";
 import { cpSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -22,8 +22,10 @@ import { enableRecovery, itemsAt, itemsOfBackup, untilAvailable, untilRestorable
 
 const TableName = "orders";
 const BUCKETS = ["ahead", "jump", "damage", "rollback", "missing", "drill", "catalog", "away"] as const;
-/** Several rounds of every job that deletes something. */
+/** Several rounds of the archiver. */
 const JOBS_MS = 10_000;
+/** A node first looks for expired backups within two minutes of its start. */
+const EXPIRY_MS = 125_000;
 const orderWith = (value: string) => ({ id: { S: "order" }, value: { S: value } });
 
 let server: S3Server;
@@ -121,7 +123,7 @@ describe("with S3 as the store", needs("seaweedfs", "faketime"), () => {
     await node.nodes.kill(0, "SIGTERM");
     node.setClock(40);
     await node.nodes.restart(0);
-    await delay(JOBS_MS);
+    await delay(EXPIRY_MS);
     node.setClock(0);
     await node.untilClockIs(0);
     const backups = await node.available();
@@ -209,9 +211,9 @@ describe("with S3 as the store", needs("seaweedfs", "faketime"), () => {
       KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
       Projection: {
         ProjectionType: "INCLUDE",
-        // The limit is 255 characters, and each of these has three bytes.
+        // The limit is 255 characters, and each of these has four bytes that hardly compress.
         NonKeyAttributes: Array.from({ length: 20 }, () =>
-          String.fromCharCode(...Array.from(randomBytes(255), (byte) => 0x4e00 + byte)),
+          String.fromCodePoint(...Array.from({ length: 255 }, () => randomInt(0x1_0000, 0x11_0000))),
         ),
       },
     }));
