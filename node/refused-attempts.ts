@@ -39,7 +39,7 @@ interface Peers {
 export class RefusedAttempts {
   readonly #peers: Peers | undefined;
   readonly #counts: BoundedMap<OperationId, number>;
-  /** Ends the wait for each request to a keeper, by its number. */
+  /** Callbacks of the pending requests to keepers, by request number. */
   readonly #waiting = new Map<number, () => void>();
   #lastNumber = 0;
 

@@ -59,7 +59,7 @@ export class Identities implements AccessKeys, WrappedKeys {
     return this.#administrator;
   }
 
-  /** The administrator's credentials from GetSessionToken work only until this increases (U9). */
+  /** Increasing this revokes the administrator's existing GetSessionToken credentials (U9). */
   get linksVersion(): number {
     return this.#catalog?.linksVersion ?? 0;
   }

@@ -73,11 +73,11 @@ export class IdentityCatalog {
     return this.#versionOf(LINKS_KEY);
   }
 
-  /** Ends the credentials that the administrator has got from GetSessionToken (U9). Throws CoveyError. */
+  /** Revokes the administrator's GetSessionToken credentials (U9). Throws CoveyError. */
   async endLinks(): Promise<void> {
     await this.#group.refresh();
     const change = { key: LINKS_KEY, expectedVersion: this.linksVersion, value: new Uint8Array() };
-    // After a conflict, another call has ended them since the refresh.
+    // A conflict is fine: it means that a concurrent call has just revoked them.
     await this.#group.compareAndSet([change]);
     await this.#group.refresh();
     await this.#group.untilEverywhere();

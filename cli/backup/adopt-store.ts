@@ -9,7 +9,7 @@ export interface AdoptOptions extends DataOptions {
   readonly admin: string;
 }
 
-/** Returns the client of a command that does not use the DynamoDB API. */
+/** Returns an admin client, for commands that use only the admin port. */
 export function adminOnly(options: AdoptOptions): AdminClient {
   if (options.endpoint !== undefined || options.profile !== undefined)
     throw new CommandError(

@@ -38,7 +38,7 @@ import { Roster } from "./roster.js";
 
 const REPORT_INTERVAL_MS = 10_000;
 const REPORT_KEYS_MAX = 256;
-/** In one interval. */
+/** Maximum number of refused packets that are reported per interval. */
 const PACKET_REPORTS_MAX = 32;
 /**
  * Above this cluster size, full syncs become less frequent, so that their total cost grows less than quadratically.

@@ -52,7 +52,7 @@ export function audit(
   auth?.record({ service: "covey", name: nameOf(request), parameters, errorCode });
 }
 
-/** Returns the body as the route reads it, so that a member that is given twice cannot hide its real value. */
+/** Parses and serializes the body again, so that the log shows the effective value of a duplicate key. */
 function textOf(body: Buffer): string {
   try {
     return JSON.stringify(JSON.parse(body.toString()));

@@ -142,7 +142,7 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     rewrap: async () => ({ rewrapped: await secrets().rewrap() }),
     endLinks: async () => {
       if (services.identities === undefined) throw noSecret();
-      // A node of 0.1.0 would go on accepting them.
+      // A node that runs 0.1.0 would keep accepting the links.
       if (topology().view().clusterVersion < CLUSTER_VERSION_0_2)
         throw validationError('ending links needs cluster version 2: run "covey upgrade finish"');
       await services.identities.catalog.endLinks();

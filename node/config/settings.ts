@@ -420,7 +420,7 @@ export type NodeConfig = Readonly<
 > & {
   /** The number of nodes on this machine. */
   readonly cores: number;
-  /** Set for the further nodes of a machine, which may get a connection that was made to this name. */
+  /** With several nodes on a machine, the first one's name. The others accept it too, because they share its port. */
   readonly firstNodeName?: string;
   /** Set by `covey dev`; see `node/composition/dev-mode.ts`. */
   readonly isDev?: boolean;

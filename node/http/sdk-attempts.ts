@@ -16,7 +16,7 @@ type SdkHeaders = Pick<RequestHeaders, "invocationId" | "sdkRequest">;
 export interface SdkAttempt extends RequestAttempt {
   /** Attempt number, starting at 1, or `undefined` if the client does not send one. */
   readonly number: number | undefined;
-  /** Whether a refusal matters to a later attempt. It does not after the SDK's last one, or without a valid signature. */
+  /** Whether to record a refusal. False for the SDK's last attempt, and for requests without a valid signature. */
   readonly isWorthKeeping: boolean;
 }
 

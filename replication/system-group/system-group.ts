@@ -58,7 +58,7 @@ export function parseRecord<T>(schema: z.ZodType<T>, { key, value }: Pick<System
 
 /** Every node keeps all records in memory, some of them twice. */
 export const GROUP_BYTES_MAX = 128 * 1024 * 1024;
-/** Users and roles stop earlier, so that they cannot keep the administrator from making backups and restoring them. */
+/** A lower limit for users and roles, which leaves the administrator room for backups and restores. */
 export const TENANT_BYTES_MAX = 112 * 1024 * 1024;
 
 /** Throws LimitExceededException if clients may add nothing more to the group (W13). Covey's own changes always may. */

@@ -80,7 +80,7 @@ export class S3Store implements ObjectStore {
         const reply = await this.#request(bucket, { method: "GET", name }, signal);
         checkObjectSize(name, reply.body.length);
         if (isMissing(reply)) return undefined;
-        // Otherwise an intact backup would count as damaged.
+        // A partial response would make an intact backup look damaged.
         if (this.#check(bucket, reply).status !== 200) throw this.#unexpected(`the whole of ${name}`);
         return reply.body;
       },

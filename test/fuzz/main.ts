@@ -106,7 +106,7 @@ async function fuzz([program, ...args]: string[], name: string, target: Target):
   console.log(
     `${name}: ${last?.[1] ?? 0} inputs; ${first?.[2] ?? 0} branches from the seeds, ${last?.[2] ?? 0} in the end`,
   );
-  // Without any branch, `covers` is wrong and the fuzzer was blind.
+  // A run that reports no coverage fails, because the target's `covers` must be wrong.
   if (status === 0 && last !== undefined) return true;
   console.log(stderr.replace(/^(#\d|0x|INFO|Skip|Base64).*\n/gm, "").slice(-8_000));
   for (const file of readdirSync(found)) {

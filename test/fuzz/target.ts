@@ -4,11 +4,11 @@ import { CoveyError } from "../../core/errors.js";
 export type Seed = string | Uint8Array;
 
 export interface Target {
-  /** The code whose branches guide the fuzzer: starts of paths in the repository, or of `node_modules/NAME`. */
+  /** Path prefixes of the code to instrument for coverage, in the repository or under `node_modules`. */
   readonly covers: readonly string[];
   /** Inputs to start from. The parser must accept at least one. */
   readonly seeds: () => readonly Seed[] | Promise<readonly Seed[]>;
-  /** Parses the input, and asserts what must hold for the result. Returns false if the parser refuses with a value. */
+  /** Parses the input, and asserts what must hold for the result. Returns false if the parser rejects it without throwing. */
   readonly run: (bytes: Buffer) => unknown;
   /** The errors with which the parser may refuse. A CoveyError must also blame the client. */
   readonly refusals: readonly (abstract new (...args: never[]) => Error)[];

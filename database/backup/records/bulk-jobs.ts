@@ -57,7 +57,7 @@ export interface BulkJob<State = unknown> {
   readonly tenant?: string;
   /** Identifies the process that runs the job. */
   readonly owner?: string;
-  /** How often the job was taken over since it last got further than this fraction and count (B22). */
+  /** The number of takeovers without progress, and the progress at the last one (B22). */
   readonly takeovers?:
     | { readonly count: number; readonly fraction: number; readonly itemCount: number }
     | undefined;

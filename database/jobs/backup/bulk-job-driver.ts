@@ -24,7 +24,7 @@ import { BucketUnreachable, failureOf } from "./job-failure.js";
 /** High enough for a rolling restart, which can hit one owner after another while a job sorts its changes. */
 const TAKEOVERS_MAX = 4;
 const CANCEL_ATTEMPTS_MAX = 32;
-/** A server may answer every request for one name with an error that looks like an outage. */
+/** How long an import or export retries an unreachable bucket. A permanent error can look like an outage. */
 const BUCKET_WAIT_MS = 24 * 3_600_000;
 
 type Context = JobContext & { readonly backup: BackupServices; readonly newUuid: () => string };
@@ -77,7 +77,7 @@ export class BulkJobDriver<State> implements Job<BulkTask> {
   #ownerId: string | undefined;
   /** The version of each running job's record at the previous poll, by job id. */
   #versions = new Map<string, number>();
-  /** Since which monotonic time a job's bucket has been unreachable, and how far the job had got by then. */
+  /** By job id: the monotonic time at which its bucket became unreachable, and its progress at that time. */
   readonly #waits = new Map<string, { readonly sinceMs: number; readonly progress: string }>();
 
   constructor(work: BulkWork<State>, context: Context) {

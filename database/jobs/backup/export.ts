@@ -75,7 +75,7 @@ class ExportRun {
         throw new JobFailed("PointLost", "the table's archive ended before it had the time to export");
       if (point !== "pending") return point;
       await this.#run.pause(PIN_POLL_MS);
-      // This wait lasts as long as an outage of the store, and harms no node.
+      // Waiting for the store cannot crash a node, so takeovers during the wait do not count against the job.
       if (this.#run.job.takeovers !== undefined) await this.#run.save({ takeovers: undefined });
       await this.#showProgress();
     }

@@ -4,7 +4,7 @@ import { ObjectStoreError } from "../../../core/object-store.js";
 import type { JobFailure } from "../../backup/records/bulk-jobs.js";
 import { DamagedObjectError } from "../../backup/store/backup-store.js";
 
-/** The same step would be refused again. */
+/** Errors that a retry would only repeat. */
 const LASTING_CODES: ReadonlySet<ErrorCode> = new Set([
   "ValidationException",
   "SerializationException",
@@ -28,7 +28,7 @@ export class JobFailed extends Error {
   }
 }
 
-/** The bucket of an import or export has failed in a way that may pass. */
+/** A transient failure of an import's or export's bucket. */
 export class BucketUnreachable extends ObjectStoreError {}
 
 /** Returns the error to throw after the bucket of an import or export has thrown `error`. */

@@ -65,7 +65,7 @@ export function jobToken(clientToken: string | undefined, context: RequestContex
   return clientToken === undefined ? context.operationId : `${context.clientScope ?? ""} ${clientToken}`;
 }
 
-/** Replace the messages that can name the store's path or address, its objects, or Covey's code. */
+/** Generic messages for clients. The real ones can reveal the store's path, its objects or function names. */
 const FAILURE_MESSAGES: Partial<Record<string, string>> = {
   S3NoSuchBucket: "The bucket does not exist",
   S3NoSuchKey: "A file was deleted or changed while the job ran, or is too large",

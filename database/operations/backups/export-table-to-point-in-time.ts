@@ -153,7 +153,7 @@ async function prepare(
     fileCount: 0,
     bytes: 0,
   };
-  // These are the longest names.
+  // Check the two longest object names that the export will write, so that a long prefix is refused now.
   checkObjectName(dataFileName({ id, state }, 0));
   checkObjectName(exportFileName({ id, state }, "manifest-summary.json"));
   await beforeDeadline(context, services, (signal) => backup.stores.requireEverywhere(signal));

@@ -16,7 +16,7 @@ import { IS_LONG } from "../../harness/mode.js";
 import { chunksOf, mustAccept, type Seed, type Target } from "../target.js";
 import { ITEM } from "./requests.js";
 
-/** Some inputs make the libraries loop until the time limit, so the fuzzer gets a shorter one. */
+/** Some inputs make the libraries loop until the time limit, so fuzzing uses a shorter limit. */
 const within: Within = (limitMs, work) => LAZY_FORMATS.within(IS_LONG ? limitMs / 20 : limitMs, work);
 const REFUSALS = [InvalidInput, SlowInput, CoveyError];
 const KEYS = ArchiveKeys.generate("cluster", (length) => Buffer.alloc(length));
@@ -49,7 +49,7 @@ function importTarget(name: ImportFormat["name"], library: readonly string[], se
       for (const line of lines) {
         const { json } = canonicalItem(parser.parse(line));
         const again = mustAccept(() => canonicalItem(ion.parse(itemLine("ION", json).toString())));
-        // Ion has no lone surrogates, which are the only ones that JSON.stringify escapes.
+        // Skip items with lone surrogates, which Ion cannot hold. JSON.stringify writes them as escapes.
         if (!json.includes("\\ud")) assert.deepEqual(decodeItem(again.json), decodeItem(json));
       }
       return lines.length > 0;

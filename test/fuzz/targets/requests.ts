@@ -127,7 +127,7 @@ export const REQUESTS: Record<string, Target> = {
       '{"__proto__":{"S":"\\ud83d\\ude00"},"1":{"M":{}}}',
     ],
     refusals: [CoveyError],
-    // The canonical form is final, and gRPC carries it.
+    // Canonicalizing again changes nothing, and neither does a round trip through gRPC.
     run: (bytes) => {
       const { json, size } = canonicalItem(parseInput(bytes));
       for (const copy of [decodeItem(json), grpcItem.toJson(grpcItem.fromJson(decodeItem(json)) as never)]) {
@@ -166,7 +166,7 @@ export const REQUESTS: Record<string, Target> = {
       try {
         message = method.requestDeserialize(body);
       } catch {
-        // The server also takes any error of protobufjs for a refusal.
+        // Like the server, treat any protobufjs error as a rejected request.
         return false;
       }
       const { request, response } = conversionOf(name as UnaryOperation);
