@@ -24,7 +24,7 @@ type Call = ServerWritableStream<Request, Response>;
 export interface FollowerOptions {
   readonly runner: CallRunner;
   readonly clock: Clock;
-  /** The memory share that pages are charged to until they are delivered. */
+  /** The memory share that requests are charged to, and pages until they are delivered. */
   readonly responses: MemoryShare;
   /**
    * Returns a version that changes whenever the partition's data, the tables or the policies change. Returns undefined
@@ -34,6 +34,8 @@ export interface FollowerOptions {
 }
 
 const PAGE_CONCURRENCY = 4;
+/** The memory that a position or a shard id of the request takes once it is decoded. It may be two bytes on the wire. */
+const ENTRY_BYTES = 100;
 /** Initial poll interval for a shard without new records. It doubles with each empty page. */
 const PAUSE_MS_MIN = 20;
 const PAUSE_MS_MAX = 1_000;
@@ -134,8 +136,14 @@ class Follower {
   }
 
   async run(): Promise<void> {
+    const { positions, shardIds } = this.#call.request;
+    const requestBytes = ENTRY_BYTES * ((positions?.length ?? 0) + (shardIds?.length ?? 0));
+    const memory = this.#options.responses.of(this.#owner);
+    let takenBytes = 0;
     let counted = 0;
     try {
+      memory.take(requestBytes);
+      takenBytes = requestBytes;
       let shards = await this.#shards();
       counted = shards.length;
       this.#count(counted);
@@ -151,6 +159,7 @@ class Follower {
     } finally {
       this.#isStopped = true;
       this.#releasePages();
+      memory.release(takenBytes);
       this.#count(-counted);
     }
   }
@@ -169,10 +178,11 @@ class Follower {
   async #shards(): Promise<Shard[]> {
     const { streamArn, positions, shardIds } = this.#call.request;
     const known = new Map(positions?.map(({ shardId, position }) => [shardId, position]));
+    const wanted = new Set(shardIds);
     const shards: Shard[] = [];
     for (const shardId of await this.#shardIds(streamArn)) {
       if (this.#isStopped) break;
-      if (shardIds?.length && !shardIds.includes(shardId)) continue;
+      if (wanted.size > 0 && !wanted.has(shardId)) continue;
       const iterator = await this.#startOf(shardId, known.get(shardId));
       shards.push({ shardId, iterator, isBehind: true, pauseMs: PAUSE_MS_MIN, dueMs: 0 });
     }

@@ -1,5 +1,5 @@
-import { Metadata } from "@grpc/grpc-js";
-import { EventEmitter } from "node:events";
+import { Metadata, status } from "@grpc/grpc-js";
+import { EventEmitter, once } from "node:events";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { SystemClock } from "../../../core/system.js";
 import { encodeShardIterator } from "../../../database/operations/streams/shard-iterator.js";
@@ -69,4 +69,16 @@ it("reads an idle shard only when its partition has changed, or after long", asy
   versions.clear();
   expect(await readsIn(5_000)).toBe(5);
   followers.drain();
+});
+
+it("refuses a request whose positions do not fit in memory once they are decoded", async () => {
+  const database = new FakeDatabase();
+  const responses = new MemoryShare("responses", 2 ** 20);
+  const followers = new StreamFollowers({ runner: runnerFor(database), clock: new SystemClock(), responses });
+  const request = { positions: Array(100_000).fill({}) };
+  const call = Object.assign(new EventEmitter(), { request, metadata: new Metadata() });
+  const failed = once(call, "error");
+  followers.handle(call as never);
+  expect(await failed).toMatchObject([{ code: status.RESOURCE_EXHAUSTED }]);
+  expect([database.executions, responses.bytes]).toEqual([[], 0]);
 });
