@@ -21,7 +21,7 @@ import { Overloaded } from "./admission/refusals.js";
 import type { RequestAttempt } from "./attempt.js";
 import type { Logger } from "./logging.js";
 import type { MemoryAccount } from "./memory/memory-account.js";
-import { audited, authRevoked, ownerOf, type AuthContext } from "./security/auth-context.js";
+import { audited, authRevoked, charged, ownerOf, type AuthContext } from "./security/auth-context.js";
 import { cpuBudgetExhausted } from "./security/cpu-budget.js";
 
 export interface OperationRunnerOptions {
@@ -187,9 +187,9 @@ export class OperationRunner {
       memory.responses.of(ownerOf(auth)).requireWithinLimit();
       if (hasWaited && auth?.cpuBudget?.isExhausted === true) throw cpuBudgetExhausted();
       // The server charges the CPU budget only for what happens before the first wait (W9).
-      if (hasWaited) auth?.cpuBudget?.start();
-      const running = database.execute(operation, input, context);
-      if (hasWaited) auth?.cpuBudget?.stop();
+      const running = hasWaited
+        ? charged(auth, () => database.execute(operation, input, context))
+        : database.execute(operation, input, context);
       const known = auth && operationNamed(operation);
       const response = await (known ? audited(auth, known, input, running) : running);
       responseBytes = response.length;

@@ -12,7 +12,7 @@ import {
   type OperationRequest,
   type OperationRunnerOptions,
 } from "../operation-runner.js";
-import { authRevoked, type AuthContext } from "../security/auth-context.js";
+import { authRevoked, charged, type AuthContext } from "../security/auth-context.js";
 import type { RequestTracer } from "../tracing/request-tracer.js";
 
 export interface CallRunnerOptions extends OperationRunnerOptions {
@@ -94,7 +94,7 @@ export class CallRunner {
         });
       };
       const body = await (requestBytes > LARGE_BODY_BYTES
-        ? this.#runner.withLargeBody(unparsed, () => inBudget(auth, parseAndRun))
+        ? this.#runner.withLargeBody(unparsed, () => charged(auth, parseAndRun))
         : parseAndRun());
       return request.output(body, input);
     } catch (thrown) {
@@ -107,15 +107,5 @@ export class CallRunner {
       trace?.end(problem);
       recorder?.observeMs(this.#options.clock.monotonicMs() - arrivedMs);
     }
-  }
-}
-
-/** The server charges the CPU budget only for what happens before a request waits, so this charges it afterwards (W9). */
-function inBudget<T>(auth: AuthContext | undefined, work: () => T): T {
-  auth?.cpuBudget?.start();
-  try {
-    return work();
-  } finally {
-    auth?.cpuBudget?.stop();
   }
 }

@@ -16,7 +16,7 @@ import {
 import { LARGE_BODY_BYTES } from "../operation-runner.js";
 import { cpuBudgetExhausted } from "../security/cpu-budget.js";
 import { authOf } from "./grpc-gate.js";
-import { ownerOf } from "../security/auth-context.js";
+import { charged, ownerOf } from "../security/auth-context.js";
 import { conversionOf } from "./conversions.js";
 import { StreamFollowers, type FollowerOptions } from "./follow-stream.js";
 import type { GrpcService } from "./grpc-server.js";
@@ -89,9 +89,8 @@ function unaryHandler(
     const { request, response } = conversionOf(operation);
     const auth = authOf(call);
     const responses = allResponses.of(ownerOf(auth));
-    auth?.cpuBudget?.start();
-    runner
-      .run({
+    const running = charged(auth, () =>
+      runner.run({
         operation,
         auth,
         input: () => {
@@ -111,12 +110,12 @@ function unaryHandler(
         // A unary call has no retry flag, so assume that it is a retry.
         retry: true,
         timeoutMs: remainingMs(call.getDeadline(), clock),
-      })
-      .then(
-        (message) => callback(null, message),
-        (error: CoveyError) => callback(serviceError(error)),
-      );
-    auth?.cpuBudget?.stop();
+      }),
+    );
+    running.then(
+      (message) => callback(null, message),
+      (error: CoveyError) => callback(serviceError(error)),
+    );
   };
 }
 

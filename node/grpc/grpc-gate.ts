@@ -198,12 +198,7 @@ class GatedCall {
       }
       if (refusal !== undefined) throw refusal;
       cpuBudget.charge(MESSAGE_MS);
-      cpuBudget.start();
-      try {
-        return handler.deserialize(bytes);
-      } finally {
-        cpuBudget.stop();
-      }
+      return cpuBudget.charged(() => handler.deserialize(bytes));
     };
     call.handler = { ...handler, deserialize };
   }

@@ -18,7 +18,7 @@ import { holdResponse } from "../memory/held-response.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
 import { cpuBudgetExhausted } from "../security/cpu-budget.js";
 import { onAuthRevoked, authOf } from "./grpc-gate.js";
-import { ownerOf, authRevoked, type AuthContext } from "../security/auth-context.js";
+import { ownerOf, authRevoked, charged, type AuthContext } from "../security/auth-context.js";
 import { CallSession } from "./call-session.js";
 import type { ClusterView } from "./cluster-view.js";
 import type { CallRunner } from "./call-runner.js";
@@ -104,6 +104,9 @@ class PipelineStream {
     this.#onClosed = onClosed;
     stream.on("data", (frame: Frame) => this.#onFrame(frame));
     stream.on("drain", () => stream.resume());
+    // A paused stream would still read 16 frames ahead, and they would not be charged to memory (W10).
+    const read = stream._read.bind(stream);
+    stream._read = (size) => (stream.isPaused() ? void stream.once("resume", () => read(size)) : read(size));
     stream.on("end", () => {
       this.#ended = true;
       this.#closeWhenDone();
@@ -129,12 +132,12 @@ class PipelineStream {
     const cpuBudget = this.#auth?.cpuBudget;
     for (const call of calls) {
       if (cpuBudget?.admitParsing() === false) return this.#abort(cpuBudgetExhausted("unknown"));
-      cpuBudget?.start();
-      this.#onCall(call);
-      cpuBudget?.stop();
+      charged(this.#auth, () => this.#onCall(call));
     }
     this.#callsSincePause += Math.max(1, calls.length);
     if (this.#callsSincePause >= FRAME_CALLS_MAX) this.#pauseForOthers();
+    // Pause only here, between two reads. At any other time, the next frame has already been asked for.
+    else if (this.#stream.writableNeedDrain) this.#stream.pause();
   }
 
   /** Fails the whole stream. Calls in flight lose their replies. */
@@ -253,11 +256,8 @@ class PipelineStream {
     const heldBytes = this.#heldForFrame;
     this.#heldForFrame = 0;
     const frame = { replies, topologyEpoch: this.#options.cluster.epoch };
-    const taken =
-      heldBytes === 0
-        ? this.#stream.write(frame)
-        : this.#stream.write(frame, () => !this.#closed && this.#release(heldBytes));
-    if (!taken) this.#stream.pause();
+    if (heldBytes === 0) this.#stream.write(frame);
+    else this.#stream.write(frame, () => !this.#closed && this.#release(heldBytes));
   }
 
   #hold(bytes: number): void {

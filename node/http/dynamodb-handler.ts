@@ -27,7 +27,7 @@ import type { PageGuard } from "../page-guard.js";
 import type { RefusedAttempts } from "../refused-attempts.js";
 import { cpuBudgetExhausted } from "../security/cpu-budget.js";
 import type { Authentication, Connection, Gate, GateRequest } from "../security/gate.js";
-import { authRevoked, ownerOf, type AuthContext } from "../security/auth-context.js";
+import { authRevoked, charged, ownerOf, type AuthContext } from "../security/auth-context.js";
 import type { RequestTracer } from "../tracing/request-tracer.js";
 import { acceptedCoding } from "./accepted-coding.js";
 import { browserPage, NAVIGATION_HEADER } from "./browser-page.js";
@@ -323,12 +323,8 @@ export class DynamoDbHandler {
     target: Target | undefined,
     body: Buffer,
   ): HttpResponse | Promise<HttpResponse> {
-    const cpuBudget = exchange.auth?.cpuBudget;
-    if (cpuBudget?.admitParsing() === false) throw cpuBudgetExhausted();
-    cpuBudget?.start();
-    const responding = this.#respond(exchange, target, body);
-    cpuBudget?.stop();
-    return responding;
+    if (exchange.auth?.cpuBudget?.admitParsing() === false) throw cpuBudgetExhausted();
+    return charged(exchange.auth, () => this.#respond(exchange, target, body));
   }
 
   /** Validates the request in the same order as DynamoDB, then executes it. The caller handles any errors. */

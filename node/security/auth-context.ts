@@ -42,6 +42,11 @@ export function ownerOf(auth: AuthContext | undefined): string | undefined {
   return principal && userOrRoleOf(principal);
 }
 
+/** Runs `work`, and charges what it does before it first waits to the caller's CPU budget, if it has one (W9). */
+export function charged<T>(auth: AuthContext | undefined, work: () => T): T {
+  return auth?.cpuBudget === undefined ? work() : auth.cpuBudget.charged(work);
+}
+
 export function userOrRoleOf({ roleArn, arn }: Principal): string {
   return roleArn ?? arn;
 }

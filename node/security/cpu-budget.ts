@@ -1,7 +1,8 @@
 /**
  * Limits the CPU time that a node spends on a principal's requests before they are authorized (W9). That covers opening
  * calls, decompressing, parsing and validating. An authorized request resets the budget, so a legitimate application is
- * never throttled and pays only one clock read per request.
+ * never throttled. The time that resets forgive is limited too. Otherwise one authorized request could excuse any
+ * amount of junk that is sent with it.
  *
  * Each session has its own burst allowance, and after that draws on its role's budget. A revoked session therefore
  * cannot lock out the role's other sessions, and opening many sessions does not increase the sustained rate.
@@ -23,10 +24,15 @@ const SPENT_MS_MAX = BURST_MS + 30_000 * PART;
  */
 const PAUSE_MS = 50;
 /**
- * Requests that wait for admission cannot be authorized yet, however legitimate they are. So nothing is charged while
+ * Requests that wait for admission cannot be authorized yet, however legitimate they are. So charges are forgiven while
  * some wait, for up to this long after an authorized request.
  */
 const BACKLOG_MS = 10_000;
+/** Each authorized request forgives this much without limit. It is more than decoding an ordinary request takes. */
+const REQUEST_MS = 0.1;
+/** Beyond that, a user or role is forgiven this fraction of elapsed time, in bursts of up to `FORGIVEN_BURST_MS`. */
+const FORGIVEN_PART = 1 / 5;
+const FORGIVEN_BURST_MS = 1_000;
 
 export class CpuBudget {
   readonly #clock: Clock;
@@ -42,6 +48,8 @@ export class CpuBudget {
   #timesAllowed = 0;
   #allowedMs = -Infinity;
   #waiting = 0;
+  /** Monotonic time before which nothing more is forgiven. A session uses its role's. */
+  #forgivesAtMs = -Infinity;
 
   constructor(clock: Clock, onExhausted: () => void, ofRole?: CpuBudget) {
     this.#clock = clock;
@@ -78,28 +86,28 @@ export class CpuBudget {
     return isAdmitted;
   }
 
-  /**
-   * Starts a timer. `stop` charges the elapsed time, unless a request was authorized in between. Do not await between
-   * the two calls.
-   */
-  start(): void {
+  /** Runs `work`, and charges the time until it returns or throws, unless it gets a request authorized. */
+  charged<T>(work: () => T): T {
     this.#isTiming = true;
     this.#startedMs = this.#clock.monotonicMs();
-  }
-
-  stop(): void {
-    if (this.#isTiming) this.charge(this.#clock.monotonicMs() - this.#startedMs);
-    this.#isTiming = false;
+    try {
+      return work();
+    } finally {
+      if (this.#isTiming) this.charge(this.#clock.monotonicMs() - this.#startedMs);
+      this.#isTiming = false;
+    }
   }
 
   /** Call this with 1 when a request begins to wait for admission, and with -1 when the wait ends. */
   countWaiting(change: 1 | -1): void {
     this.#waiting += change;
+    // From here on, admission limits the rate of this request and of those like it.
+    if (change === 1 && this.#hasBacklog) this.#isTiming = false;
   }
 
   charge(ms: number): void {
-    if (this.#waiting > 0 && this.#clock.monotonicMs() - this.#allowedMs < BACKLOG_MS) return;
-    if (ms >= PAUSE_MS && this.#excusesPause) {
+    if (this.#hasBacklog && this.#tryToForgive(ms)) return;
+    if (ms >= PAUSE_MS && this.#excusesPause && this.#tryToForgive(ms)) {
       this.#excusesPause = false;
       return;
     }
@@ -117,9 +125,24 @@ export class CpuBudget {
   allowed(): void {
     this.#timesAllowed++;
     this.#allowedMs = this.#startedMs;
-    this.#spentMs = 0;
+    const restMs = this.#spentMs - REQUEST_MS;
+    this.#spentMs = restMs <= 0 || this.#tryToForgive(restMs) ? 0 : restMs;
     this.#isTiming = false;
     this.#excusesPause = true;
+  }
+
+  get #hasBacklog(): boolean {
+    return this.#waiting > 0 && this.#clock.monotonicMs() - this.#allowedMs < BACKLOG_MS;
+  }
+
+  /** Returns false if too much has been forgiven lately. A longer time than the burst is a pause of the process. */
+  #tryToForgive(ms: number): boolean {
+    const owner = this.#ofRole ?? this;
+    const nowMs = this.#clock.monotonicMs();
+    if (nowMs < owner.#forgivesAtMs) return false;
+    const fromMs = Math.max(owner.#forgivesAtMs, nowMs - FORGIVEN_BURST_MS / FORGIVEN_PART);
+    owner.#forgivesAtMs = fromMs + Math.min(ms, FORGIVEN_BURST_MS) / FORGIVEN_PART;
+    return true;
   }
 
   #refill(): void {

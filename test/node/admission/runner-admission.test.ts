@@ -98,12 +98,11 @@ describe("the CPU budget", () => {
 
   it("is not used up by parsing the backlog of a principal whose requests are allowed", () => {
     const { clock, cpuBudget, run } = runnerOf(() => (cpuBudget.allowed(), new Promise(() => undefined)));
-    const parseAndRun = (i: number): void => {
-      cpuBudget.start();
-      clock.nowMs += 40;
-      void run("PutItem", { TableName }, bytesOf(i));
-      cpuBudget.stop();
-    };
+    const parseAndRun = (i: number): void =>
+      cpuBudget.charged(() => {
+        clock.nowMs += 40;
+        void run("PutItem", { TableName }, bytesOf(i));
+      });
     for (let i = 0; i < 20; i++) parseAndRun(i);
     expect(cpuBudget.isExhausted).toBe(false);
     clock.nowMs += 10_000;

@@ -74,6 +74,17 @@ describe("over HTTP", () => {
     }
   });
 
+  it("throttles a principal that excuses a flood of junk with an allowed request now and then", async () => {
+    const reader = world.user("reader", "dynamodb:GetItem");
+    const results = [];
+    for (let i = 0; i < 20; i++) {
+      results.push(await send(getItem(world, reader, '{"action":"s3:Get"}'), 4));
+      results.push(await send(getItem(world, reader)));
+    }
+    expect(results.slice(0, 4)).not.toContain("ThrottlingException");
+    expect(results.at(-1)).toBe("ThrottlingException");
+  });
+
   it("throttles a role's sessions without rights together, and spares its others", async () => {
     const revoked = getItem(world, roleSession("revoked", "s3:*"));
     expect(await send(revoked, 12)).toBe("ThrottlingException");
@@ -139,6 +150,28 @@ describe("over gRPC", () => {
     onTestFinished(() => decode.mockRestore());
     expect(await statusOf(port.open(port.connect(), method, somebody).end(framed()))).toBe("0");
   });
+
+  it.each([40, 300])(
+    "ends a pipeline whose frames take %i ms to decode, though all its calls are allowed",
+    async (ms) => {
+      costMs = 0;
+      const decode = vi.spyOn(covey.v1.PipelineRequest, "decode").mockImplementation(() => {
+        world.clock.nowMs += ms;
+        return { calls: [{ id: 1, operation: "GetItem", body: Buffer.from("{}") }] } as never;
+      });
+      onTestFinished(() => decode.mockRestore());
+      const stream = port.open(port.connect(), pipelineMethod.path, world.user("reader", "*"));
+      const status = statusOf(stream);
+      const frames = 4_000 / ms;
+      for (let i = 0; i < frames && !stream.closed; i++) {
+        stream.write(framed());
+        await Promise.race([new Promise((replied) => stream.once("data", replied)), status]);
+      }
+      stream.end();
+      await status;
+      expect(decode.mock.calls.length * ms).toBeLessThan(3_000);
+    },
+  );
 
   it("ends a pipeline in the middle of a frame, with an unknown outcome", async () => {
     const calls = Array(100).fill({ operation: "GetItem", body: Buffer.from("{}") });

@@ -1,5 +1,6 @@
 /** One principal cannot take all the memory for requests or responses (W10). */
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { covey } from "../../../../proto/generated/covey.js";
 import { databaseService, pipelineMethod } from "../../../../proto/services.js";
 import { Endpoint } from "../../http/endpoint.js";
 import { RawClient } from "../../http/raw-client.js";
@@ -83,4 +84,22 @@ it.each([
   expect(await statusOf(port.open(port.connect(), path, world.alice).end(framed()))).toBe("0");
   session.destroy();
   await expect.poll(() => memory.responses.bytes, PATIENT).toBe(0);
+});
+
+it("a pipeline whose replies are not read keeps no frames that it has not charged", async () => {
+  const port = await GrpcPort.start(world);
+  onTestFinished(() => port.fixture.stop());
+  const decode = vi.spyOn(covey.v1.PipelineRequest, "decode");
+  onTestFinished(() => decode.mockRestore());
+  const calls = [{ operation: "PutItem", body: Buffer.from("{}") }];
+  const stream = port.open(port.connect({ initialWindowSize: 0 }), pipelineMethod.path, hog);
+  const other = port.connect();
+  for (let i = 0; i < 50; i++) {
+    stream.write(framed(pipelineMethod.requestSerialize({ calls })));
+    // Let the node handle this frame before the next one arrives.
+    for (let turn = 0; turn < 2; turn++) await statusOf(port.open(other, path, world.alice).end(framed()));
+  }
+  const started = port.fixture.database.executions.filter(({ operation }) => operation === "PutItem");
+  expect(started.length).toBeLessThan(50);
+  expect(decode).toHaveBeenCalledTimes(started.length);
 });
