@@ -104,7 +104,8 @@ export class S3Store implements ObjectStore {
       return credentials;
     };
     const found = find().catch((cause: Error) => {
-      throw new ObjectStoreError("denied", `no AWS credentials for ${this.#origin}: ${cause.message}`, {
+      // The SDK reports a metadata service that is briefly down in the same way as missing credentials.
+      throw new ObjectStoreError("unreachable", `no AWS credentials for ${this.#origin}: ${cause.message}`, {
         cause,
       });
     });
@@ -218,9 +219,10 @@ export class S3Store implements ObjectStore {
     if (code === "NoSuchBucket")
       throw new ObjectStoreError("no-bucket", `the bucket ${bucket.name} does not exist at ${this.#origin}`);
     const detail = code === undefined ? excerpt : `${code}: ${textOf(excerpt, "Message") ?? ""}`;
-    // A redirect means that the bucket is in another region.
+    // A redirect means that the bucket is in another region, except for 307, which S3 sends while a bucket is new.
+    const isMoved = status < 400 && status !== 307;
     const isRefused = [400, 405].includes(status) && code !== undefined && !PASSING_CODES.test(code);
-    const isDenied = status < 400 || status === 401 || status === 403 || isRefused;
+    const isDenied = isMoved || status === 401 || status === 403 || isRefused;
     throw new ObjectStoreError(
       isDenied ? "denied" : "unreachable",
       `${this.#origin} returned status ${status}: ${detail}`,

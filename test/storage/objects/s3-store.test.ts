@@ -67,6 +67,23 @@ describe("requests to S3", () => {
   });
 
   it.each([
+    [301, "denied"],
+    [307, "unreachable"],
+  ])("that are redirected with status %i count as %s", async (status, reason) => {
+    receiver.respond = () => ({ status });
+    await expect(bucket().put("a", Buffer.of(1), NEVER)).rejects.toMatchObject({ reason });
+  });
+
+  it("count as unreachable while the source of credentials fails", async () => {
+    const credentials = () => Promise.reject(new Error("STS is busy"));
+    const store = new S3Store({ endpoint: receiver.url, region: "us-east-1", credentials });
+    await expect(store.bucket(BUCKET).get("a", NEVER)).rejects.toMatchObject({
+      reason: "unreachable",
+      message: expect.stringMatching(/^no AWS credentials .*STS is busy/),
+    });
+  });
+
+  it.each([
     ["an entry without a name", "<Contents><Size>1</Size></Contents>"],
     ["an entry without a size", "<Contents><Key>a/b</Key></Contents>"],
     ["a name outside the prefix", "<Contents><Key>b</Key><Size>1</Size></Contents>"],
