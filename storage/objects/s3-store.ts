@@ -14,6 +14,7 @@ import {
   type ListedObject,
   type ObjectStore,
 } from "../../core/object-store.js";
+import { compareStrings } from "../../core/items/value-comparison.js";
 import { readListPage, textOf } from "./s3-xml.js";
 import { TIMEOUT_MS, withTimeLimit } from "./time-limit.js";
 
@@ -25,6 +26,13 @@ const CHUNK_BYTES = 256 * 1024;
 /** Of the errors with status 400, only these can pass. Others, such as InvalidBucketName, would keep a job waiting forever. */
 const PASSING_CODES =
   /^(RequestTimeout|IncompleteBody|BadDigest|XAmzContentSHA256Mismatch|ExpiredToken|TokenRefreshRequired)$|Throttl|SlowDown/;
+/** S3 sends empty pages while it skips deleted objects in a bucket with versioning, so many in a row are normal. */
+const EMPTY_PAGES_MAX = 1_000;
+/** A list must keep to one of these orders. S3 sorts by bytes, but SeaweedFS goes folder by folder: "a/b" before "a.b". */
+const NAME_ORDERS = [
+  compareStrings,
+  (a: string, b: string) => compareStrings(a.replaceAll("/", "\0"), b.replaceAll("/", "\0")),
+];
 
 export interface S3Credentials {
   readonly accessKeyId: string;
@@ -157,7 +165,9 @@ export class S3Store implements ObjectStore {
     const pageLength = String(this.#options.pageLength ?? 1_000);
     let position: Record<string, string> = after === "" ? {} : { "start-after": after };
     const tokens = new Set<string | undefined>();
-    for (;;) {
+    let orders = NAME_ORDERS;
+    let last = after;
+    for (let emptyPages = 0; ;) {
       const query = { "list-type": "2", "max-keys": pageLength, prefix, ...position };
       const xml = this.#check(
         bucket,
@@ -171,8 +181,15 @@ export class S3Store implements ObjectStore {
         page.objects.some(({ name }) => !name.startsWith(prefix))
       )
         throw this.#unexpected("an S3 object list");
+      for (const { name } of page.objects) {
+        orders = orders.filter((compare) => compare(name, last) > 0);
+        if (orders.length === 0) throw this.#stuckList("its names are repeated or out of order");
+        last = name;
+      }
       yield* page.objects;
       if (page.token === undefined) return;
+      emptyPages = page.objects.length === 0 ? emptyPages + 1 : 0;
+      if (emptyPages === EMPTY_PAGES_MAX) throw this.#stuckList(`${emptyPages} pages in a row were empty`);
       tokens.add(page.token);
       position = { "continuation-token": page.token };
     }
@@ -209,6 +226,13 @@ export class S3Store implements ObjectStore {
 
   #unexpected(wanted: string): ObjectStoreError {
     return new ObjectStoreError("unreachable", `${this.#origin} did not respond with ${wanted}`);
+  }
+
+  #stuckList(reason: string): ObjectStoreError {
+    return new ObjectStoreError(
+      "unreachable",
+      `the object list from ${this.#origin} does not advance: ${reason}`,
+    );
   }
 
   /** Returns a successful response. Throws ObjectStoreError for any other. */

@@ -19,6 +19,14 @@ describe("a real S3 server", needs("seaweedfs"), () => {
 
   behavesLikeAnObjectStore(() => storeAt(server.endpoint));
 
+  it("lists a folder beside names that start like it", async () => {
+    const bucket = storeAt(server.endpoint).bucket(BUCKET);
+    const names = ["alike/a-b/1", "alike/a.csv", "alike/a/1", "alike/a/2", "alike/a0"];
+    for (const name of names) await bucket.put(name, Buffer.of(1), NEVER);
+    expect((await namesIn(bucket, "alike/")).sort()).toEqual(names);
+    expect(await namesIn(bucket, "alike/", "alike/a/~")).toContain("alike/a0");
+  });
+
   it("denies a wrong key", async () => {
     const bucket = storeAt(server.endpoint, { ...S3_CREDENTIALS, secretAccessKey: "wrong" }).bucket(BUCKET);
     await expect(bucket.get("a", NEVER)).rejects.toMatchObject({
@@ -100,6 +108,51 @@ describe("requests to S3", () => {
       return { status: 200, body: `<IsTruncated>${count < 10}</IsTruncated>${token}` };
     };
     await expect(namesIn(bucket(), "")).rejects.toMatchObject({ reason: "unreachable" });
+  });
+
+  /** Responds to each request with the next page, and a token that is always new. */
+  function servePages(pages: readonly (readonly string[])[]): void {
+    receiver.respond = () => {
+      const count = receiver.requests.length;
+      const entries = pages[count - 1]!.map(
+        (name) => `<Contents><Key>${name}</Key><Size>1</Size></Contents>`,
+      );
+      const token = `<NextContinuationToken>page-${count}</NextContinuationToken>`;
+      return {
+        status: 200,
+        body: `<IsTruncated>${count < pages.length}</IsTruncated>${token}${entries.join("")}`,
+      };
+    };
+  }
+  const emptyPages = (count: number) => Array.from({ length: count }, (): string[] => []);
+
+  it.each([
+    ["repeats a name", [["a"], ["a"]], ""],
+    ["starts again", [["a", "b"], [], ["a", "b"]], ""],
+    ["switches between two orders", [["a/1"], ["a.csv"], ["a/1"]], ""],
+    ["ignores where it should start", [["a/1"]], "a/~"],
+    ["has only empty pages", emptyPages(1_001), ""],
+  ])("give up a list that %s", async (_, pages, after) => {
+    servePages(pages);
+    await expect(namesIn(bucket(), "", after)).rejects.toMatchObject({
+      reason: "unreachable",
+      message: expect.stringContaining("does not advance"),
+    });
+  });
+
+  it.each([
+    [
+      "in the order of UTF-8 bytes",
+      [
+        ["a.csv", "a/1"],
+        ["\uffee", "😀"],
+      ],
+    ],
+    ["folder by folder", [["a/1", "a-b/1"], ["a.csv"]]],
+    ["with many empty pages between its names", [...emptyPages(600), ["a"], ...emptyPages(600), ["b"]]],
+  ])("accept a list %s", async (_, pages) => {
+    servePages(pages);
+    expect(await namesIn(bucket(), "")).toEqual(pages.flat());
   });
 
   it.each([
