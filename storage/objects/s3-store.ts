@@ -152,6 +152,7 @@ export class S3Store implements ObjectStore {
       for (let i = 0; i < body.length; i += CHUNK_BYTES) yield body.subarray(i, i + CHUNK_BYTES);
       at += body.length;
       if (at >= Number(received["content-range"]?.split("/")[1] ?? 0)) return;
+      if (body.length === 0) throw this.#unexpected(`the requested part of ${name}`);
     }
   }
 

@@ -166,6 +166,13 @@ describe("requests to S3", () => {
     await expect(bucket().get("a", NEVER)).rejects.toMatchObject({ reason: "unreachable" });
   });
 
+  it("do not ask again for a range that came back empty", async () => {
+    const empty = { status: 206, headers: { "content-range": "bytes 2-1/4" } };
+    const responses = [{ status: 206, body: "ab", headers: { "content-range": "bytes 0-1/4" } }, empty];
+    receiver.respond = () => responses.shift() ?? { status: 403 };
+    await expect(buffer(bucket().stream("a", NEVER))).rejects.toThrow("the requested part of a");
+  });
+
   it("do not read a huge object into memory", async () => {
     receiver.respond = () => ({ status: 200, body: "x".repeat(OBJECT_BYTES_MAX + 2 ** 20) });
     const reading = bucket().get("a", NEVER);
