@@ -64,6 +64,8 @@ export async function send(
       chunks.push(chunk);
       if ((bytes += chunk.length) > bytesMax) break;
     }
+    // A body without a length ends with its connection, so it looks complete after an abort.
+    signal.throwIfAborted();
     const received = Buffer.concat(chunks);
     const excerpt = excerptOf(received, secrets);
     return { status: response.statusCode!, headers: response.headers, body: received, excerpt };

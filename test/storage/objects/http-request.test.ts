@@ -1,0 +1,24 @@
+import { once } from "node:events";
+import { createServer, type AddressInfo } from "node:net";
+import { expect, it, onTestFinished } from "vitest";
+import { send } from "../../../storage/objects/http-request.js";
+import { NEVER } from "./contract.js";
+
+it.each(["content-length: 1000000", "connection: close"])(
+  "gives up a response with %j that drips for longer than the time limit",
+  async (header) => {
+    const server = createServer((socket) => {
+      socket.write(`HTTP/1.1 200 OK\r\n${header}\r\n\r\n`);
+      const drip = setInterval(() => socket.write("x"), 10);
+      socket
+        .on("error", () => undefined)
+        .on("close", () => clearInterval(drip))
+        .resume();
+    }).listen(0, "127.0.0.1");
+    onTestFinished(() => void server.close());
+    await once(server, "listening");
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const request = { method: "GET", body: "", headers: {}, secrets: [], signal: NEVER, timeoutMs: 200 };
+    await expect(send(url, request)).rejects.toThrow("timed out after 0.2 s");
+  },
+);
