@@ -53,7 +53,9 @@ export function addBackupCommands(
     .action((options: AdoptOptions) =>
       report(import("./handlers.js").then(({ listJobs }) => listJobs(context, options))),
     );
-  add(backup, "cancel <id>", "cancel one of those jobs", ["covey backup cancel 01893456000000-0a1b2c3d"])
+  add(backup, "cancel <id>", "cancel one of those jobs, by its id or its ARN", [
+    "covey backup cancel 01893456000000-0a1b2c3d",
+  ])
     .addOption(yesOption())
     .addOption(adminOption())
     .action((id: string, options: AdoptOptions) =>

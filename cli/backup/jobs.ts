@@ -18,15 +18,18 @@ export async function listJobs(context: DataContext, options: AdoptOptions): Pro
   await printRows(context, [rows], { output: options.output, columns: Object.keys(rows[0] ?? {}) });
 }
 
-export async function cancelJob(context: DataContext, id: string, options: AdoptOptions): Promise<void> {
+export async function cancelJob(context: DataContext, idOrArn: string, options: AdoptOptions): Promise<void> {
   const admin = adminOnly(options);
-  const job = (await admin.call("backupStatus")).running.find((one) => one.id === id);
+  const { running } = await admin.call("backupStatus");
+  const job = running.find(
+    ({ id, kind, table }) => idOrArn === id || idOrArn.endsWith(`:table/${table}/${kind}/${id}`),
+  );
   if (job === undefined)
-    throw new CommandError(`no job "${id}" is running; "covey backup jobs" shows the jobs`);
+    throw new CommandError(`no job "${idOrArn}" is running; "covey backup jobs" shows the jobs`);
   const what = `the ${job.kind} of table "${job.table}"`;
   const loss = job.kind === "restore" || job.kind === "import" ? ", and delete that incomplete table" : "";
   if (!options.yes && !(await context.confirm(`Cancel ${what}${loss}?`)))
     throw new CommandError("the job continues; nothing was changed");
-  await admin.call("cancelJob", { id });
+  await admin.call("cancelJob", { id: job.id });
   context.note(`canceled ${what}`);
 }
