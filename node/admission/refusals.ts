@@ -16,16 +16,13 @@ const DELAY_MS_MAX = 1_000;
 export class Overloaded extends CoveyError {
   /** The table of the refused requests. */
   readonly table: string;
-  /** Refuses another request like those, or returns undefined if it would be accepted now. */
-  readonly again: () => Promise<never> | undefined;
 
-  constructor(table: string, again: Overloaded["again"]) {
+  constructor(table: string) {
     super(
       "ThrottlingException",
       "this node is receiving more of your requests than it can serve; retry with backoff",
     );
     this.table = table;
-    this.again = again;
   }
 }
 

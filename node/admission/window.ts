@@ -155,8 +155,10 @@ export class Window {
     const nowMs = this.#clock.monotonicMs();
     const { table } = waiter;
     const queue = this.#queues.get(table) ?? { table, requests: [], sinceMs: nowMs, started: 0 };
-    const refusal = this.#refuseIfFull(queue, nowMs);
-    if (refusal !== undefined) return refusal;
+    if (this.#isFull(queue, nowMs)) {
+      this.#stats.throttled++;
+      return this.#refusals.add(errorOf(queue), nowMs);
+    }
     this.#queues.set(table, queue);
     this.#count(waiter, 1);
     if (this.#finishedCost > 0) this.#settleSoon();
@@ -181,22 +183,12 @@ export class Window {
     this.#startWaiting(nowMs);
   }
 
-  #refuseIfFull(queue: Queue, nowMs: number): Promise<never> | undefined {
-    const isFull =
+  #isFull(queue: Queue, nowMs: number): boolean {
+    return (
       this.#waiting >= WAITING_MAX ||
       this.#parsedBytes >= PARSED_BYTES_MAX ||
-      (this.#waiting >= WAITING_MIN && isTooLong(queue, nowMs));
-    if (!isFull) return undefined;
-    this.#stats.throttled++;
-    return this.#refusals.add(this.#errorOf(queue), nowMs);
-  }
-
-  #errorOf(queue: Queue): Overloaded {
-    const { table } = queue;
-    return (queue.error ??= new Overloaded(table, () => {
-      const current = this.#queues.get(table);
-      return current && this.#refuseIfFull(current, this.#clock.monotonicMs());
-    }));
+      (this.#waiting >= WAITING_MIN && isTooLong(queue, nowMs))
+    );
   }
 
   #settleSoon(): void {
@@ -246,7 +238,7 @@ export class Window {
     if (!isGone && nowMs <= waiter.startByMs) return false;
     this.#count(waiter, -1);
     this.#stats[isGone ? "abandoned" : "throttled"]++;
-    reject(this.#errorOf(queue));
+    reject(errorOf(queue));
     return true;
   }
 
@@ -255,6 +247,10 @@ export class Window {
     this.#waiting += change;
     this.#stats.waiting += change;
   }
+}
+
+function errorOf(queue: Queue): Overloaded {
+  return (queue.error ??= new Overloaded(queue.table));
 }
 
 /** A new queue has no rate yet and takes every request, which lets a burst through. */

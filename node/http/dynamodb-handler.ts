@@ -34,7 +34,6 @@ import { browserPage, NAVIGATION_HEADER } from "./browser-page.js";
 import { compressBody, decodeBody } from "./compression.js";
 import { DEFAULT_JSON_TYPE, JSON_1_1, jsonType } from "./content-type.js";
 import { corsHeaders, preflightHeaders } from "./cors.js";
-import { EarlyRefusals } from "./early-refusals.js";
 import { errorResponse } from "./error-body.js";
 import { handleForm, formFailure, isForm } from "./form-requests.js";
 import { parseInput } from "./input.js";
@@ -129,7 +128,6 @@ export class DynamoDbHandler {
   readonly #options: HandlerOptions;
   readonly #targets: Targets;
   readonly #attempts: SdkAttempts;
-  readonly #early = new EarlyRefusals();
   readonly #requestIds = new RequestIds();
   readonly #date: ResponseDate;
   readonly #runner: OperationRunner;
@@ -237,9 +235,6 @@ export class DynamoDbHandler {
       let body = read instanceof Promise ? await read : read;
       bytesTaken = body.length;
       exchange.arrivedMs = this.#options.arrivedMs();
-      const early = this.#early.check(post.connection, exchange.operation, claim?.signer.accessKeyId, body);
-      exchange.auth = early?.auth;
-      if (early !== undefined) await early.refusal;
       const signed =
         claim !== undefined && body.length > SLICE_BYTES ? await hashInSlices(body, clock) : body;
       exchange.auth = head && gate.admit(head, claim, signed);
@@ -273,7 +268,6 @@ export class DynamoDbHandler {
         exchange.trace?.end(thrown.name);
         return undefined;
       }
-      this.#early.failed(post.connection, exchange.operation, exchange.auth, thrown);
       problem = thrown instanceof Error ? thrown.name : "unknown";
       response = this.#closeIfFlooding(post.connection, await this.#failure(exchange, recorder, thrown));
       // Charge the error response to memory too, because a failed condition check can return items.

@@ -67,21 +67,6 @@ it("throttles the principal that causes the load, names it once in the log, and 
   ]);
 });
 
-it("does not verify the next refused request on a connection, unless it is for another key or table", async () => {
-  const { world, hog, admission, request, send } = await overloaded();
-  const client = await send(request(hog));
-  const ask = (bytes: Buffer) => (client.write(bytes), client.respond());
-  await client.respond();
-  const { verified } = world.gate.counts;
-  expect((await ask(request(hog))).text).toContain("ThrottlingException");
-  expect(world.gate.counts.verified).toBe(verified);
-  // A load balancer sends the requests of many principals over one connection.
-  expect((await ask(request(world.alice))).status).toBe(200);
-  expect((await ask(request(hog))).text).toContain("ThrottlingException");
-  client.write(request(hog, "cold"));
-  await expect.poll(() => admission.stats.waiting, PATIENT).toBe(WAITING + 1);
-});
-
 it("keeps reporting a write as throttled while an SDK retries it, because no attempt has run", async () => {
   const { hog, request, send } = await overloaded();
   const attempt = (number: number, id = "call") =>
