@@ -30,7 +30,10 @@ export interface Bucket {
   get(name: string, signal: AbortSignal): Promise<Uint8Array | undefined>;
   /** Reads an object of any size in chunks. A missing object is an ObjectStoreError with the reason `no-object`. */
   stream(name: string, signal: AbortSignal): AsyncIterable<Uint8Array>;
-  /** Lists the objects whose names start with `prefix` and come after `after`, in the order of their UTF-8 bytes. */
+  /**
+   * Lists the objects whose names start with `prefix` and come after `after`, in the order of their UTF-8 bytes. Some
+   * servers sort "/" before all other characters.
+   */
   list(
     prefix: string,
     options: { readonly after?: string | undefined },

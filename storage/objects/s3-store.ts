@@ -68,6 +68,7 @@ export class S3Store implements ObjectStore {
   readonly #options: S3Options;
   readonly #origin: string;
   #chain: Promise<() => Promise<S3Credentials>> | undefined;
+  #hasHadCredentials = false;
 
   constructor(options: S3Options) {
     this.#options = options;
@@ -109,11 +110,13 @@ export class S3Store implements ObjectStore {
       // Refuse these here, because the signer's own error message would quote them.
       if (/[^ -~]/.test(credentials.accessKeyId + (credentials.sessionToken?.trim() ?? "")))
         throw new Error("the access key id or the session token contains an invalid character");
+      this.#hasHadCredentials = true;
       return credentials;
     };
     const found = find().catch((cause: Error) => {
       // The SDK reports a metadata service that is briefly down in the same way as missing credentials.
-      throw new ObjectStoreError("unreachable", `no AWS credentials for ${this.#origin}: ${cause.message}`, {
+      const reason = this.#hasHadCredentials ? "unreachable" : "denied";
+      throw new ObjectStoreError(reason, `no AWS credentials for ${this.#origin}: ${cause.message}`, {
         cause,
       });
     });

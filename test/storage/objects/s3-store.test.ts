@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { buffer } from "node:stream/consumers";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { OBJECT_BYTES_MAX } from "../../../core/object-store.js";
-import { S3Store } from "../../../storage/objects/s3-store.js";
+import { S3Store, type S3Credentials } from "../../../storage/objects/s3-store.js";
 import { needs } from "../../harness/requirements.js";
 import { Receiver } from "../../support/receiver.js";
 import { S3_CREDENTIALS, startS3Server, type S3Server } from "../../support/s3-server.js";
@@ -82,9 +82,12 @@ describe("requests to S3", () => {
     await expect(bucket().put("a", Buffer.of(1), NEVER)).rejects.toMatchObject({ reason });
   });
 
-  it("count as unreachable while the source of credentials fails", async () => {
-    const credentials = () => Promise.reject(new Error("STS is busy"));
+  it("count as denied without credentials, and as unreachable if their source has worked before", async () => {
+    const credentials = vi.fn<() => Promise<S3Credentials>>().mockRejectedValue(new Error("STS is busy"));
     const store = new S3Store({ endpoint: receiver.url, region: "us-east-1", credentials });
+    await expect(store.bucket(BUCKET).get("a", NEVER)).rejects.toMatchObject({ reason: "denied" });
+    credentials.mockResolvedValueOnce({ accessKeyId: "id", secretAccessKey: "secret" });
+    await store.credentials(NEVER);
     await expect(store.bucket(BUCKET).get("a", NEVER)).rejects.toMatchObject({
       reason: "unreachable",
       message: expect.stringMatching(/^no AWS credentials .*STS is busy/),
