@@ -119,11 +119,17 @@ export class AuditLog {
 
 /** Shortens the longest texts until the line fits, so that padding one parameter cannot hide the others. */
 function lineOf(record: object): string {
-  for (let lengthMax = LINE_BYTES_MAX; ; lengthMax = Math.floor(lengthMax * 0.75)) {
-    const json = JSON.stringify(record, (_, value: unknown) =>
-      typeof value === "string" ? shortened(value, lengthMax) : value,
-    );
-    if (Buffer.byteLength(json) < LINE_BYTES_MAX || lengthMax === 0) return `${json}\n`;
+  for (let lengthMax = LINE_BYTES_MAX; ;) {
+    let longest = 0;
+    const json = JSON.stringify(record, (_, value: unknown) => {
+      if (typeof value !== "string") return value;
+      longest = Math.max(longest, value.length);
+      return shortened(value, lengthMax);
+    });
+    const bytes = Buffer.byteLength(json);
+    if (bytes < LINE_BYTES_MAX || lengthMax === 0) return `${json}\n`;
+    // Shorten in proportion to the excess, so that even a huge record takes only a few passes.
+    lengthMax = Math.floor(Math.min(lengthMax, longest) * Math.min(0.75, LINE_BYTES_MAX / bytes));
   }
 }
 

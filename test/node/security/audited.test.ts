@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { AuditLog } from "../../../access/audit-log.js";
 import { operationNamed, OPERATIONS } from "../../../database/operations/index.js";
 import type { Shape } from "../../../database/validation/shape.js";
@@ -112,7 +112,10 @@ it.each(["\u0001", "€", "\udc00", "😀"])(
     );
     const long = character.repeat(200_000);
     const parameters = { tagKeys: Array(100).fill(long.slice(0, 5_000)), policy: long, tableName: "orders" };
+    const stringify = vi.spyOn(JSON, "stringify");
+    onTestFinished(() => stringify.mockRestore());
     log.changed({ service: "iam", name: long, errorMessage: long, parameters });
+    expect(stringify.mock.calls.length).toBeLessThan(8);
     expect(Buffer.byteLength(line)).toBeLessThanOrEqual(48 * 1024);
     expect(JSON.parse(line)).toMatchObject({ requestParameters: { tableName: "orders" } });
   },
