@@ -44,11 +44,18 @@ export function closesConnection({ headers }: HttpResponse): boolean {
 }
 
 /** Sends a response through `node:http`. */
-export function sendResponse(
-  response: ServerResponse,
-  { requestId, date, response: result }: Reply,
-  clock: Clock,
-): void {
+export function sendResponse(response: ServerResponse, reply: Reply, clock: Clock): void {
+  const { body } = reply.response;
+  if (body.length > SLICE_BYTES) {
+    const writing = writeInSlices(response, body, clock, (crc) => sendHead(response, reply, crc));
+    return void writing.then(() => response.end());
+  }
+  sendHead(response, reply, crc32(body));
+  if (body.length > JOINED_BYTES_MAX) response.end(body);
+  else response.end(oneCharacterPerByte(body), "latin1");
+}
+
+function sendHead(response: ServerResponse, { requestId, date, response: result }: Reply, crc: number): void {
   const { status, contentType, body, headers } = result;
   const head = [
     "Server",
@@ -58,7 +65,7 @@ export function sendResponse(
     "x-amzn-RequestId",
     requestId,
     "x-amz-crc32",
-    String(crc32(body)),
+    String(crc),
     "Content-Type",
     contentType,
     "Content-Length",
@@ -67,9 +74,6 @@ export function sendResponse(
   if (headers.length > 0) head.push(...headers);
   response.sendDate = false;
   response.writeHead(status, head);
-  if (body.length > SLICE_BYTES) void writeInSlices(response, body, clock).then(() => response.end());
-  else if (body.length > JOINED_BYTES_MAX) response.end(body);
-  else response.end(oneCharacterPerByte(body), "latin1");
 }
 
 /**
@@ -79,24 +83,17 @@ export function sendResponse(
  */
 export function writeResponse(
   socket: Socket,
-  { requestId, date, response }: Reply,
+  reply: Reply,
   keepAliveMs: number,
   clock: Clock,
 ): boolean | Promise<void> {
-  const { status, contentType, body, headers } = response;
-  let head =
-    `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nServer: ${SERVER}\r\nDate: ${date}` +
-    `\r\nx-amzn-RequestId: ${requestId}\r\nx-amz-crc32: ${crc32(body)}` +
-    `\r\nContent-Type: ${contentType}\r\nContent-Length: ${body.length}\r\n`;
-  for (let i = 0; i + 1 < headers.length; i += 2) head += `${headers[i]}: ${headers[i + 1]}\r\n`;
-  if (!closesConnection(response))
-    head += `Connection: keep-alive\r\nKeep-Alive: timeout=${Math.floor(keepAliveMs / 1_000)}\r\n`;
-  head += "\r\n";
+  const { body } = reply.response;
+  if (body.length > SLICE_BYTES)
+    return writeInSlices(socket, body, clock, (crc) => {
+      if (socket.writable) socket.write(headOf(reply, crc, keepAliveMs), "latin1");
+    });
+  const head = headOf(reply, crc32(body), keepAliveMs);
   if (body.length <= JOINED_BYTES_MAX) return socket.write(head + oneCharacterPerByte(body), "latin1");
-  if (body.length > SLICE_BYTES) {
-    socket.write(head, "latin1");
-    return writeInSlices(socket, body, clock);
-  }
   socket.cork();
   socket.write(head, "latin1");
   const flushed = socket.write(body);
@@ -104,9 +101,32 @@ export function writeResponse(
   return flushed;
 }
 
-/** Writes one slice after another, because TLS encrypts all that it is given at once. */
-function writeInSlices(target: Writable, body: Uint8Array, clock: Clock): Promise<void> {
-  return forEachSlice([body], clock, (slice) =>
+function headOf({ requestId, date, response }: Reply, crc: number, keepAliveMs: number): string {
+  const { status, contentType, body, headers } = response;
+  let head =
+    `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nServer: ${SERVER}\r\nDate: ${date}` +
+    `\r\nx-amzn-RequestId: ${requestId}\r\nx-amz-crc32: ${crc}` +
+    `\r\nContent-Type: ${contentType}\r\nContent-Length: ${body.length}\r\n`;
+  for (let i = 0; i + 1 < headers.length; i += 2) head += `${headers[i]}: ${headers[i + 1]}\r\n`;
+  if (!closesConnection(response))
+    head += `Connection: keep-alive\r\nKeep-Alive: timeout=${Math.floor(keepAliveMs / 1_000)}\r\n`;
+  return `${head}\r\n`;
+}
+
+/**
+ * Computes the body's CRC32 in slices, and passes it to `writeHead`. Then writes one slice after another, because TLS
+ * encrypts all that it is given at once.
+ */
+async function writeInSlices(
+  target: Writable,
+  body: Uint8Array,
+  clock: Clock,
+  writeHead: (crc: number) => void,
+): Promise<void> {
+  let crc = 0;
+  await forEachSlice([body], clock, (slice) => void (crc = crc32(slice, crc)));
+  writeHead(crc);
+  await forEachSlice([body], clock, (slice) =>
     target.writable && !target.destroyed
       ? new Promise((resolve) => target.write(slice, () => resolve()))
       : undefined,
