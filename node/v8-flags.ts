@@ -7,10 +7,14 @@
  * from twenty a second to four under full load, so fewer objects of in-flight requests are copied and promoted. The two
  * semi-spaces stay at the minimum size while the node is mostly idle. After a few seconds of load, they grow to the
  * maximum in one step instead of four.
+ *
+ * A collection waits for all its helper threads. Node.js starts four, and on a busy machine some of them wait for a
+ * core. With one helper, collections under a load of large requests take half as long.
  */
 export const V8_FLAGS: readonly string[] = [
   "--initial-old-space-size=256",
   "--min-semi-space-size=4",
   "--semi-space-growth-factor=16",
   "--max-semi-space-size=64",
+  "--v8-pool-size=1",
 ];
