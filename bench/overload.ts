@@ -3,7 +3,7 @@
  * requests a second. Each row runs the noisy tenant alone, and then both together. `put` does that at two and four times
  * the peak rate. With `--without-quiet`, the quiet tenant sends requests only before and after these floods.
  *
- * `node dist/bench/overload.js [scan] [batchGet] [batchWrite] [put] [--seconds 30] [--without-quiet]
+ * `node dist/bench/overload.js [scan] [batchGet] [batchWrite] [hotKey] [put] [--seconds 30] [--without-quiet]
  *   [--with OTHER/dist] [--profile DIRECTORY]`
  */
 import { resolve } from "node:path";
@@ -18,7 +18,7 @@ import { median, quantile } from "./load/quantile.js";
 import { setUpRequests, SMALL_ITEMS, TABLES, type LoadName } from "./overload/loads.js";
 import { Tenant, type Run, type Sample } from "./overload/tenant.js";
 
-const CONNECTIONS = { scan: 32, batchGet: 16, batchWrite: 16, put: 256 };
+const CONNECTIONS = { scan: 32, batchGet: 16, batchWrite: 16, hotKey: 256, put: 256 };
 /** Enough connections that a request at a fixed rate rarely has to wait for one. */
 const FLOOD_CONNECTIONS = 2_400;
 const QUIET = { load: "quiet", connections: 60, rate: 60 } as const;

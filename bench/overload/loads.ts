@@ -34,6 +34,10 @@ export const LOADS = {
       { TableName: TABLES.small, Item: smallItem(((i % 2_000) * 7_919) % SMALL_ITEMS, i) },
     ],
   },
+  hotKey: {
+    count: 1_000,
+    request: (i) => ["PutItem", { TableName: TABLES.small, Item: smallItem(0, i) }],
+  },
   /** Each segment has more than one page, so every response is a full page of 1 MB. */
   scan: {
     count: SEGMENTS,
