@@ -30,11 +30,12 @@ const BUSY_PART = 0.5;
 const SHRINK_FACTOR = 0.7;
 const GROWTH_FACTOR = 1.1;
 /**
- * Time slices do not free the CPU for other processes. So if the machine is short of CPU, a principal with a backlog of
- * large requests pauses after each one, for up to this many times its duration, and no longer than `REST_MS_MAX`.
+ * Time slices do not free the CPU for other processes. So if the machine is short of CPU and the node also serves small
+ * requests, a principal with a backlog of large ones pauses after each one. The pause is up to this many times the
+ * request's duration, and no longer than `REST_MS_MAX`.
  */
-const REST_FACTOR = 1;
-const REST_MS_MAX = 1_000;
+const REST_FACTOR = 4;
+const REST_MS_MAX = 4_000;
 /** The pause reaches its full length once waiting for a core makes work take this many times longer. */
 const CONTENTION_FULL = 1.2;
 /**
@@ -83,6 +84,8 @@ export interface Ticket {
 }
 
 interface ResultSize {
+  /** Identifies the principal and table. Absent for a body that has not been parsed. */
+  readonly flow?: object;
   /** For one item of a request. A moving average, or the largest possible size until `isMeasured`. */
   bytes: number;
   isMeasured: boolean;
@@ -114,6 +117,8 @@ export class Admission {
   #lastFlow: object | undefined;
   #lastMs = -Infinity;
   #sharedUntilMs = -Infinity;
+  /** When the last request that is not large arrived. */
+  #lastSmallMs = -Infinity;
   #lastOwner: string | undefined;
   /** When a request last followed one of another principal. */
   #ownerChangedMs = -Infinity;
@@ -144,6 +149,7 @@ export class Admission {
       itemCount + Math.floor((requestBytes + itemCount * results.bytes) / BYTES_PER_COST);
     const cost = costNow();
     const isLarge = cost - itemCount >= LARGE_COST;
+    if (!isLarge) this.#lastSmallMs = request.arrivedMs;
     const window = isLarge ? principal.large : request.isRead ? principal.reads : principal.writes;
     if (window.hasRoom) {
       const slot = window.take(cost, request.arrivedMs);
@@ -207,13 +213,15 @@ export class Admission {
       results.isMeasured = true;
       window.succeeded(slot);
     }
-    const mayRest = slot.cost - itemCount >= LARGE_COST && window.hasWaiters;
-    window.release(slot, mayRest ? this.#restMs(slot) : 0);
+    const isLarge = slot.cost - itemCount >= LARGE_COST;
+    // A large request can take longer than `SHARED_MS`, so its end counts as well as its arrival.
+    if (isLarge && results.flow !== undefined) this.#noticeSharing(results.flow, this.#clock.monotonicMs());
+    window.release(slot, isLarge && window.hasWaiters ? this.#restMs(slot) : 0);
   }
 
   #restMs({ startedMs }: Slot): number {
     const nowMs = this.#clock.monotonicMs();
-    if (nowMs >= this.#sharedUntilMs) return 0;
+    if (nowMs >= this.#sharedUntilMs || nowMs - this.#lastSmallMs >= SHARED_MS) return 0;
     const part = Math.min(1, (this.#contention() - 1) / (CONTENTION_FULL - 1));
     return Math.min((nowMs - startedMs) * REST_FACTOR * part, REST_MS_MAX);
   }
@@ -245,20 +253,23 @@ export class Admission {
     const { table, operation, arrivedMs } = request;
     let flow = results.get(table);
     if (flow === undefined) results.set(table, (flow = new Map()));
-    if (flow !== this.#lastFlow && arrivedMs - this.#lastMs < SHARED_MS)
-      this.#sharedUntilMs = arrivedMs + SHARED_MS;
     if (request.owner !== this.#lastOwner && arrivedMs - this.#lastMs < SHARED_MS)
       this.#ownerChangedMs = arrivedMs;
     this.#lastOwner = request.owner;
-    this.#lastFlow = flow;
-    this.#lastMs = arrivedMs;
+    this.#noticeSharing(flow, arrivedMs);
     let size = flow.get(operation);
     if (size === undefined)
       flow.set(
         operation,
-        (size = { bytes: request.resultBytesMax() / request.itemCount, isMeasured: false }),
+        (size = { flow, bytes: request.resultBytesMax() / request.itemCount, isMeasured: false }),
       );
     return size;
+  }
+
+  #noticeSharing(flow: object, nowMs: number): void {
+    if (flow !== this.#lastFlow && nowMs - this.#lastMs < SHARED_MS) this.#sharedUntilMs = nowMs + SHARED_MS;
+    this.#lastFlow = flow;
+    this.#lastMs = nowMs;
   }
 
   /** The timer runs only while some window is busy, so that an idle node does not wake up for it. */

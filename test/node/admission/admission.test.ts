@@ -243,7 +243,7 @@ describe("beside a flood", () => {
   it.each([
     ["run one after another on a machine with spare cores", 1, true, 10],
     ["run one after another on a busy machine that they have to themselves", 2, false, 10],
-    ["rest after each one on a busy machine", 2, true, 5],
+    ["rest after each one on a busy machine", 2, true, 2],
   ])("large requests %s", async (_, contention, isShared, count) => {
     const server = new Server();
     server.contention = contention;
@@ -252,6 +252,30 @@ describe("beside a flood", () => {
       if (isShared && ms % 50 === 0) server.send({ owner: "quiet", workMs: 0 });
     });
     expect(served(scans)).toHaveLength(count);
+  });
+
+  it("a large request is followed by a rest even if it took longer than a second", async () => {
+    const server = new Server();
+    server.contention = 2;
+    const scans = server.sendMany(2, {
+      ...SCAN,
+      resultBytes: MEGABYTE,
+      requestBytes: 4 * MEGABYTE,
+      workMs: 1_200,
+    });
+    const quiet = (ms: number) => ms % 50 === 0 && server.send({ owner: "quiet", workMs: 0 });
+    await server.run(1_500, quiet);
+    expect(started(scans)).toBe(1);
+  });
+
+  it("large requests on two tables do not rest, because no small ones would gain from it", async () => {
+    const server = new Server();
+    server.contention = 2;
+    const scan = (table: string) =>
+      server.sendMany(10, { ...SCAN, table, resultBytes: MEGABYTE, workMs: 100 });
+    const scans = [...scan("a"), ...scan("b")];
+    await server.run(1_050);
+    expect(served(scans)).toHaveLength(10);
   });
 
   it("the bound stays high if the node has spare time, as with a slow disk", async () => {
