@@ -8,10 +8,12 @@
  * already in flight are buffered.
  */
 import type { ServerDuplexStream } from "@grpc/grpc-js";
+import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled } from "../../core/errors.js";
 import type { covey } from "../../proto/generated/covey.js";
 import { FRAME_CALLS_MAX } from "../../proto/services.js";
+import { TimeSlice } from "../../replication/time-slice.js";
 import { errorOfAttempt, type RequestAttempt } from "../attempt.js";
 import { parseInput } from "../http/input.js";
 import { holdResponse } from "../memory/held-response.js";
@@ -44,11 +46,17 @@ export interface PipelineOptions {
 const FRAME_BYTES = 1024 * 1024;
 /** The memory that an entry of a call's `written` takes once it is decoded. */
 const WRITTEN_BYTES = 100;
+/** Calls with longer bodies start in time slices, because parsing a frame full of them can take seconds (W12). */
+const UNSLICED_BYTES_MAX = 1024;
+/** For how many users and roles a time slice is kept. */
+const SLICES_MAX = 10_000;
 
 /** Tracks all pipeline streams on a server. */
 export class PipelineHandler {
   readonly #options: PipelineOptions;
   readonly #streams = new Set<PipelineStream>();
+  /** All streams of a user or role share one slice. */
+  readonly #slices = new BoundedMap<string | undefined, TimeSlice>(SLICES_MAX);
   #draining = false;
 
   constructor(options: PipelineOptions) {
@@ -57,7 +65,10 @@ export class PipelineHandler {
 
   /** Handles a new stream. An arrow function, so that it can be passed to grpc-js. */
   readonly handle = (stream: Stream): void => {
-    const pipeline = new PipelineStream(stream, this.#options, () => this.#streams.delete(pipeline));
+    const owner = ownerOf(authOf(stream));
+    const slice = this.#slices.get(owner) ?? new TimeSlice(this.#options.clock);
+    this.#slices.set(owner, slice);
+    const pipeline = new PipelineStream(stream, this.#options, slice, () => this.#streams.delete(pipeline));
     this.#streams.add(pipeline);
     if (this.#draining) pipeline.drain();
   };
@@ -74,7 +85,10 @@ class PipelineStream {
   readonly #options: PipelineOptions;
   readonly #auth: AuthContext | undefined;
   readonly #memory: Pick<MemoryAccount, "messages" | "responses">;
+  readonly #slice: TimeSlice;
   readonly #onClosed: () => void;
+  /** Some calls of the last frame wait for the time slice. The stream is paused meanwhile. */
+  #isWaiting = false;
   #replies: Reply[] = [];
   /** Memory charged for undelivered replies. `#heldForFrame` is the part that is not yet in a frame. */
   #heldBytes = 0;
@@ -89,8 +103,9 @@ class PipelineStream {
   /** The stream is no longer writable. */
   #closed = false;
 
-  constructor(stream: Stream, options: PipelineOptions, onClosed: () => void) {
+  constructor(stream: Stream, options: PipelineOptions, slice: TimeSlice, onClosed: () => void) {
     this.#stream = stream;
+    this.#slice = slice;
     this.#auth = authOf(stream);
     const owner = ownerOf(this.#auth);
     this.#memory = {
@@ -103,10 +118,11 @@ class PipelineStream {
     this.#options = options;
     this.#onClosed = onClosed;
     stream.on("data", (frame: Frame) => this.#onFrame(frame));
-    stream.on("drain", () => stream.resume());
+    stream.on("drain", () => this.#resume());
     // A paused stream would still read 16 frames ahead, and they would not be charged to memory (W10).
     const read = stream._read.bind(stream);
-    stream._read = (size) => (stream.isPaused() ? void stream.once("resume", () => read(size)) : read(size));
+    stream._read = (size) =>
+      stream.isPaused() ? void stream.once("resume", () => stream._read(size)) : read(size);
     stream.on("end", () => {
       this.#ended = true;
       this.#closeWhenDone();
@@ -129,15 +145,50 @@ class PipelineStream {
       const message = `a frame has more than ${FRAME_CALLS_MAX} calls`;
       return this.#abort(new CoveyError("ValidationException", message, { outcome: "unknown" }));
     }
+    this.#startCalls(calls, 0);
+  }
+
+  #startCalls(calls: readonly Call[], first: number): void {
     const cpuBudget = this.#auth?.cpuBudget;
-    for (const call of calls) {
+    let decodedBytes: number | undefined;
+    for (let i = first; i < calls.length; i++) {
+      const call = calls[i]!;
+      const isSliced = (call.body?.length ?? 0) > UNSLICED_BYTES_MAX;
+      const mustWait = isSliced && this.#slice.isUsedUp;
+      if (mustWait) {
+        // The body is a view of the whole frame, so all of that stays in memory (W10).
+        decodedBytes ??= calls.reduce((sum, one) => sum + writtenBytesOf(one), 0);
+        const frameBytes = call.body!.buffer.byteLength + decodedBytes;
+        if (this.#memory.messages.fits(frameBytes)) return void this.#startLater(calls, i, frameBytes);
+      }
       if (cpuBudget?.admitParsing() === false) return this.#abort(cpuBudgetExhausted("unknown"));
-      charged(this.#auth, () => this.#onCall(call));
+      const start = (): void => charged(this.#auth, () => this.#onCall(call));
+      if (mustWait) charged(this.#auth, () => this.#fail(call, throttled("memory for calls")));
+      else if (isSliced) this.#slice.measure(start);
+      else start();
     }
     this.#callsSincePause += Math.max(1, calls.length);
     if (this.#callsSincePause >= FRAME_CALLS_MAX) this.#pauseForOthers();
     // Pause only here, between two reads. At any other time, the next frame has already been asked for.
     else if (this.#stream.writableNeedDrain) this.#stream.pause();
+  }
+
+  async #startLater(calls: readonly Call[], first: number, frameBytes: number): Promise<void> {
+    this.#isWaiting = true;
+    this.#stream.pause();
+    this.#memory.messages.add(frameBytes);
+    while (this.#slice.isUsedUp && !this.#closed) await this.#slice.nextTurn();
+    this.#memory.messages.release(frameBytes);
+    this.#isWaiting = false;
+    if (this.#closed) return;
+    // The next frame arrives in a later tick, and only if these calls do not pause the stream again.
+    this.#resume();
+    this.#startCalls(calls, first);
+    this.#closeWhenDone();
+  }
+
+  #resume(): void {
+    if (!this.#isWaiting && !this.#stream.writableNeedDrain) this.#stream.resume();
   }
 
   /** Fails the whole stream. Calls in flight lose their replies. */
@@ -153,9 +204,7 @@ class PipelineStream {
   #pauseForOthers(): void {
     this.#callsSincePause = 0;
     this.#stream.pause();
-    this.#options.clock.atTurnEnd(() => {
-      if (!this.#stream.writableNeedDrain) this.#stream.resume();
-    });
+    this.#options.clock.atTurnEnd(() => this.#resume());
   }
 
   #onCall(call: Call): void {
@@ -272,7 +321,7 @@ class PipelineStream {
 
   #closeWhenDone(): void {
     if (this.#refusal === undefined && !this.#ended) return;
-    if (this.#closed || this.#inFlight > 0 || this.#flushScheduled) return;
+    if (this.#closed || this.#inFlight > 0 || this.#isWaiting || this.#flushScheduled) return;
     this.#stream.end();
     this.#close();
   }
@@ -286,8 +335,12 @@ class PipelineStream {
   }
 }
 
-function heldBytesOf({ body, written }: Call): number {
-  return (body?.length ?? 0) + WRITTEN_BYTES * (written?.length ?? 0);
+function heldBytesOf(call: Call): number {
+  return (call.body?.length ?? 0) + writtenBytesOf(call);
+}
+
+function writtenBytesOf({ written }: Call): number {
+  return WRITTEN_BYTES * (written?.length ?? 0);
 }
 
 function attemptOf(call: Call): RequestAttempt & { readonly operation: string } {

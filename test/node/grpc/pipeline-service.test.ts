@@ -60,6 +60,31 @@ describe("Database.Pipeline", () => {
     expect(fixture.memory.messages.bytes).toBe(0);
   });
 
+  it("lets other work run between calls that are slow to start, and keeps their order (W12)", async () => {
+    fixture = await startFixture();
+    const started: unknown[] = [];
+    const chargedBytes: number[] = [];
+    fixture.database.respond = ({ input }) => {
+      started.push(input["id"]);
+      setImmediate(() => chargedBytes.push(fixture.memory.messages.bytes));
+      setImmediate(() => started.push("other"));
+      for (const endMs = performance.now() + 4; performance.now() < endMs;);
+      return {};
+    };
+    const stream = openPipeline(fixture.client);
+    const frames = collectFrames(stream, 20);
+    const ended = new Promise((resolve) => stream.on("end", resolve));
+    const ids = Array.from({ length: 20 }, (_, id) => id);
+    for (const part of [ids.slice(0, 10), ids.slice(10)])
+      stream.write({ calls: part.map((id) => call(id, { id, padding: "x".repeat(2_000) })) });
+    stream.end();
+    await Promise.all([frames, ended]);
+    expect(started.indexOf("other")).toBeLessThan(5);
+    expect(started.filter((one) => one !== "other")).toEqual(ids);
+    expect(chargedBytes[0]).toBeGreaterThan(20_000);
+    expect(fixture.memory.messages.bytes).toBe(0);
+  });
+
   it("passes the operation id and the shorter deadline on", async () => {
     fixture = await startFixture({ runner: { requestTimeoutMs: 60_000 } });
     const stream = openPipeline(fixture.client);
