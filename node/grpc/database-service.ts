@@ -13,7 +13,6 @@ import {
   OPERATION_ID_METADATA,
   type UnaryOperation,
 } from "../../proto/services.js";
-import { LARGE_BODY_BYTES } from "../operation-runner.js";
 import { cpuBudgetExhausted } from "../security/cpu-budget.js";
 import { authOf } from "./grpc-gate.js";
 import { charged, ownerOf } from "../security/auth-context.js";
@@ -23,6 +22,12 @@ import type { GrpcService } from "./grpc-server.js";
 import type { CallRunner } from "./call-runner.js";
 import type { PipelineHandler } from "./pipeline-service.js";
 import { serviceError } from "./status.js";
+
+/**
+ * Longer unary messages are decoded when their request runs, so that the time is not charged to the CPU budget if a
+ * policy allows the request (W9). Decoding an item of many small values can be most of a node's work.
+ */
+const DECODED_AT_ONCE_BYTES_MAX = 1024;
 
 export interface DatabaseServiceOptions {
   readonly runner: CallRunner;
@@ -74,7 +79,7 @@ function asReceived(method: { requestDeserialize(bytes: Buffer): object }): obje
     }
   };
   const requestDeserialize = (bytes: Buffer): Received => {
-    if (bytes.length > LARGE_BODY_BYTES) return { bytes: bytes.length, message: decodeLater(bytes) };
+    if (bytes.length > DECODED_AT_ONCE_BYTES_MAX) return { bytes: bytes.length, message: decodeLater(bytes) };
     const message = method.requestDeserialize(bytes);
     return { bytes: bytes.length, message: () => message };
   };

@@ -54,12 +54,13 @@ export async function decodeBody(
   }
   const expectedBytes = encoding === "gzip" ? claimedBytes(body) : body.length * EXPANSION_USUAL;
   if (encoding === "gzip" && expectedBytes > bytesMax) throw new RequestTooLarge(bytesMax);
-  const unpacked =
-    (await unpack(body, encoding, Math.min(expectedBytes, bytesMax), accounts)) ??
-    // The result is longer than expected, as with a multi-member gzip, so retry with the full limit.
-    (await unpack(body, encoding, bytesMax, accounts));
-  if (unpacked === undefined) throw new RequestTooLarge(bytesMax);
-  return unpacked;
+  // The result may be longer than expected, as with a multi-member gzip. The limit then rises in steps, because each
+  // try is charged for its whole limit (W9).
+  for (let bytes = expectedBytes; ; bytes = Math.max(bytes, body.length, 1) * EXPANSION_USUAL) {
+    const unpacked = await unpack(body, encoding, Math.min(bytes, bytesMax), accounts);
+    if (unpacked !== undefined) return unpacked;
+    if (bytes >= bytesMax) throw new RequestTooLarge(bytesMax);
+  }
 }
 
 /** Returns the uncompressed length stated in the gzip trailer, which covers only the last member. */

@@ -1,6 +1,6 @@
 /** Tests the CPU budget for a principal's rejected requests (W9). */
 import { constants } from "node:http2";
-import { gzipSync } from "node:zlib";
+import { deflateSync, gzipSync } from "node:zlib";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Credentials } from "../../../../core/signature.js";
 import type { RequestContext } from "../../../../database/database.js";
@@ -100,6 +100,15 @@ describe("over HTTP", () => {
     expect(await send(getItem(world, reader, body, { "content-encoding": "gzip" }))).toBe("served");
   });
 
+  it("does not throttle small allowed requests that deflate very well", async () => {
+    costMs = 0;
+    const body = deflateSync("{}".padEnd(5_000));
+    const request = getItem(world, world.user("reader", "dynamodb:GetItem"), body, {
+      "content-encoding": "deflate",
+    });
+    expect(await send(request, 200)).toBe("served");
+  });
+
   it("counts unpacking", async () => {
     const request = getItem(world, nobody, gzipSync(Buffer.alloc(15e6, 0xff)), {
       "content-encoding": "gzip",
@@ -172,6 +181,19 @@ describe("over gRPC", () => {
       expect(decode.mock.calls.length * ms).toBeLessThan(3_000);
     },
   );
+
+  it("does not throttle allowed unary calls that are slow to decode", async () => {
+    costMs = 0;
+    const decode = vi.spyOn(covey.v1.GetItemRequest, "decode").mockImplementation(() => {
+      world.clock.nowMs += 40;
+      return {} as never;
+    });
+    onTestFinished(() => decode.mockRestore());
+    const reader = world.user("reader", "*");
+    const session = port.connect();
+    for (let i = 0; i < 60; i++)
+      expect(await statusOf(port.open(session, path, reader).end(framed(Buffer.alloc(2_000))))).toBe("0");
+  });
 
   it("ends a pipeline in the middle of a frame, with an unknown outcome", async () => {
     const calls = Array(100).fill({ operation: "GetItem", body: Buffer.from("{}") });
