@@ -28,6 +28,7 @@ it("can describe and delete a table with a name that release 0.1.0 accepted", as
     localIndexes: [{ ...table.localIndexes[0]!, included: [LONG_NAME] }],
   });
   await node.group.compareAndSet([{ key: TABLE_PREFIX + TableName, expectedVersion: version, value }]);
+  expect(node.group.bytes).toBeGreaterThan(LONG_NAME.length);
   expect(JSON.stringify(await node.run("DescribeTable", { TableName })).length).toBeLessThan(5_000);
   await node.run("DeleteTable", { TableName });
   expect(node.group.bytes).toBeLessThan(5_000);

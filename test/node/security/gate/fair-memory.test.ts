@@ -42,6 +42,24 @@ it.each([30_000, 100_000])("unfinished bodies of %i bytes, also on new connectio
     .toEqual([0, 0]);
 });
 
+it("a small response counts until it is sent", async () => {
+  const options = { gate: world.gate, limits: { shutdownGraceMs: 10 } };
+  const endpoint = await new Endpoint({ authentication: "verify", ...options }).start();
+  onTestFinished(() => endpoint.stop());
+  let finishFirst = (): void => undefined;
+  const first = new Promise((resolve) => (finishFirst = () => resolve({})));
+  endpoint.database.respond = () => (endpoint.database.calls.length === 1 ? first : {});
+  const client = await RawClient.connect(endpoint.port);
+  // After a GET, `node:http` has the connection. It runs both requests, and holds the second response behind the first.
+  client.write("GET / HTTP/1.1\r\nhost: a\r\n\r\n");
+  await client.respond();
+  client.write(Buffer.concat([getItem(world, hog), getItem(world, hog)]));
+  const { responses } = endpoint.memory;
+  await expect.poll(() => responses.bytes, PATIENT).toBe("{}".length);
+  finishFirst();
+  await expect.poll(() => responses.bytes, PATIENT).toBe(0);
+});
+
 async function startGrpc(): Promise<GrpcPort> {
   const port = await GrpcPort.start(world, { memoryBytesMax: 8 * 100_000 });
   onTestFinished(() => port.fixture.stop());
