@@ -15,7 +15,7 @@ import { firstTableOf } from "../database/operations/request-tables.js";
 import type { RawInput } from "../database/operations/traits.js";
 import { tableNameOf } from "../database/validation/table-name.js";
 import type { Session } from "../replication/partitions.js";
-import { TimeSlice } from "../replication/time-slice.js";
+import { TimeSlice, TimeSlices } from "../replication/time-slice.js";
 import type { Admission, Ticket } from "./admission/admission.js";
 import { Overloaded } from "./admission/refusals.js";
 import type { RequestAttempt } from "./attempt.js";
@@ -72,6 +72,8 @@ const STOP_PART = 4 / 5;
 const WARN_EVERY_MS = 60_000;
 const WARNED_MAX = 1_000;
 
+/** Larger bodies are parsed in time slices, because that can take longer than all the rest of a request. */
+export const SMALL_BODY_BYTES = 4 * 1024;
 /** Larger bodies wait for admission before they are parsed. */
 export const LARGE_BODY_BYTES = 64 * 1024;
 
@@ -89,6 +91,8 @@ export class OperationRunner {
   readonly #warnedMs = new BoundedMap<string | undefined, number>(WARNED_MAX);
   /** Spreads the parsing of large bodies over turns. */
   readonly #parsing: TimeSlice;
+  /** Does the same for bodies that are neither small nor large. */
+  readonly #slices: TimeSlices;
   #running = 0;
   #waiting = 0;
 
@@ -96,6 +100,7 @@ export class OperationRunner {
     this.#protocol = protocol;
     this.#options = options;
     this.#parsing = new TimeSlice(options.clock);
+    this.#slices = new TimeSlices(options.clock);
   }
 
   /** Includes the requests that wait for admission. */
@@ -104,11 +109,30 @@ export class OperationRunner {
   }
 
   /**
-   * Calls `parseAndRun` when there is room for a body of more than `LARGE_BODY_BYTES`. It should call `run`, and charge
+   * Calls `parseAndRun` when there is room for a body of more than `SMALL_BODY_BYTES`. It should call `run`, and charge
    * the CPU budget itself. Rejects with CoveyError instead if the body is too large for its operation, if no policy could
    * allow that operation, or if the wait is too long (W12).
    */
-  async withLargeBody<T>(request: Unparsed, parseAndRun: () => T | Promise<T>): Promise<T> {
+  whenParsable<T>(request: Unparsed, parseAndRun: () => T | Promise<T>): Promise<T> {
+    return request.requestBytes > LARGE_BODY_BYTES
+      ? this.#withLargeBody(request, parseAndRun)
+      : this.#parseInSlice(request, parseAndRun);
+  }
+
+  async #parseInSlice<T>(request: Unparsed, parseAndRun: () => T | Promise<T>): Promise<T> {
+    const slice = this.#slices.of(ownerOf(request.auth));
+    const startByMs = request.arrivedMs + this.#timeoutMsOf(request) * START_PART;
+    const mustWait = slice.isUsedUp;
+    while (slice.isUsedUp) {
+      await slice.nextTurn();
+      if (this.#options.clock.monotonicMs() >= startByMs || request.isClientGone())
+        throw throttled("time for parsing requests");
+    }
+    if (mustWait && request.auth?.renew() === false) throw authRevoked();
+    return await slice.measure(parseAndRun);
+  }
+
+  async #withLargeBody<T>(request: Unparsed, parseAndRun: () => T | Promise<T>): Promise<T> {
     const { admission } = this.#options;
     const { auth, requestBytes, isClientGone, arrivedMs } = request;
     const operation = operationNamed(request.operation);

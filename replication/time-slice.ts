@@ -2,6 +2,7 @@
  * Spreads expensive work over event-loop turns, so that heartbeats and other requests are not starved. This affects
  * only when the work runs, never its result.
  */
+import { BoundedMap } from "../core/bounded-map.js";
 import type { Clock } from "../core/clock.js";
 
 /** Time for evaluating writes in one turn, in milliseconds. Remaining work waits for the next turn. */
@@ -11,6 +12,25 @@ const SLICE_MS = 3;
 
 /** A read handles this many bytes of plain rows before it starts to use the slice. Most reads are smaller. */
 export const UNSLICED_BYTES = 64 * 1024;
+
+/** For how many users and roles a slice is kept. */
+const OWNERS_MAX = 10_000;
+
+/** One slice for each user or role, so that none of them waits for another's backlog. */
+export class TimeSlices {
+  readonly #clock: Pick<Clock, "monotonicMs" | "atTurnEnd">;
+  readonly #slices = new BoundedMap<string | undefined, TimeSlice>(OWNERS_MAX);
+
+  constructor(clock: Pick<Clock, "monotonicMs" | "atTurnEnd">) {
+    this.#clock = clock;
+  }
+
+  of(owner: string | undefined): TimeSlice {
+    let slice = this.#slices.get(owner);
+    if (slice === undefined) this.#slices.set(owner, (slice = new TimeSlice(this.#clock)));
+    return slice;
+  }
+}
 
 export class TimeSlice {
   readonly #clock: Pick<Clock, "monotonicMs" | "atTurnEnd">;

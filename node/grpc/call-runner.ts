@@ -7,8 +7,8 @@ import { errorOfAttempt, type RequestAttempt } from "../attempt.js";
 import { countedCodeOf, type RequestMetrics, type RequestRecorder } from "../metrics/request-metrics.js";
 import {
   errorForClient,
-  LARGE_BODY_BYTES,
   OperationRunner,
+  SMALL_BODY_BYTES,
   type OperationRequest,
   type OperationRunnerOptions,
 } from "../operation-runner.js";
@@ -37,6 +37,8 @@ export interface CallRequest<Result>
   readonly session?: Session | undefined;
   /** Time left until the client's deadline. `undefined` or 0 if the client set no deadline. */
   readonly timeoutMs: number | undefined;
+  /** For a request that has waited: what `arrivedMs()` returned when it arrived. */
+  readonly arrivedMs?: number | undefined;
 }
 
 export class CallRunner {
@@ -58,11 +60,16 @@ export class CallRunner {
     return this.#runner.requestsInFlight;
   }
 
+  /** Returns the earliest monotonic time at which a request that was just read could have arrived. */
+  arrivedMs(): number {
+    return this.#options.arrivedMs();
+  }
+
   /** Runs the request and resolves to the result of `output`. Rejects only with CoveyError. */
   async run<Result>(request: CallRequest<Result>): Promise<Result> {
     const { operation, operationId, retry, auth, session, timeoutMs } = request;
     const recorder = this.#recorders.get(operation);
-    const arrivedMs = this.#options.arrivedMs();
+    const arrivedMs = Math.min(request.arrivedMs ?? Infinity, this.arrivedMs());
     const trace = this.#options.tracer?.begin(operation, operationId ?? "");
     let input: unknown;
     let problem: string | undefined;
@@ -93,8 +100,8 @@ export class CallRunner {
           trace,
         });
       };
-      const body = await (requestBytes > LARGE_BODY_BYTES
-        ? this.#runner.withLargeBody(unparsed, () => charged(auth, parseAndRun))
+      const body = await (requestBytes > SMALL_BODY_BYTES
+        ? this.#runner.whenParsable(unparsed, () => charged(auth, parseAndRun))
         : parseAndRun());
       return request.output(body, input);
     } catch (thrown) {

@@ -8,12 +8,11 @@
  * already in flight are buffered.
  */
 import type { ServerDuplexStream } from "@grpc/grpc-js";
-import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled } from "../../core/errors.js";
 import type { covey } from "../../proto/generated/covey.js";
 import { FRAME_CALLS_MAX } from "../../proto/services.js";
-import { TimeSlice } from "../../replication/time-slice.js";
+import { TimeSlices, type TimeSlice } from "../../replication/time-slice.js";
 import { errorOfAttempt, type RequestAttempt } from "../attempt.js";
 import { parseInput } from "../http/input.js";
 import { holdResponse } from "../memory/held-response.js";
@@ -46,28 +45,25 @@ export interface PipelineOptions {
 const FRAME_BYTES = 1024 * 1024;
 /** The memory that an entry of a call's `written` takes once it is decoded. */
 const WRITTEN_BYTES = 100;
-/** Calls with longer bodies start in time slices, because parsing a frame full of them can take seconds (W12). */
-const UNSLICED_BYTES_MAX = 1024;
-/** For how many users and roles a time slice is kept. */
-const SLICES_MAX = 10_000;
+/** The memory that a decoded call takes, without its body and strings. */
+const CALL_BYTES = 200;
 
 /** Tracks all pipeline streams on a server. */
 export class PipelineHandler {
   readonly #options: PipelineOptions;
   readonly #streams = new Set<PipelineStream>();
   /** All streams of a user or role share one slice. */
-  readonly #slices = new BoundedMap<string | undefined, TimeSlice>(SLICES_MAX);
+  readonly #slices: TimeSlices;
   #draining = false;
 
   constructor(options: PipelineOptions) {
     this.#options = options;
+    this.#slices = new TimeSlices(options.clock);
   }
 
   /** Handles a new stream. An arrow function, so that it can be passed to grpc-js. */
   readonly handle = (stream: Stream): void => {
-    const owner = ownerOf(authOf(stream));
-    const slice = this.#slices.get(owner) ?? new TimeSlice(this.#options.clock);
-    this.#slices.set(owner, slice);
+    const slice = this.#slices.of(ownerOf(authOf(stream)));
     const pipeline = new PipelineStream(stream, this.#options, slice, () => this.#streams.delete(pipeline));
     this.#streams.add(pipeline);
     if (this.#draining) pipeline.drain();
@@ -145,50 +141,54 @@ class PipelineStream {
       const message = `a frame has more than ${FRAME_CALLS_MAX} calls`;
       return this.#abort(new CoveyError("ValidationException", message, { outcome: "unknown" }));
     }
-    this.#startCalls(calls, 0);
-  }
-
-  #startCalls(calls: readonly Call[], first: number): void {
-    const cpuBudget = this.#auth?.cpuBudget;
-    let decodedBytes: number | undefined;
-    for (let i = first; i < calls.length; i++) {
-      const call = calls[i]!;
-      const isSliced = (call.body?.length ?? 0) > UNSLICED_BYTES_MAX;
-      const mustWait = isSliced && this.#slice.isUsedUp;
-      if (mustWait) {
-        // The body is a view of the whole frame, so all of that stays in memory (W10).
-        decodedBytes ??= calls.reduce((sum, one) => sum + writtenBytesOf(one), 0);
-        const frameBytes = call.body!.buffer.byteLength + decodedBytes;
-        if (this.#memory.messages.fits(frameBytes)) return void this.#startLater(calls, i, frameBytes);
-      }
-      if (cpuBudget?.admitParsing() === false) return this.#abort(cpuBudgetExhausted("unknown"));
-      const start = (): void => charged(this.#auth, () => this.#onCall(call));
-      if (mustWait) charged(this.#auth, () => this.#fail(call, throttled("memory for calls")));
-      else if (isSliced) this.#slice.measure(start);
-      else start();
-    }
+    const rest = this.#startSlice(calls);
+    if (rest.length > 0) void this.#startLater(rest, decodedBytesOf(calls));
     this.#callsSincePause += Math.max(1, calls.length);
     if (this.#callsSincePause >= FRAME_CALLS_MAX) this.#pauseForOthers();
     // Pause only here, between two reads. At any other time, the next frame has already been asked for.
-    else if (this.#stream.writableNeedDrain) this.#stream.pause();
+    else if (this.#isWaiting || this.#stream.writableNeedDrain) this.#stream.pause();
   }
 
-  async #startLater(calls: readonly Call[], first: number, frameBytes: number): Promise<void> {
+  /** Starts calls until the time slice is used up, and returns the rest (W12). */
+  #startSlice(calls: readonly Call[], arrivedMs?: number): readonly Call[] {
+    for (const [i, call] of calls.entries()) {
+      if (this.#slice.isUsedUp) return calls.slice(i);
+      if (!this.#slice.measure(() => this.#inBudget(() => this.#onCall(call, arrivedMs)))) break;
+    }
+    return [];
+  }
+
+  /** Starts the calls in later turns. `frameBytes` is the memory that their frame holds until then (W10). */
+  async #startLater(calls: readonly Call[], frameBytes: number): Promise<void> {
+    const { messages } = this.#memory;
+    if (!messages.fits(frameBytes)) {
+      const error = throttled("memory for calls");
+      this.#inBudget(() => calls.forEach((call) => this.#fail(call, error)));
+      return;
+    }
+    const arrivedMs = this.#options.runner.arrivedMs();
     this.#isWaiting = true;
-    this.#stream.pause();
-    this.#memory.messages.add(frameBytes);
-    while (this.#slice.isUsedUp && !this.#closed) await this.#slice.nextTurn();
-    this.#memory.messages.release(frameBytes);
+    messages.add(frameBytes);
+    for (let rest = calls; rest.length > 0;) {
+      await this.#slice.nextTurn();
+      rest = this.#closed ? [] : this.#startSlice(rest, arrivedMs);
+    }
+    messages.release(frameBytes);
     this.#isWaiting = false;
-    if (this.#closed) return;
-    // The next frame arrives in a later tick, and only if these calls do not pause the stream again.
     this.#resume();
-    this.#startCalls(calls, first);
     this.#closeWhenDone();
   }
 
+  /** Runs `work` and charges it to the CPU budget. If that is used up, ends the stream and returns false (W9). */
+  #inBudget(work: () => void): boolean {
+    const isAdmitted = this.#auth?.cpuBudget?.admitParsing() !== false;
+    if (isAdmitted) charged(this.#auth, work);
+    else this.#abort(cpuBudgetExhausted("unknown"));
+    return isAdmitted;
+  }
+
   #resume(): void {
-    if (!this.#isWaiting && !this.#stream.writableNeedDrain) this.#stream.resume();
+    if (!this.#closed && !this.#isWaiting && !this.#stream.writableNeedDrain) this.#stream.resume();
   }
 
   /** Fails the whole stream. Calls in flight lose their replies. */
@@ -207,7 +207,7 @@ class PipelineStream {
     this.#options.clock.atTurnEnd(() => this.#resume());
   }
 
-  #onCall(call: Call): void {
+  #onCall(call: Call, arrivedMs: number | undefined): void {
     if (this.#refusal !== undefined) {
       this.#fail(call, this.#refusal);
       return;
@@ -240,6 +240,7 @@ class PipelineStream {
         session,
         auth: this.#auth,
         timeoutMs: call.timeoutMs ?? 0,
+        arrivedMs,
       })
       .then(
         (body) => {
@@ -333,6 +334,14 @@ class PipelineStream {
     this.#release(this.#heldBytes);
     this.#onClosed();
   }
+}
+
+/** Returns the memory that a frame's calls hold. Their bodies are views of the whole frame. */
+function decodedBytesOf(calls: readonly Call[]): number {
+  let bytes = calls.find(({ body }) => body?.buffer?.byteLength)?.body!.buffer.byteLength ?? 0;
+  for (const call of calls)
+    bytes += CALL_BYTES + call.operation!.length + (call.operationId?.length ?? 0) + writtenBytesOf(call);
+  return bytes;
 }
 
 function heldBytesOf(call: Call): number {

@@ -22,7 +22,7 @@ import { holdResponse } from "../memory/held-response.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import { countedCodeOf, type RequestMetrics, type RequestRecorder } from "../metrics/request-metrics.js";
-import { errorForClient, LARGE_BODY_BYTES, OperationRunner } from "../operation-runner.js";
+import { errorForClient, LARGE_BODY_BYTES, OperationRunner, SMALL_BODY_BYTES } from "../operation-runner.js";
 import type { PageGuard } from "../page-guard.js";
 import type { RefusedAttempts } from "../refused-attempts.js";
 import { cpuBudgetExhausted } from "../security/cpu-budget.js";
@@ -253,8 +253,8 @@ export class DynamoDbHandler {
         if (plain !== body) bytesUnpacked = plain.length;
         body = plain;
       }
-      response = await (body.length > LARGE_BODY_BYTES
-        ? this.#respondToLarge(exchange, target, body)
+      response = await (body.length > SMALL_BODY_BYTES
+        ? this.#respondInTurn(exchange, target, body)
         : this.#respondInBudget(exchange, target, body));
       heldBytes = holdResponse(
         memory.responses.of(owner),
@@ -305,11 +305,12 @@ export class DynamoDbHandler {
     return why === undefined ? undefined : new CoveyError("AccessDeniedException", why);
   }
 
-  #respondToLarge(exchange: Exchange, target: Target | undefined, body: Buffer): Promise<HttpResponse> {
-    if (target === undefined && exchange.iam === undefined) throw unknownTarget(exchange.post.headers);
+  #respondInTurn(exchange: Exchange, target: Target | undefined, body: Buffer): Promise<HttpResponse> {
+    if (body.length > LARGE_BODY_BYTES && target === undefined && exchange.iam === undefined)
+      throw unknownTarget(exchange.post.headers);
     const isClientGone = (): boolean => exchange.post.connection.writable === false;
     const request = { ...exchange, requestBytes: body.length, isClientGone, timeoutMs: undefined };
-    return this.#runner.withLargeBody(request, () => this.#respondInBudget(exchange, target, body));
+    return this.#runner.whenParsable(request, () => this.#respondInBudget(exchange, target, body));
   }
 
   #respondInBudget(

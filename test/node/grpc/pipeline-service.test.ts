@@ -76,12 +76,12 @@ describe("Database.Pipeline", () => {
     const ended = new Promise((resolve) => stream.on("end", resolve));
     const ids = Array.from({ length: 20 }, (_, id) => id);
     for (const part of [ids.slice(0, 10), ids.slice(10)])
-      stream.write({ calls: part.map((id) => call(id, { id, padding: "x".repeat(2_000) })) });
+      stream.write({ calls: part.map((id) => call(id, { id })) });
     stream.end();
     await Promise.all([frames, ended]);
     expect(started.indexOf("other")).toBeLessThan(5);
     expect(started.filter((one) => one !== "other")).toEqual(ids);
-    expect(chargedBytes[0]).toBeGreaterThan(20_000);
+    expect(chargedBytes[0]).toBeGreaterThan(2_000);
     expect(fixture.memory.messages.bytes).toBe(0);
   });
 

@@ -6,6 +6,7 @@ import { createConnection } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { clusterService, FRAME_CALLS_MAX, pipelineMethod } from "../../../../proto/services.js";
+import { TimeSlice } from "../../../../replication/time-slice.js";
 import { startFixture, type Fixture } from "../../grpc/grpc-fixture.js";
 import { TestGate } from "./test-gate.js";
 
@@ -92,6 +93,8 @@ it("an unauthenticated connection that never closes does not delay shutdown", as
 });
 
 it("a pipeline takes no further frame in the turn in which it took a full one", async () => {
+  const isUsedUp = vi.spyOn(TimeSlice.prototype, "isUsedUp", "get").mockReturnValue(false);
+  onTestFinished(() => isUsedUp.mockRestore());
   const frames = [FRAME_CALLS_MAX, 1].map((count) => {
     const frame = Buffer.concat([
       Buffer.alloc(5),

@@ -84,7 +84,7 @@ describe("the runner", () => {
     /** Resolves to how long the request waited before it was parsed. */
     const parse = async (role: string, parsingMs: number): Promise<number> => {
       const request = requestOf(role);
-      const parsing = runner.withLargeBody(request, async () => {
+      const parsing = runner.whenParsable(request, async () => {
         const waitedMs = clock.nowMs - request.arrivedMs;
         clock.nowMs += parsingMs;
         await runner.run(request);
@@ -92,7 +92,7 @@ describe("the runner", () => {
       });
       return await runThrough(clock, parsing);
     };
-    return { clock, memory, parse, run: (role: string) => runner.run(requestOf(role)) };
+    return { clock, memory, runner, requestOf, parse, run: (role: string) => runner.run(requestOf(role)) };
   }
 
   it("leaves others three quarters of the time after a role's slow body", async () => {
@@ -109,6 +109,23 @@ describe("the runner", () => {
     let waitedMs = 0;
     for (let i = 0; i < 20; i++) waitedMs += await run("light").then(() => parse("loader", 20));
     expect(waitedMs).toBeGreaterThan(500);
+  });
+
+  it("parses one role's backlog of medium bodies over many turns, and throttles those that are late", async () => {
+    const { clock, runner, requestOf } = start();
+    const parsed: string[] = [];
+    const parse = (role: string) =>
+      runner.whenParsable({ ...requestOf(role), requestBytes: 60_000 }, () => {
+        clock.nowMs += 1_000;
+        parsed.push(role);
+      });
+    const backlog = Promise.allSettled(Array.from({ length: 10 }, () => parse("heavy")));
+    await parse("light");
+    expect(parsed).toEqual(["heavy", "light"]);
+    expect((await runThrough(clock, backlog)).at(-1)).toMatchObject({
+      reason: { code: "ThrottlingException" },
+    });
+    expect(parsed.length).toBeLessThan(8);
   });
 
   it("starts no request of a principal whose unread responses exceed its share", async () => {
