@@ -17,10 +17,21 @@ describe("Database.Pipeline", () => {
     ...more,
   });
 
+  /** Holds every response until `count` calls have started, which may take several turns (W12). */
+  const respondTogether = (count: number, respond: Fixture["database"]["respond"]): void => {
+    let release!: () => void;
+    const allStarted = new Promise<void>((resolve) => (release = resolve));
+    fixture.database.respond = async (execution) => {
+      if (fixture.database.executions.length === count) release();
+      await allStarted;
+      return respond(execution);
+    };
+  };
+
   it("sends the responses that are ready together in one frame", async () => {
     fixture = await startFixture();
     fixture.cluster.epoch = 7;
-    fixture.database.respond = ({ input }) => ({ Item: input["Key"] });
+    respondTogether(50, ({ input }) => ({ Item: input["Key"] }));
     const stream = openPipeline(fixture.client);
     const frames = collectFrames(stream, 50);
     stream.write({ calls: Array.from({ length: 50 }, (_, i) => call(i, { Key: { k: { S: `${i}` } } })) });
@@ -205,7 +216,7 @@ describe("Database.Pipeline", () => {
 
   it("splits replies that together are too large for one frame", async () => {
     fixture = await startFixture();
-    fixture.database.respond = () => ({ Item: "x".repeat(300_000) });
+    respondTogether(10, () => ({ Item: "x".repeat(300_000) }));
     const stream = openPipeline(fixture.client);
     const frames = collectFrames(stream, 10);
     stream.write({ calls: Array.from({ length: 10 }, (_, i) => call(i)) });
