@@ -26,7 +26,7 @@ function setUp({ hasClients, ...options }: Partial<BackgroundOptions> & { hasCli
 }
 
 describe("background work (S25)", () => {
-  it("runs concurrently and without rests while there are no clients", async () => {
+  it("runs concurrently and without pauses while there are no clients", async () => {
     const { work, stepsOf, pass } = setUp({ hasClients: false });
     for (let i = 0; i < 4; i++) void work("copy", 5);
     await pass(1_000);
@@ -51,15 +51,18 @@ describe("background work (S25)", () => {
     { percent: 50, contention: 1, steps: 200 },
     { percent: 20, contention: 2, steps: 45 },
     { percent: 20, contention: 100, steps: 24 },
-  ])("of all kinds shares $percent% beside clients, less if contention is $contention", async (row) => {
-    const { percent, contention } = row;
-    const { work, stepsOf, pass } = setUp({ hasClients: true, percent, contention: () => contention });
-    void work("copy", 5);
-    void work("scrub", 5);
-    await pass(2_000);
-    expect(Math.abs(stepsOf("copy") + stepsOf("scrub") - row.steps)).toBeLessThanOrEqual(2);
-    expect(Math.abs(stepsOf("copy") - stepsOf("scrub"))).toBeLessThanOrEqual(1);
-  });
+  ])(
+    "shares $percent% of the time among all jobs under client load, scaled down by contention $contention",
+    async (row) => {
+      const { percent, contention } = row;
+      const { work, stepsOf, pass } = setUp({ hasClients: true, percent, contention: () => contention });
+      void work("copy", 5);
+      void work("scrub", 5);
+      await pass(2_000);
+      expect(Math.abs(stepsOf("copy") + stepsOf("scrub") - row.steps)).toBeLessThanOrEqual(2);
+      expect(Math.abs(stepsOf("copy") - stepsOf("scrub"))).toBeLessThanOrEqual(1);
+    },
+  );
 
   it("returns to full speed when the clients have gone", async () => {
     const { background, endClients, work, stepsOf, pass } = setUp({ hasClients: true });
@@ -108,7 +111,7 @@ describe("background work (S25)", () => {
     expect(stepsOf("stopped")).toBe(2);
   });
 
-  it("cuts a loop of short rounds into steps", async () => {
+  it("groups the short iterations of a loop into steps", async () => {
     const { clock, background, stepsOf, pass } = setUp({ hasClients: true });
     const pace = background.pacer("import");
     let rounds = 0;
@@ -121,7 +124,7 @@ describe("background work (S25)", () => {
     expect(stepsOf("import")).toBeLessThan(rounds / 5);
   });
 
-  it("yields without a gap on a node that only hears of another node's clients", async () => {
+  it("keeps yielding on a node whose peer has clients, although it has none itself", async () => {
     let announcements = 0;
     const { clock, pass } = setUp({
       hasClients: true,

@@ -9,7 +9,7 @@ const anyBallot: fc.Arbitrary<Ballot> = fc.record({
 });
 
 describe("ballots", () => {
-  it("are ordered by round first, then by node, then by the node's life", () => {
+  it("are ordered by round, then by node, then by boot id", () => {
     const ascending: Ballot[] = [
       BALLOT_NONE,
       { round: 1, nodeId: "a", boot: 9 },
@@ -35,7 +35,7 @@ describe("ballots", () => {
     );
   });
 
-  it("none is below every ballot that a node can make", () => {
+  it("are all greater than BALLOT_NONE", () => {
     fc.assert(
       fc.property(anyBallot, (ballot) => {
         expect(compareBallots(BALLOT_NONE, ballot)).toBeLessThan(0);
@@ -44,7 +44,7 @@ describe("ballots", () => {
     );
   });
 
-  it("of two lives of one node are different ballots", () => {
+  it("differ between two boots of the same node", () => {
     expect(sameBallot({ round: 1, nodeId: "a", boot: 1 }, { round: 1, nodeId: "a", boot: 2 })).toBe(false);
   });
 });

@@ -7,7 +7,7 @@ it("drops the entry that was set longest ago, even if it was read since", () => 
   expect([...map.set("c", 3).keys()]).toEqual(["b", "c"]);
 });
 
-it("makes an entry the newest when it is set again, and drops nothing for it", () => {
+it("setting an existing key makes it the newest entry, and evicts nothing", () => {
   const map = new BoundedMap<string, number>(2).set("a", 1).set("b", 2).set("a", 3);
   expect([...map.values()]).toEqual([2, 3]);
   expect([...map.set("c", 4).keys()]).toEqual(["a", "c"]);

@@ -76,8 +76,8 @@ function plain(value: Field["value"]): Field["value"] {
   return value instanceof Uint8Array ? Uint8Array.from(value) : value;
 }
 
-describe("a record", () => {
-  it("is what the slow model writes, whatever the first capacity, and reads back", () => {
+describe("a binary record", () => {
+  it("matches the reference encoder at any initial capacity, and reads back", () => {
     fc.assert(
       fc.property(fc.array(field, { maxLength: 12 }), fc.nat(64), (fields, capacity) => {
         const writer = new ByteWriter(capacity);
@@ -93,7 +93,7 @@ describe("a record", () => {
     );
   });
 
-  it("cut anywhere is malformed", () => {
+  it("is malformed if it is truncated anywhere", () => {
     fc.assert(
       fc.property(fc.array(field, { minLength: 1, maxLength: 6 }), fc.nat(), (fields, cut) => {
         const record = Uint8Array.from(fields.flatMap(model));
@@ -105,7 +105,7 @@ describe("a record", () => {
     );
   });
 
-  it("of any bytes at all is read or malformed, never anything else", () => {
+  it("made of random bytes either decodes or is reported as malformed", () => {
     const kinds = ["byte", "varint", "uint48", "uint32", "bytes", "string"] as const;
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), fc.array(fc.constantFrom(...kinds)), (bytes, order) => {
@@ -137,7 +137,7 @@ describe("a record", () => {
 });
 
 describe("48-bit integers", () => {
-  it("order as bytes", () => {
+  it("sort in the same order as their bytes", () => {
     const any = fc.maxSafeNat().map((n) => n % 2 ** 48);
     fc.assert(
       fc.property(any, any, (a, b) => {
@@ -148,7 +148,7 @@ describe("48-bit integers", () => {
     );
   });
 
-  it("keeps a short part when the buffer has no room for its length", () => {
+  it("the writer keeps a short part when the buffer has no room for its length prefix", () => {
     const writer = new ByteWriter(4).byte(1);
     const mark = writer.begin(2);
     writer.byte(7);

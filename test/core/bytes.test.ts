@@ -22,7 +22,7 @@ describe("comparing bytes", () => {
 });
 
 describe("the end of a prefix", () => {
-  it("is above whatever begins with the prefix, and nothing lies between", () => {
+  it("is the smallest key above every key with that prefix", () => {
     fc.assert(
       fc.property(bytes, bytes, (prefix, other) => {
         const end = prefixEnd(prefix);
@@ -35,16 +35,16 @@ describe("the end of a prefix", () => {
     );
   });
 
-  it("does not exist for an empty prefix nor for one of the highest bytes only", () => {
+  it("does not exist for an empty prefix or one of only 0xff bytes", () => {
     expect(prefixEnd(new Uint8Array())).toBeUndefined();
     expect(prefixEnd(Uint8Array.of(0xff, 0xff))).toBeUndefined();
   });
 
-  it("drops the highest bytes at the end", () => {
+  it("drops trailing 0xff bytes", () => {
     expect(prefixEnd(Uint8Array.of(1, 0xff, 0xff))).toEqual(Uint8Array.of(2));
   });
 
-  it("leaves the prefix as it was, also when it is a Buffer, whose slices share its memory", () => {
+  it("does not modify the prefix, even a Buffer, whose slices share its memory", () => {
     for (const prefix of [Uint8Array.of(1, 2, 0xff), Buffer.from([1, 2, 0xff])]) {
       const end = prefixEnd(prefix)!;
       expect([...prefix]).toEqual([1, 2, 0xff]);
@@ -56,7 +56,7 @@ describe("the end of a prefix", () => {
 });
 
 describe("bytes as a map key", () => {
-  it("are different for different bytes, and equal for equal ones wherever they lie", () => {
+  it("give equal keys only for equal bytes, wherever they are in memory", () => {
     fc.assert(
       fc.property(bytes, bytes, (a, b) => {
         const moved = Buffer.concat([Uint8Array.of(5), a]).subarray(1);

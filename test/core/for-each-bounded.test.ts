@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { forEachBounded } from "../../core/for-each-bounded.js";
 
-it("begins nothing after an error, and rejects with the first once the rest has ended", async () => {
+it("forEachBounded starts nothing after an error, and rejects with the first once running calls end", async () => {
   const ended: number[] = [];
   const all = forEachBounded([0, 1, 2, 3, 4], 3, async (element) => {
     if (element !== 1) await setImmediate();

@@ -22,8 +22,8 @@ function noted(phaseMs = 0) {
   return { world, clock, intervals, wakes };
 }
 
-describe("intervals", () => {
-  it("are over together, whenever they began", async () => {
+describe("interval timers", () => {
+  it("fire on shared wake-ups, whenever they were added", async () => {
     const { world, intervals, wakes } = noted();
     const calls: string[] = [];
     intervals.add(100, () => calls.push(`short ${world.nowMs}`));
@@ -36,7 +36,7 @@ describe("intervals", () => {
     expect(wakes).toEqual([100, 200, 300, 400, 500, 600]);
   });
 
-  it("are shifted together by the phase", async () => {
+  it("are all shifted by the same phase", async () => {
     const { world, intervals, wakes } = noted(1_030);
     intervals.add(100, () => undefined);
     intervals.add(200, () => undefined);
@@ -44,7 +44,7 @@ describe("intervals", () => {
     expect(wakes).toEqual([130, 230, 330, 430]);
   });
 
-  it("are over once after the process was frozen", async () => {
+  it("fire only once for the time that the process was frozen", async () => {
     const { world, clock, intervals } = noted();
     const calls: number[] = [];
     intervals.add(100, () => calls.push(world.nowMs));
@@ -53,7 +53,7 @@ describe("intervals", () => {
     expect(calls).toEqual([990, 1_100, 1_200]);
   });
 
-  it("end while others go on, and leave no timer behind", async () => {
+  it("can be canceled without affecting others, and leave no timer behind", async () => {
     const { world, intervals, wakes } = noted();
     const calls: string[] = [];
     const end = intervals.add(100, () => calls.push("ended"));
@@ -70,7 +70,7 @@ describe("intervals", () => {
     expect(wakes).toEqual([100, 200]);
   });
 
-  it("goes on when a caller fails", async () => {
+  it("keep firing after a callback throws", async () => {
     const { world, intervals } = noted();
     const calls: number[] = [];
     let fails = true;

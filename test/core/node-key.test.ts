@@ -3,7 +3,7 @@ import { isKeyed, isProven, NodeKey } from "../../core/node-key.js";
 
 const statement = Buffer.from("node-1 is here");
 
-it("proves a node's statements to everybody who knows its id, and nothing else", () => {
+it("a node key's proof verifies only for its node id and purpose, and only if it is intact", () => {
   const key = NodeKey.create();
   const proof = key.prove("gossip record", statement);
   expect(isProven(key.nodeId, "gossip record", { statement, proof })).toBe(true);
@@ -17,7 +17,7 @@ it("proves a node's statements to everybody who knows its id, and nothing else",
   expect(isProven(key.nodeId, "gossip record", { statement, proof: proof.subarray(1) })).toBe(false);
 });
 
-it("is the same after it was written down", () => {
+it("a node key is unchanged after it is serialized and parsed", () => {
   const key = NodeKey.create();
   const read = NodeKey.parse(key.toString());
   expect(read.nodeId).toBe(key.nodeId);
@@ -25,7 +25,7 @@ it("is the same after it was written down", () => {
   expect(() => NodeKey.parse("no key")).toThrow();
 });
 
-it("makes ids that no id without a key looks like", () => {
+it("node ids derived from a key can be told from ids without a key", () => {
   expect(isKeyed(NodeKey.create().nodeId)).toBe(true);
   expect(isKeyed("00112233445566aa")).toBe(false);
 });

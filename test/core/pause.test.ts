@@ -11,7 +11,7 @@ class Timer {
   }
 }
 
-it("ends with its time, or with its signal", async () => {
+it("a pause ends when its time is up or its signal is aborted", async () => {
   const timer = new Timer();
   const timed = pause(timer, 1_000, new AbortController().signal);
   timer.callback!();

@@ -13,7 +13,7 @@ describe("a seeded generator", () => {
     expect(draws(42, 20)).not.toEqual(draws(43, 20));
   });
 
-  it("never changes: simulations are replayed by their seed", () => {
+  it("produces a fixed sequence, so that simulations can be replayed by seed", () => {
     const integers = draws(1, 4).map((number) => number * 2 ** 32);
     expect(integers).toEqual([2693262067, 11749833, 2265367787, 4213581821]);
   });
@@ -31,23 +31,23 @@ describe("a seeded generator", () => {
   });
 });
 
-describe("drawing", () => {
+describe("random draws", () => {
   const edges = { lowest: { next: () => 0 }, highest: { next: () => 1 - 2 ** -32 } };
 
-  it("an integer reaches both ends of its range and never the bound", () => {
+  it("an integer can be 0 or the bound minus one, but never the bound", () => {
     expect(nextInteger(edges.lowest, 6)).toBe(0);
     expect(nextInteger(edges.highest, 6)).toBe(5);
     expect(nextInteger(edges.highest, 2 ** 32)).toBe(2 ** 32 - 1);
     expect(nextInteger(edges.highest, 1)).toBe(0);
   });
 
-  it("a number between two others includes the lower and excludes the upper one", () => {
+  it("a number in a range can be the lower bound, but never the upper one", () => {
     expect(nextBetween(edges.lowest, 5, 8)).toBe(5);
     expect(nextBetween(edges.highest, 5, 8)).toBeLessThan(8);
     expect(nextBetween(edges.highest, 5, 5)).toBe(5);
   });
 
-  it("a shuffle keeps every element, works in place, and finds every order", () => {
+  it("a shuffle keeps every element, works in place, and can produce every order", () => {
     fc.assert(
       fc.property(fc.array(fc.nat(9), { maxLength: 12 }), fc.nat(), (items, seed) => {
         const shuffled = [...items];

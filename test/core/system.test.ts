@@ -19,7 +19,7 @@ describe("the machine's clock", () => {
     expect(told).toBeLessThanOrEqual(Date.now());
   });
 
-  it("calls back once after a delay, again and again at an interval, and at the end of the turn", async () => {
+  it("runs callbacks once after a delay, repeatedly at an interval, and at the end of the turn", async () => {
     const clock = new SystemClock();
     const calls: string[] = [];
     await new Promise<void>((resolve) => {
@@ -37,7 +37,7 @@ describe("the machine's clock", () => {
     expect(calls.filter((call) => call === "turn")).toHaveLength(1);
   });
 
-  it("does not call back what was cancelled", async () => {
+  it("does not run a canceled callback", async () => {
     const clock = new SystemClock();
     const calls: string[] = [];
     clock.after(0, () => calls.push("after"))();
@@ -53,7 +53,7 @@ describe("the machine's randomness", () => {
     expect(new Set(first).size).toBeGreaterThan(1);
   });
 
-  it("makes identities of 16 lower-case hexadecimal digits, never the same twice", () => {
+  it("generates unique ids of 16 lowercase hexadecimal digits", () => {
     const ids = Array.from({ length: 100 }, newId);
     for (const id of ids) expect(id).toMatch(/^[0-9a-f]{16}$/);
     expect(new Set(ids).size).toBe(100);

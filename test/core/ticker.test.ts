@@ -3,7 +3,7 @@ import { Ticker } from "../../core/ticker.js";
 import { SimulatedClock, Skew } from "../simulator/world/clock.js";
 import { World } from "../simulator/world/world.js";
 
-describe("looking after what is under way", () => {
+describe("the ticker", () => {
   let world: World;
   let ticker: Ticker;
   let ticks: number;
@@ -29,11 +29,11 @@ describe("looking after what is under way", () => {
     await world.run(5_010);
   });
 
-  it("is rare while nothing is", async () => {
+  it("ticks slowly while idle", async () => {
     expect(await ticksIn(10_000)).toBe(20);
   });
 
-  it("is frequent from when something began until a while after it ended", async () => {
+  it("ticks fast from when work starts until shortly after it ends", async () => {
     isBusy = true;
     ticker.speedUp();
     expect(await ticksIn(50)).toBe(1);
@@ -44,13 +44,13 @@ describe("looking after what is under way", () => {
     expect(await ticksIn(10_000)).toBe(20);
   });
 
-  it("is frequent again when a rare look finds something", async () => {
+  it("speeds up when a slow tick finds work", async () => {
     isBusy = true;
     await ticksIn(500);
     expect(await ticksIn(1_000)).toBeGreaterThanOrEqual(20);
   });
 
-  it("ends", async () => {
+  it("never ticks after it is stopped", async () => {
     ticker.speedUp();
     ticker.stop();
     ticker.speedUp();

@@ -43,15 +43,18 @@ describe("the token of a key", () => {
 });
 
 describe("the partition of a token", () => {
-  it.each([1, 2, 128, 2 ** 16])("of %d covers the tokens without gap or overlap", (partitionCount) => {
-    expect(partitionOfToken(0, partitionCount)).toBe(0);
-    expect(partitionOfToken(LAST_TOKEN, partitionCount)).toBe(partitionCount - 1);
-    for (let partition = 1; partition < partitionCount; partition = partition * 2 + 1) {
-      const first = firstTokenOf(partition, partitionCount);
-      expect(partitionOfToken(first, partitionCount)).toBe(partition);
-      expect(partitionOfToken(first - 1, partitionCount)).toBe(partition - 1);
-    }
-  });
+  it.each([1, 2, 128, 2 ** 16])(
+    "covers all tokens without gap or overlap with %d partitions",
+    (partitionCount) => {
+      expect(partitionOfToken(0, partitionCount)).toBe(0);
+      expect(partitionOfToken(LAST_TOKEN, partitionCount)).toBe(partitionCount - 1);
+      for (let partition = 1; partition < partitionCount; partition = partition * 2 + 1) {
+        const first = firstTokenOf(partition, partitionCount);
+        expect(partitionOfToken(first, partitionCount)).toBe(partition);
+        expect(partitionOfToken(first - 1, partitionCount)).toBe(partition - 1);
+      }
+    },
+  );
 
   it("is the token's highest bits", () => {
     fc.assert(
@@ -63,7 +66,7 @@ describe("the partition of a token", () => {
     );
   });
 
-  it("is spread evenly over keys that differ little", () => {
+  it("is spread evenly for keys that are nearly the same", () => {
     const counts = new Array<number>(16).fill(0);
     for (let i = 0; i < 16_000; i++) counts[partitionOfToken(tokenOf(text(`user#${i}`)), 16)]!++;
     for (const count of counts) expect(Math.abs(count - 1_000)).toBeLessThan(150);

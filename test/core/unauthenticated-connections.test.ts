@@ -31,7 +31,7 @@ it("closes unauthenticated connections of the address with the most bytes until 
   expect(closed).toEqual(["b1", "b2"]);
 });
 
-it("forgets what closed and authenticated connections held", () => {
+it("stops counting a connection once it closes or authenticates", () => {
   const { unauthenticated, closed, open } = port(3, 100);
   open("a1");
   for (let i = 0; i < 6; i++) {

@@ -15,8 +15,8 @@ beforeEach(async () => {
   key = await node.createUser(UserName);
 });
 
-describe("users", () => {
-  test("have one name whatever its case, and keep their keys when renamed", async () => {
+describe("IAM users", () => {
+  test("have case-insensitive names, and keep their keys when renamed", async () => {
     expect(await outcome(iam.createUser({ UserName: "ALICE" }))).toBe("409 EntityAlreadyExists");
     await iam.createUser({ UserName: "bob" });
     expect(await outcome(iam.updateUser({ UserName, NewUserName: "Bob" }))).toBe("409 EntityAlreadyExists");
@@ -33,7 +33,7 @@ describe("users", () => {
     expect(await outcome(iam.getUser({ UserName }))).toBe("404 NoSuchEntity");
   });
 
-  test("have two access keys, which work while they are active (U3)", async () => {
+  test("can have two access keys, each valid only while it is active (U3)", async () => {
     const { AccessKeyId } = key;
     const second = (await iam.createAccessKey({ UserName })).AccessKey!;
     expect(await outcome(iam.createAccessKey({ UserName }))).toBe("409 LimitExceeded");
@@ -51,7 +51,7 @@ describe("users", () => {
     expect(await outcome(iam.deleteUser({ UserName }))).toBe("409 DeleteConflict");
   });
 
-  test("are listed in pages, also while they are deleted", async () => {
+  test("are listed in pages, even if some are deleted between pages", async () => {
     for (const name of "eDcBa") await iam.createUser({ UserName: name, Path: "/team/" });
     const pages = [];
     for await (const { Users } of paginateListUsers({ client: iam, pageSize: 2 }, { PathPrefix: "/te" })) {
@@ -61,7 +61,7 @@ describe("users", () => {
     expect(pages).toEqual(["aB", "cD", "e"]);
   });
 
-  test("have tags, whose keys ignore case", async () => {
+  test("have tags with case-insensitive keys", async () => {
     const tag = (Value: string, ...keys: string[]) =>
       outcome(iam.tagUser({ UserName, Tags: keys.map((Key) => ({ Key, Value })) }));
     await tag("", "team", "site");
@@ -75,8 +75,8 @@ describe("users", () => {
   });
 });
 
-describe("policies", () => {
-  test("reach a user from itself and its groups, and keep what they are attached to from deletion", async () => {
+describe("IAM policies", () => {
+  test("apply to a user directly or through its groups, and block deletion while attached", async () => {
     const PolicyArn = await node.createPolicy("read");
     await iam.createGroup({ GroupName });
     await iam.attachGroupPolicy({ GroupName, PolicyArn });
@@ -102,7 +102,7 @@ describe("policies", () => {
     expect(node.permissions(key)).toEqual([]);
   });
 
-  test("have five versions, of which the default one counts", async () => {
+  test("have up to five versions, and only the default version applies", async () => {
     const PolicyArn = await node.createPolicy("p");
     const PolicyDocument = ` ${allow("dynamodb:PutItem", { Sid: "100% + <more>" })}\r\n`;
     const add = (SetAsDefault: boolean) =>
@@ -138,7 +138,7 @@ describe("policies", () => {
   });
 });
 
-test("a role keeps what an update does not name", async () => {
+test("updating a role keeps the fields that the update omits", async () => {
   await iam.createRole({ RoleName, AssumeRolePolicyDocument: trust("root"), Description: "reads", Tags: [] });
   await iam.updateRole({ RoleName, MaxSessionDuration: 7_200 });
   await iam.updateAssumeRolePolicy({ RoleName, PolicyDocument: trust("user/alice") });

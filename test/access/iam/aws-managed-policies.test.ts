@@ -59,7 +59,7 @@ test("the read-only policy allows only reads, and not those of stream records", 
   ]);
 });
 
-test("an attachment is listed, holds on another node, and can be removed", async () => {
+test("an attached AWS managed policy is listed, applies on another node, and can be detached", async () => {
   const request = { UserName: "alice", PolicyArn: READ_ONLY };
   await node.iam.attachUserPolicy(request);
   expect(new IamNode(node.group).permissions(alice)).toEqual(["Get"]);
@@ -73,14 +73,14 @@ test("an attachment is listed, holds on another node, and can be removed", async
   expect(node.permissions(alice)).toEqual([]);
 });
 
-test("it can be a session policy", async () => {
+test("an AWS managed policy can be a session policy", async () => {
   await node.iam.createRole({ RoleName: "job", AssumeRolePolicyDocument: trust("user/alice") });
   await node.iam.attachRolePolicy({ RoleName: "job", PolicyArn: FULL });
   const request = { RoleArn: `${ARN}:role/job`, RoleSessionName: "job", PolicyArns: [{ arn: READ_ONLY }] };
   expect(node.permissions((await node.stsAs(alice).assumeRole(request)).Credentials!)).toEqual(["Get"]);
 });
 
-test("it can be read but not changed, even by the administrator", async () => {
+test("an AWS managed policy can be read but not changed, even by the administrator", async () => {
   const request = {
     PolicyArn: FULL,
     VersionId: (await node.iam.getPolicy({ PolicyArn: FULL })).Policy!.DefaultVersionId,
@@ -102,7 +102,7 @@ test("it can be read but not changed, even by the administrator", async () => {
   ]);
 });
 
-test("a policy of the account with the same name is a different policy", async () => {
+test("a customer policy is distinct from the AWS managed policy of the same name", async () => {
   const local = await node.createPolicy("AmazonDynamoDBReadOnlyAccess", allow("*"));
   await node.iam.attachUserPolicy({ UserName: "alice", PolicyArn: READ_ONLY });
   expect(node.permissions(alice)).toEqual(["Get"]);
@@ -119,7 +119,7 @@ test("a policy of the account with the same name is a different policy", async (
   ]);
 });
 
-test("iam:PolicyARN can exclude it, and another spelling does not get past that", async () => {
+test("iam:PolicyARN can exclude an AWS managed policy, however its ARN is spelled", async () => {
   const Condition = { ArnNotEquals: { "iam:PolicyARN": FULL } };
   const iam = node.iamAs(await node.createUser("eve", allow("iam:AttachUserPolicy", { Condition })));
   const attach = (PolicyArn: string) => outcome(iam.attachUserPolicy({ UserName: "eve", PolicyArn }));
@@ -128,7 +128,7 @@ test("iam:PolicyARN can exclude it, and another spelling does not get past that"
     expect(await attach(arn)).toBe("404 NoSuchEntity");
 });
 
-test("the documentation lists every ARN", () => {
+test("the documentation lists the ARN of every AWS managed policy", () => {
   const page = readFileSync(new URL("../../../docs/security/identities.md", import.meta.url), "utf8");
   expect(
     [...AWS_MANAGED_POLICIES_BY_ARN.keys()].filter(

@@ -49,7 +49,7 @@ function lagging(group: SystemGroup, afterRefresh?: () => Promise<unknown>): Sys
   };
 }
 
-describe("through several nodes (U6)", () => {
+describe("concurrent IAM requests on several nodes (U6)", () => {
   const overtakenBy = (change: () => Promise<unknown>) => new IamNode(lagging(node.group, change));
 
   test("a request sees what another node has committed", async () => {
@@ -59,7 +59,7 @@ describe("through several nodes (U6)", () => {
     expect(await outcome(writer.iam.createAccessKey({ UserName }))).toBe("ok");
   });
 
-  test("a name is given once", async () => {
+  test("two requests cannot create users with the same name", async () => {
     const { iam } = overtakenBy(() => node.createUser(UserName));
     expect(await outcome(iam.createUser({ UserName }))).toBe("409 EntityAlreadyExists");
   });
@@ -71,7 +71,7 @@ describe("through several nodes (U6)", () => {
     expect(await outcome(iam.deletePolicy({ PolicyArn }))).toBe("409 DeleteConflict");
   });
 
-  test("no change is lost, and a quota holds", async () => {
+  test("no change is lost, and quotas are still enforced", async () => {
     await node.createUser(UserName);
     const arns = await Promise.all(Array.from({ length: 15 }, (_, i) => node.createPolicy(`p${i}`)));
     const nodes = [node, new IamNode(lagging(node.group)), new IamNode(lagging(node.group))];
@@ -96,14 +96,14 @@ describe("access keys", () => {
     expect([stored.includes(AccessKeyId!), stored.includes(SecretAccessKey!)]).toEqual([true, false]);
   });
 
-  test("stay the same object while others change", async () => {
+  test("keep the same principal object when other users change", async () => {
     const key = await node.createUser(UserName);
     const found = node.find(key);
     await node.createUser("bob");
     expect(node.find(key)!.principal).toBe(found!.principal);
   });
 
-  test("outlive their secret once rewrapped (K2)", async () => {
+  test("still work without the old cluster secret once they are rewrapped (K2)", async () => {
     const key = await node.createUser(UserName);
     node.secrets.replace([NEXT, SECRET]);
     await node.iam.createAccessKey({ UserName });
@@ -113,7 +113,7 @@ describe("access keys", () => {
     expect(node.find(key)?.secretAccessKey).toBe(key.SecretAccessKey);
   });
 
-  test("are unknown to a node until it gets their secret", async () => {
+  test("are unknown to a node until it gets the cluster secret that wraps them", async () => {
     const behind = new IamNode(node.group);
     node.secrets.replace([NEXT, SECRET]);
     const key = await node.createUser(UserName);
@@ -124,7 +124,7 @@ describe("access keys", () => {
   });
 });
 
-test("the administrator of every current secret is valid, unless disabled (U2)", () => {
+test("the administrator key of every current cluster secret is valid, unless disabled (U2)", () => {
   const { secrets } = node;
   const known = (identities: Identities) =>
     [SECRET, NEXT].map(
@@ -138,7 +138,7 @@ test("the administrator of every current secret is valid, unless disabled (U2)",
   expect(known(new Identities({ secrets, hasAdministrator: false }))).toEqual([undefined, undefined]);
 });
 
-test("changes that wait behind one that times out are refused, and later ones are not", async () => {
+test("IAM changes queued behind one that times out are refused, but later changes succeed", async () => {
   vi.spyOn(node.group, "compareAndSet").mockRejectedValueOnce(unknownOutcome(0, "timeout"));
   const create = async (name: string) => (await node.handle({ Action: "CreateUser", UserName: name })).status;
   expect(await Promise.all(["a", "b"].map(create))).toEqual([500, 503]);

@@ -33,7 +33,7 @@ test("every action needs its own permission, and a refusal does not tell what ex
   });
 });
 
-test("a user who may manage its own keys cannot touch another's", async () => {
+test("a user who may manage their own keys cannot touch another user's", async () => {
   const { AccessKeyId } = await node.createUser("bob");
   const iam = node.iamAs(
     await node.createUser("eve", allow("iam:*AccessKey", { Resource: `${ARN}:user/\${aws:username}` })),
@@ -43,7 +43,7 @@ test("a user who may manage its own keys cannot touch another's", async () => {
   expect(await outcome(iam.deleteAccessKey({ AccessKeyId }))).toBe("404 NoSuchEntity");
 });
 
-test("another spelling or a new name does not get past a policy", async () => {
+test("respelling or changing a name does not bypass a policy", async () => {
   await node.iam.createUser({ UserName: "boss", Path: "/admins/" });
   const iam = node.iamAs(
     await node.createUser(
@@ -72,7 +72,7 @@ test("iam:PolicyARN limits what can be attached", async () => {
   ]);
 });
 
-test("tags at creation need the permission to tag, and conditions see tags", async () => {
+test("tagging at creation needs the permission to tag, and conditions can test tags", async () => {
   const tagged = (Value: string) => ({ UserName: Value, Tags: [{ Key: "team", Value }] });
   const grant = (action: string, key: string) =>
     node.iam.putUserPolicy({

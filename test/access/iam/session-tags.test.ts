@@ -94,7 +94,7 @@ test.each<[string, Request, string]>([
   expect(await outcome(assume("first", request))).toBe(error);
 });
 
-test("the largest token fits into a header of 8 KiB", async () => {
+test("the largest session token fits in an 8 KiB header", async () => {
   const names = { RoleArn: `${ARN}:role/first`, RoleSessionName: "n".repeat(64) };
   const { Credentials, PackedPolicySize } = await node
     .stsAs(backend)

@@ -34,18 +34,18 @@ test("temporary credentials have the current permissions of their user, on any n
   expect(node.permissions(session)).toEqual(["Put"]);
 });
 
-test("they end with the access key that asked for them", async () => {
+test("temporary credentials end with the access key that requested them", async () => {
   const session = await sessionOf(alice);
   await node.iam.updateAccessKey({ UserName: "alice", AccessKeyId: alice.AccessKeyId, Status: "Inactive" });
   expect(node.find(session)).toBeUndefined();
 });
 
-test("the administrator gets them too", async () => {
+test("the administrator can get temporary credentials too", async () => {
   const session = await sessionOf(ADMINISTRATOR);
   expect(node.find(session)?.principal.kind).toBe("administrator");
 });
 
-test("the administrator's can be ended on every node, which spares later ones and those of users", async () => {
+test("the administrator's sessions can be revoked on every node, without affecting later ones or users'", async () => {
   const other = new IamNode(node.group);
   const [before, ofAlice] = [await sessionOf(ADMINISTRATOR), await sessionOf(alice)];
   expect(other.find(before)).toBeDefined();
@@ -60,7 +60,7 @@ test("the administrator's can be ended on every node, which spares later ones an
   expect(sessions.map((session) => other.find(session) !== undefined)).toEqual([false, true, true]);
 });
 
-test("they cannot create access that outlasts them, whoever asked for them", async () => {
+test("temporary credentials cannot create access that outlasts them, whoever requested them", async () => {
   const AssumeRolePolicyDocument = trust("root");
   const RoleArn = (await node.iam.createRole({ RoleName: "r", AssumeRolePolicyDocument })).Role!.Arn;
   for (const key of [ADMINISTRATOR, await node.createUser("boss", allow("*"))]) {
@@ -82,7 +82,7 @@ test("they cannot create access that outlasts them, whoever asked for them", asy
   }
 });
 
-test("they cannot be renewed with themselves, last longer than 12 hours, or claim MFA", async () => {
+test("temporary credentials cannot renew themselves, last longer than 12 hours, or claim MFA", async () => {
   expect(await outcome(sessionOf(await sessionOf(alice)))).toBe("403 AccessDenied");
   expect(await outcome(sessionOf(alice, 43_201))).toBe("400 ValidationError");
   expect(await outcome(node.stsAs(alice).getSessionToken({ TokenCode: "123456" }))).toMatch(/^400 /);
@@ -94,7 +94,7 @@ test("the audit log gets the id of the new key", async () => {
   expect(response.auditParameters).toEqual({ accessKeyId: expect.stringMatching(/^ASIA/) as string });
 });
 
-test("asking again and again does not fill the audit log (W4)", () => {
+test("repeated GetSessionToken calls do not flood the audit log (W4)", () => {
   const lines: unknown[] = [];
   const log = new AuditLog(
     node.clock,

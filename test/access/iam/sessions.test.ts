@@ -44,7 +44,7 @@ test("a session is valid on another node, and nothing is stored (U4)", async () 
   expect(node.group.version).toBe(version);
 });
 
-test("a token is valid only unchanged and with its own key", async () => {
+test("a session token is valid only if it is unmodified and used with its own access key", async () => {
   const session = await assume();
   const token = session.SessionToken!;
   expect(node.find(session)).toBeDefined();
@@ -57,7 +57,7 @@ test("a token is valid only unchanged and with its own key", async () => {
   expect(node.find({ ...alice, SessionToken: token })).toBeUndefined();
 });
 
-test("the trust policy decides, with the external id, which is not audited", async () => {
+test("AssumeRole obeys the trust policy and its external id, and keeps that id out of the audit log", async () => {
   const bob = await node.createUser("bob", allow("*"));
   expect(await outcome(assume({}, bob))).toBe("403 AccessDenied");
   const Condition = { StringEquals: { "sts:ExternalId": "sesame" } };
@@ -75,7 +75,7 @@ test("the trust policy decides, with the external id, which is not audited", asy
   });
 });
 
-test("session policies only narrow, and the session ends with a managed one", async () => {
+test("session policies only narrow permissions, and deleting a managed one ends the session", async () => {
   const Policy = allow(["dynamodb:PutItem", "dynamodb:DeleteItem"]);
   const arn = await node.createPolicy("read");
   const session = await assume({ PolicyArns: [{ arn }] });
@@ -94,18 +94,18 @@ test.each<[Partial<AssumeRoleRequest>, string]>([
   [{ Policy: "" }, "ValidationError"],
   [{ Policy: "{}" }, "MalformedPolicyDocument"],
   [{ PolicyArns: [{ arn: `${ARN}:policy/none` }] }, "MalformedPolicyDocument"],
-])("%j is refused", async (request, code) => {
+])("AssumeRole refuses %j", async (request, code) => {
   expect(await outcome(assume(request))).toBe(`400 ${code}`);
 });
 
-test("a session gets another for an hour at most", async () => {
+test("a chained role session lasts at most an hour", async () => {
   const session = await assume({ DurationSeconds: 7_200 });
   await node.iam.updateAssumeRolePolicy({ RoleName, PolicyDocument: trust("role/writer") });
   expect(await outcome(assume({ DurationSeconds: 3_600 }, session))).toBe("ok");
   expect(await outcome(assume({ DurationSeconds: 3_601 }, session))).toBe("400 ValidationError");
 });
 
-test("a role that is created again does not revive sessions", async () => {
+test("recreating a deleted role does not revive its sessions", async () => {
   const session = await assume();
   await node.iam.deleteRolePolicy({ RoleName, PolicyName: "p" });
   expect(node.permissions(session)).toEqual([]);
@@ -123,7 +123,7 @@ test("a session ends when the secret that sealed it is dropped", async () => {
   expect(node.find(session)).toBeUndefined();
 });
 
-test("a node whose clock is ahead dates a session by the majority's, and needs to know that", async () => {
+test("a node with a fast clock dates sessions by the majority's time, and issues none until it knows it", async () => {
   const issuedAtMs = node.clock.nowMs + 1_000;
   node.leadMs = 72_000_000;
   node.clock.nowMs += node.leadMs;

@@ -25,7 +25,7 @@ function context(ContextKeyName: string, value: string, ContextKeyType: "string"
   return { ContextEntries: [{ ContextKeyName, ContextKeyType, ContextKeyValues: [value] }] };
 }
 
-test("a user's own policies and those of its groups decide", async () => {
+test("a policy simulation uses the user's own policies and those of its groups", async () => {
   await node.createUser("ada", allow("dynamodb:*Item"));
   await node.iam.createGroup({ GroupName: "careful" });
   const PolicyDocument = allow("dynamodb:DeleteItem", { Effect: "Deny" });
@@ -40,14 +40,14 @@ test.each([
   [{ IpAddress: { "aws:SourceIp": "10.0.0.0/8" } }, "aws:SourceIp", "10.1.1.1", "11.1.1.1"],
   [{ Bool: { "aws:SecureTransport": true } }, "aws:SecureTransport", "true", "false"],
   [{ StringEquals: { "aws:ResourceTag/Team": "red" } }, "aws:ResourceTag/Team", "red", "blue"],
-])("the condition %j sees the given context", async (Condition, key, good, bad) => {
+])("a simulation evaluates the condition %j against the given context", async (Condition, key, good, bad) => {
   await node.createUser("ada", allow("dynamodb:GetItem", { Condition }));
   const type = key.endsWith("Keys") ? "stringList" : "string";
   expect(await decisions("user/ada", context(key, good, type))).toBe("allowed");
   expect(await decisions("user/ada", context(key, bad, type))).toBe("implicitDeny");
 });
 
-test("a role, a resource policy and a policy that is not stored can be tried", async () => {
+test("a simulation accepts a role, a resource policy, or a policy that is not stored", async () => {
   await node.iam.createRole({ RoleName: "app", AssumeRolePolicyDocument: trust("root") });
   const ResourcePolicy = allow("dynamodb:GetItem", {
     Resource: TABLE,

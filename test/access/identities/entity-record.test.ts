@@ -22,7 +22,7 @@ async function catalogWith(record: object): Promise<IdentityCatalog> {
   return new IdentityCatalog(group);
 }
 
-it("a key that does not say whether it is inactive is not taken for an active one", async () => {
+it("a stored key without isInactive is rejected as malformed, not treated as active", async () => {
   await expect(catalogWith({ ...USER, keys: [{ id: "k", wrapped: "", createdAtMs: 0 }] })).rejects.toThrow(
     /record identity\/a is malformed: keys\.0\.isInactive: /,
   );
@@ -35,7 +35,7 @@ it("an entity that no node could read back is never committed", async () => {
   expect(group.version).toBe(0);
 });
 
-it("an entity keeps what a newer release has added", async () => {
+it("an entity keeps the fields that a newer release has added", async () => {
   const { account } = await catalogWith({ ...USER, boundary: "p" });
   expect(account.byId("User", "a")).toMatchObject({ name: "ann", boundary: "p" });
 });

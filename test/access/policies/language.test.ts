@@ -31,19 +31,19 @@ describe("wildcards", () => {
     expect(wrong).toEqual([]);
   });
 
-  it("finish on a pattern that backtracking never would", () => {
+  it("stay fast on a pattern that causes catastrophic backtracking", () => {
     expect(wildcardMatcher([{ text: `${"*a".repeat(500)}*b*`, isLiteral: false }])("a".repeat(60_000))).toBe(
       false,
     );
   });
 
-  it("refuse when matching could take too long", () => {
+  it("refuse a match that could take too long", () => {
     const caller = alice([ALL, deny("*", "*", { StringLike: { "x:key": `*${"a?".repeat(500)}b*` } })]);
     expect(may(caller, valued("a".repeat(500)))).toBe(true);
     expect(may(caller, valued("a".repeat(60_000)))).toBe(false);
   });
 
-  it("stay in their field of an ARN", () => {
+  it("do not match across the fields of an ARN", () => {
     const caller = alice([{ ...ALL, Resource: "arn:aws:dynamodb:*:*:table/T" }]);
     expect(may(caller)).toBe(true);
     expect(may(caller, { resource: `${TABLES}Secret/index/x:table/T` })).toBe(false);
@@ -90,13 +90,13 @@ describe("conditions", () => {
     expect(outcomes(alice([ALL, deny("*", "*", condition)]))).toEqual([false, true, !whenAbsent, false]);
   });
 
-  it("without a set operator allow less", () => {
+  it("fail closed on a multivalued key without a set operator", () => {
     const condition = { StringEquals: { "x:key": "a" } };
     expect(may(alice([allow("*", "*", condition)]), valued(["a", "b"]))).toBe(false);
     expect(may(alice([ALL, deny("*", "*", condition)]), valued(["a", "b"]))).toBe(false);
   });
 
-  it("know the global keys, and must all hold", () => {
+  it("support the global condition keys, and must all be true", () => {
     const caller = alice([
       allow("*", "*", {
         IpAddress: { "aws:SourceIp": "10.1.2.3" },
@@ -109,7 +109,7 @@ describe("conditions", () => {
     expect(may({ ...caller, isSecureTransport: false })).toBe(false);
   });
 
-  it("take a variable's value literally, anew for each request, and only in the current version", () => {
+  it("substitute variables literally, per request, and only in the current policy language version", () => {
     const statement = allow("*", "${x:key}");
     const caller = alice([statement]);
     expect(["*", "T", "?", "T"].map((one) => may(caller, valued(one)))).toEqual([false, true, false, true]);
@@ -117,7 +117,7 @@ describe("conditions", () => {
   });
 });
 
-describe("decisions", () => {
+describe("policy decisions", () => {
   const naming = (AWS: string, statement = ALL) => ({
     resourcePolicy: policy({ ...statement, Principal: { AWS } }),
   });
@@ -148,7 +148,7 @@ describe("decisions", () => {
     expect(["AIDA1", "AROA1"].map((arn) => may(caller, except(arn)))).toEqual([true, false]);
   });
 
-  it("let a resource policy grant to whom it names, but not through the account", () => {
+  it("let a resource policy grant access to a named principal, but not through the account root", () => {
     const caller = alice([]);
     expect(["AIDA1", ROOT, "*", "AROA1"].map((arn) => may(caller, naming(arn)))).toEqual([
       true,
@@ -159,7 +159,7 @@ describe("decisions", () => {
     expect(may(alice([], { id: "AROA1:job" }), naming("AROA1"))).toBe(true);
   });
 
-  it("let session policies only narrow", () => {
+  it("let session policies only narrow permissions", () => {
     expect(may(alice([ALL], { sessionPolicies: [policy(ALL)] }))).toBe(true);
     expect(may(alice([], { sessionPolicies: [policy(ALL)] }))).toBe(false);
     expect(refusal(alice([ALL], { sessionPolicies: [policy(allow("Scan"))] }), naming("*"))).toMatch(
@@ -167,7 +167,7 @@ describe("decisions", () => {
     );
   });
 
-  it("require a role's trust", () => {
+  it("require a role's trust policy to allow the caller", () => {
     const action = "sts:AssumeRole";
     const trust = (AWS: string) => policy({ Effect: "Allow", Action: action, Principal: { AWS } });
     const outcomes = (caller: Caller) =>
@@ -176,7 +176,7 @@ describe("decisions", () => {
     expect(outcomes(alice([{ Effect: "Allow", Action: "*", Resource: "*" }]))).toEqual([true, true, false]);
   });
 
-  it("stay right when the caches overflow", () => {
+  it("stay correct when the caches overflow", () => {
     const caller = alice([allow("*", "*0")]);
     for (let i = 0; i < 600; i++) {
       const name = String(i).padStart(10_000, "x");

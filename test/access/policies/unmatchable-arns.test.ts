@@ -45,7 +45,7 @@ describe("an ARN that can never match", () => {
     "arn:aws:dynamodb::123456789012:global-table/a",
     "arn:aws:iam::*:user/${aws:username}",
     "arn:aws:s3:::bucket/*",
-  ])("is not confused with %s", (Resource) => expect(advice({ Resource })).toBeUndefined());
+  ])("is not reported for the valid ARN %s", (Resource) => expect(advice({ Resource })).toBeUndefined());
 
   it.each([
     ["111111111111", "123456789012"],
@@ -67,13 +67,13 @@ describe("an ARN that can never match", () => {
     ["StringEquals", "aws:PrincipalAccount", "${aws:ResourceAccount}", undefined],
     ["Null", "aws:PrincipalAccount", "true", undefined],
     ["StringEquals", "dynamodb:LeadingKeys", "arn:aws:dynamodb:x:1:table/a", undefined],
-  ])("is looked for in %s on %s: %s", (operator, key, value, correction) => {
+  ])("is checked for in a condition with %s on %s: %s", (operator, key, value, correction) => {
     expect(advice({ Action: "dynamodb:*", Resource: "*", Condition: { [operator]: { [key]: value } } })).toBe(
       correction,
     );
   });
 
-  it("is not the account of a bucket, which may be any", () => {
+  it("is not reported for a bucket's account, since any account may own a bucket", () => {
     const Condition = { StringNotEquals: { "aws:ResourceAccount": "111111111111" } };
     expect(advice({ Action: "s3:*", Resource: "*", Condition })).toBeUndefined();
   });

@@ -25,7 +25,7 @@ it("a lookup key matches the test vectors", () => {
   expect(key.mask(5)).toBe(0x9f5fe1b8);
 });
 
-it("a lookup key opens what it has sealed, and notices every change", () => {
+it("a lookup key decrypts what it has sealed, and detects any tampering", () => {
   const key = new LookupKey(KEY);
   for (const length of [0, 1, 63, 64, 65, 2_056]) {
     const plain = randomBytes(length);
@@ -43,7 +43,7 @@ it("a value key decrypts the test vector and detects any tampering", () => {
   for (const bytes of tampered(sealed)) expect(key.open(bytes, PLACE)).toBeUndefined();
 });
 
-it("a value key asks the kernel for each nonce, so a restored snapshot holds none (E9)", () => {
+it("a value key gets each nonce from the kernel, so a restored VM snapshot reuses none (E9)", () => {
   const key = new ValueKey(5, KEY, kernelRandomBytes);
   expect(key.seal(VALUE, PLACE, 0)).not.toEqual(key.seal(VALUE, PLACE, 0));
   vi.spyOn(sodium, "randombytes_buf").mockImplementation((bytes) => void bytes.fill(0xab));

@@ -15,7 +15,7 @@ describe("cluster secrets", () => {
     );
   });
 
-  it("are read in order, without comments and empty lines", () => {
+  it("are read in order, skipping comments and empty lines", () => {
     const secrets = parseSecrets(`# new\r\n${NEW.toLine()}\n  ${OLD.toLine()}`);
     expect(secrets.map(({ fingerprint }) => fingerprint)).toEqual([NEW.fingerprint, OLD.fingerprint]);
   });
@@ -28,11 +28,11 @@ describe("cluster secrets", () => {
     ],
     ["line 2 must be 32 bytes in base64", OLD.toLine() + NEW.toLine().slice(1)],
     ["line 2 repeats a secret", OLD.toLine().repeat(2)],
-  ])("are refused without being quoted: %s", (message, text) => {
+  ])("are refused if invalid, and the error does not quote them: %s", (message, text) => {
     expect(() => parseSecrets(text)).toThrow(new SyntaxError(message));
   });
 
-  it("come from a command, whose text stays out of errors", async () => {
+  it("can come from a command, whose text never appears in errors", async () => {
     const clusterSecretCommand = `echo ${OLD.toLine()}`;
     expect(await readSecrets({ clusterSecretCommand })).toMatchObject([{ fingerprint: OLD.fingerprint }]);
     await expect(readSecrets({ clusterSecretCommand: `${clusterSecretCommand} exit 3` })).rejects.toThrow(
@@ -50,7 +50,7 @@ describe("cluster secrets", () => {
     expect(secrets.open("wrap", sealed, "owner")).toBeUndefined();
   });
 
-  it("open nothing that was altered, cut short or sealed for something else", () => {
+  it("refuse to open data that was altered, truncated or sealed for another purpose", () => {
     const secrets = new ClusterSecrets([OLD]);
     const sealed = secrets.seal("wrap", PLAIN, "owner");
     expect(secrets.open("session", sealed, "owner")).toBeUndefined();
@@ -62,7 +62,7 @@ describe("cluster secrets", () => {
   });
 });
 
-it("does not give the administrator's access key id away with the fingerprint", () => {
+it("the administrator's access key id does not contain the secret's fingerprint", () => {
   const { accessKeyId } = administratorKey(OLD);
   expect(accessKeyId).toMatch(/^AKIA[0-9A-F]{16}$/);
   expect(accessKeyId.toLowerCase()).not.toContain(OLD.fingerprint);

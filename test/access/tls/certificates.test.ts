@@ -12,7 +12,7 @@ import { certificatesOf, DAY_MS, temporaryFile } from "../../node/tls/fixture.js
 const secrets = new ClusterSecrets([new ClusterSecret()]);
 
 it.each(["sslserver", "sslclient"])(
-  "passes OpenSSL's strict rules as %s, on a clock that is hours behind",
+  "a certificate passes OpenSSL's strict checks as %s, even on a clock that is hours behind",
   needs("openssl"),
   (purpose) => {
     const input = certificatesOf("a", secrets).current.pem.cert;
@@ -38,7 +38,7 @@ it.each(["sslserver", "sslclient"])(
   },
 );
 
-it("names the hosts that a certificate can name, loopback, and the node (C1)", () => {
+it("a certificate names the valid hosts, loopback and the node, and skips invalid hosts (C1)", () => {
   const hosts = [
     "*.db.svc",
     "10.1.2.3",
@@ -64,7 +64,7 @@ it("names the hosts that a certificate can name, loopback, and the node (C1)", (
   ]);
 });
 
-it("renews after 60 days what expires after 90, and when the clock is set back (C1)", () => {
+it("a 90-day certificate is renewed after 60 days, or when the clock is set back (C1)", () => {
   let day = 0;
   // Start in December 2049, so that the test covers the different date format that certificates use from 2050 on.
   const clock = { wallMs: () => Date.UTC(2049, 11) + day * DAY_MS };

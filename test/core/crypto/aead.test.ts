@@ -27,10 +27,13 @@ it.each([
 it.each([
   [7, 1],
   [8_192, 11],
-])("refuses %i bytes that were altered, cut, extended or sealed for something else", (length, step) => {
-  const sealed = aead.seal(Buffer.alloc(length), ROW, NONCE, 0);
-  const forgeries = [...tampered(sealed, step), Buffer.concat([sealed, Buffer.of(0)])];
-  expect(forgeries.filter((bytes) => aead.open(bytes, ROW, 0) !== undefined)).toEqual([]);
-  expect(aead.open(sealed, Buffer.from("another row"), 0)).toBeUndefined();
-  expect(new Aead(Buffer.alloc(32, 8)).open(sealed, ROW, 0)).toBeUndefined();
-});
+])(
+  "refuses %i bytes that were altered, truncated, extended or sealed for another purpose",
+  (length, step) => {
+    const sealed = aead.seal(Buffer.alloc(length), ROW, NONCE, 0);
+    const forgeries = [...tampered(sealed, step), Buffer.concat([sealed, Buffer.of(0)])];
+    expect(forgeries.filter((bytes) => aead.open(bytes, ROW, 0) !== undefined)).toEqual([]);
+    expect(aead.open(sealed, Buffer.from("another row"), 0)).toBeUndefined();
+    expect(new Aead(Buffer.alloc(32, 8)).open(sealed, ROW, 0)).toBeUndefined();
+  },
+);

@@ -10,7 +10,7 @@ describe("sortSet", () => {
     ["SS", ["", " ", "0", "10", "9", "A", "Z", "_", "a", "aa", "b", "~", "é", "ｚ", "😀"]],
     ["NS", ["-10", "-1", "-0.5", `-${tiny}`, "0", tiny, "0.5", "2.5", "9", "10", "100", "9".repeat(38)]],
     ["BS", ["", "AA==", "AQ==", "AQA=", "AQAA", "Ag==", "fw==", "gA==", "/w=="]],
-  ])("orders %s, however its members came", (type, sorted) => {
+  ])("sorts %s, whatever the input order", (type, sorted) => {
     fc.assert(
       fc.property(fc.shuffledSubarray(sorted, { minLength: sorted.length }), (members) => {
         sortSet(type, members);
@@ -25,7 +25,7 @@ describe("sortSet", () => {
     ["SS", ["c", "a", "c", "b"], `${invalid} ["a", "c", "c", "b"] contains duplicates.`],
     ["BS", ["/w==", "AA==", "AA=="], `${invalid} ["AA==","/w==","AA=="]of type BS contains duplicates.`],
     ["NS", ["2", "1", "2"], `${invalid} contains duplicates.`],
-  ])("refuses a member of %s that stands twice in %j", (type, members, message) => {
+  ])("refuses a duplicate member of %s in %j", (type, members, message) => {
     expect(() => {
       sortSet(type, members);
     }).toThrow(message);

@@ -123,7 +123,7 @@ describe("normalizing a number", () => {
     expect(messageOf(() => normalizeNumber(text))).toBe(message);
   });
 
-  it("keeps the value, and gives equal numbers one text", () => {
+  it("preserves the value, and gives equal numbers the same text", () => {
     const written = fc.tuple(canonicalNumber, fc.nat(5));
     fc.assert(
       fc.property(written, ([canonical, zeros]) => {
@@ -148,7 +148,7 @@ describe("normalizing a number", () => {
 });
 
 describe("comparing and adding", () => {
-  it("compares as the integers that the numbers scale to", () => {
+  it("agrees with comparing the numbers as scaled integers", () => {
     fc.assert(
       fc.property(canonicalNumber, canonicalNumber, (a, b) => {
         const expected = model(a) < model(b) ? -1 : model(a) > model(b) ? 1 : 0;
@@ -226,7 +226,7 @@ describe("the size of a number", () => {
     ["0.15", 2],
     ["-42", 3],
     ["-0", 1],
-  ])("%s counts %d", (text, size) => {
+  ])("of %s is %d bytes", (text, size) => {
     expect(numberSize(normalizeNumber(text))).toBe(size);
   });
 });

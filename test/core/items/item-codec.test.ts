@@ -35,7 +35,7 @@ const TWO_TYPES =
   "Supplied AttributeValue has more than one datatypes set, must contain exactly one of the supported datatypes";
 
 describe("bringing an item into canonical form", () => {
-  it("keeps the order of attributes, and normalises numbers wherever they stand", () => {
+  it("keeps the order of attributes, and normalizes numbers at any depth", () => {
     const input = JSON.parse(
       '{"z":{"N":"007"},"a":{"L":[{"N":"1e2"},{"M":{"n":{"NS":["1.50","+2"]}}}]},"m":{"S":"é\\u0000"}}',
     );
@@ -48,7 +48,7 @@ describe("bringing an item into canonical form", () => {
     expect(size).toBe(3 + 18 + 4);
   });
 
-  it("is idempotent, measures as itemSize does, and loses nothing, whatever the attributes are called", () => {
+  it("is idempotent and lossless, and agrees with itemSize, whatever the attribute names", () => {
     fc.assert(
       fc.property(arbitraryItem, (item) => {
         const before = JSON.stringify(item);
@@ -70,13 +70,13 @@ describe("bringing an item into canonical form", () => {
     expect(Object.getPrototypeOf(item)).toBe(Object.prototype);
   });
 
-  it("does not see types that it does not know, nor members that are null", () => {
+  it("ignores unknown types and null members", () => {
     expect(canonicalValue({ X: 1, S: "a", N: null })).toEqual({ S: "a" });
     expect(failure(() => canonicalValue({ X: "a" }))).toEqual(["ValidationException", NO_TYPE]);
     expect(failure(() => canonicalValue(null))).toEqual(["ValidationException", NO_TYPE]);
   });
 
-  it("takes words for booleans", () => {
+  it("accepts strings such as yes and 0 as booleans", () => {
     expect(canonicalValue({ BOOL: "yes" })).toEqual({ BOOL: true });
     expect(canonicalValue({ BOOL: "0" })).toEqual({ BOOL: false });
     expect(canonicalValue({ NULL: "true" })).toEqual({ NULL: true });
@@ -130,7 +130,7 @@ describe("refusing an invalid value", () => {
     expect(failure(() => canonicalAttributes({ bad: { L: [JSON.parse(text)] } }))[1]).toBe(message);
   });
 
-  it("allows 32 levels, the attribute's own being the first", () => {
+  it("allows 32 levels of nesting, counting the attribute itself", () => {
     expect(failure(() => canonicalItem({ a: deep(31) }))[1]).toBe("accepted");
     const [code, message] = failure(() => canonicalItem({ a: deep(32) }));
     expect([code, message]).toEqual([
@@ -142,7 +142,7 @@ describe("refusing an invalid value", () => {
     expect(failure(() => checkNesting({ a: { L: [canonicalValue(deep(31))] } }))[1]).toBe(message);
   });
 
-  it("bounds attribute names", () => {
+  it("limits the length of attribute names", () => {
     expect(failure(() => canonicalItem({ ["é".repeat(32_767)]: { S: "" } }))[1]).toBe("accepted");
     expect(failure(() => canonicalItem({ ["é".repeat(32_768)]: { S: "" } }))[1]).toBe(
       "Attribute name is too large, must be less than 65536 bytes",
@@ -195,7 +195,7 @@ describe("refusing wrong JSON types", () => {
     expect(failure(() => checkItemShape({ a: value }))).toEqual(["SerializationException", message]);
   });
 
-  it("tells about a wrong JSON type even behind an invalid value", () => {
+  it("reports a wrong JSON type even if an invalid value comes first", () => {
     const input = { a: { SS: [] }, b: { M: {} }, c: { L: [{ N: 1 }] } };
     expect(failure(() => canonicalItem(input))).toEqual([
       "SerializationException",
@@ -203,7 +203,7 @@ describe("refusing wrong JSON types", () => {
     ]);
   });
 
-  it("refuses an item that is no map", () => {
+  it("refuses an item that is not a map", () => {
     expect(failure(() => canonicalItem("a"))).toEqual(["SerializationException", "Unexpected field type"]);
     expect(failure(() => canonicalItem([]))).toEqual(["SerializationException", MAP]);
   });

@@ -12,7 +12,7 @@ const awkwardBytes = fc
   .map((list) => Uint8Array.from(list));
 
 describe("encoding a key value", () => {
-  it("orders numbers as numbers", () => {
+  it("preserves numeric order", () => {
     fc.assert(
       fc.property(canonicalNumber, canonicalNumber, (a, b) => {
         const order = compareBytes(encodeKeyValue("N", a), encodeKeyValue("N", b));
@@ -58,7 +58,7 @@ describe("encoding a key value", () => {
     }
   });
 
-  it("never makes one number's bytes the beginning of another's", () => {
+  it("never makes one number's encoding a prefix of another's", () => {
     fc.assert(
       fc.property(canonicalNumber, canonicalNumber, (a, b) => {
         fc.pre(a !== b);
@@ -82,7 +82,7 @@ describe("encoding a key value", () => {
     );
   });
 
-  it("keeps small numbers small", () => {
+  it("encodes small numbers in few bytes", () => {
     expect(encodeKeyValue("N", "0")).toHaveLength(1);
     expect(encodeKeyValue("N", "42")).toHaveLength(3);
     expect(encodeKeyValue("N", "-1234567890")).toHaveLength(7);
@@ -128,7 +128,7 @@ describe("composing a key", () => {
     );
   });
 
-  it("grows to the longest key values", () => {
+  it("grows its buffer to fit the longest key values", () => {
     const long = new Uint8Array(2048);
     const key = new KeyWriter().terminated(long).lengthPrefixed(long).key();
     const reader = new KeyReader(key);

@@ -49,7 +49,7 @@ describe("comparing values", () => {
     expect(compareStrings("\uffff", "\u{10000}")).toBeLessThan(0);
   });
 
-  it("orders binaries by unsigned bytes, and nothing across types", () => {
+  it("orders binaries by unsigned bytes, and does not order values of different types", () => {
     expect(compareValues({ B: "/w==" }, { B: "AA==" })).toBeGreaterThan(0);
     expect(compareValues({ N: "10" }, { N: "9" })).toBeGreaterThan(0);
     expect(compareValues({ S: "10" }, { S: "9" })).toBeLessThan(0);

@@ -13,7 +13,7 @@ function problem(text: string): string {
 }
 
 describe("the parser of PartiQL", () => {
-  it("makes the trees that conditions of the other operations have", () => {
+  it("builds the same syntax trees as the condition expression parser", () => {
     const { statement, values, parameterCount } = parseStatement(
       `select m."x y", l[0] from "Things"."by-name" where not a != ? and b is missing order by sk desc;`,
     );
@@ -126,7 +126,7 @@ describe("the parser of PartiQL", () => {
     expect(() => parseStatement(marked.replace(/[«»]/g, ""))).toThrow(expect.objectContaining({ span }));
   });
 
-  it("bounds what can nest, and the number of operators", () => {
+  it("limits the nesting depth and the number of operators", () => {
     expect(problem(`INSERT INTO t VALUE {'a': ${"[".repeat(4000)}`)).toContain(
       "Nesting Levels have exceeded",
     );
