@@ -169,14 +169,14 @@ describe("CoveyClient", () => {
     expect(inputs).toEqual(expect.arrayContaining([request, { ...request, NextToken: "more" }]));
   });
 
-  it("takes and gives DynamoDB JSON as it is through raw", async () => {
+  it("passes DynamoDB JSON through unchanged with raw", async () => {
     const client = connect();
     respondToAll(({ input }) => ({ Attributes: input["Item"] }));
     const item = { chat_id: { S: "x" }, message_id: { N: "1.50" } };
     expect(await client.raw("PutItem", { TableName: "chat", Item: item })).toEqual({ Attributes: item });
   });
 
-  it("gives a refused condition its own class, with the item", async () => {
+  it("throws a dedicated error class, with the item, when a condition fails", async () => {
     const client = connect();
     respondToAll(() => {
       throw new CoveyError("ConditionalCheckFailedException", "The conditional request failed", {
@@ -206,7 +206,7 @@ describe("CoveyClient", () => {
     expect(new Set(ids).size).toBe(2);
   });
 
-  it("says that the outcome is unknown when attempts end after one that may have taken effect", async () => {
+  it("reports an unknown outcome when it runs out of attempts and one may have taken effect", async () => {
     const client = connect({ retryPolicy: { attemptsMax: 2, delayMsMin: 1, delayMsMax: 1 } });
     let attempt = 0;
     respondToAll(() => {
@@ -219,7 +219,7 @@ describe("CoveyClient", () => {
     expect(error).toMatchObject({ outcome: "unknown" });
   });
 
-  it("calls an attempt a retry only when one before it may have taken effect (R11)", async () => {
+  it("marks an attempt as a retry only if an earlier one may have taken effect (R11)", async () => {
     const client = connect({ retryPolicy: { attemptsMax: 4, delayMsMin: 1, delayMsMax: 1 } });
     const failures = [
       new CoveyError("ThrottlingException", "an index is behind"),
@@ -237,7 +237,7 @@ describe("CoveyClient", () => {
     expect(retries).toEqual([false, false, true, true]);
   });
 
-  it("throttles a write for good only when no call before it had its operation id (R11)", async () => {
+  it("reports a throttled write as having had no effect, unless the caller gave the operation id (R11)", async () => {
     const client = connect({ requestsInFlightMax: 0 });
     const refusal = (options?: object) =>
       client.putItem(chat("x"), options).catch((thrown: unknown) => thrown);
@@ -245,7 +245,7 @@ describe("CoveyClient", () => {
     expect(await refusal({ operationId: "mine" })).toBeInstanceOf(UnknownOutcomeError);
   });
 
-  it("does not repeat the making of a table that may have been made", async () => {
+  it("does not retry a CreateTable that may have succeeded", async () => {
     const client = connect();
     respondToAll(() => {
       throw new CoveyError("InternalServerError", "lost", { outcome: "unknown" });
@@ -259,7 +259,7 @@ describe("CoveyClient", () => {
     expect(executions("CreateTable").flat().length).toBe(1);
   });
 
-  it("goes on with the others when a node dies", async () => {
+  it("fails over to the other nodes when one dies", async () => {
     const client = connect({ endpoints: nodes.map(({ address }) => address) });
     const chatIds = Array.from({ length: 30 }, (_, i) => `chat-${i}`);
     await Promise.all(chatIds.map((chatId) => client.putItem(chat(chatId))));
@@ -296,7 +296,7 @@ describe("CoveyClient", () => {
     await put;
   });
 
-  it("rejects, with the outcome none, when nobody can be reached", async () => {
+  it("rejects with the outcome none when no node can be reached", async () => {
     const client = connect({ endpoints: ["127.0.0.1:1"], requestTimeoutMs: 300, attemptTimeoutMs: 100 });
     const error = await client.putItem(chat("x")).catch((thrown: unknown) => thrown);
     const message = "no node responds at 127.0.0.1:1";
@@ -354,7 +354,7 @@ describe("CoveyClient", () => {
     await Promise.all([first, second]);
   });
 
-  it("gives page after page", async () => {
+  it("iterates over the pages of a result", async () => {
     const client = connect();
     respondToAll(({ input }) => {
       const start = input["ExclusiveStartKey"] as { message_id: { N: string } } | undefined;

@@ -30,7 +30,7 @@ const value: fc.Arbitrary<NativeValue> = fc.letrec<{ value: NativeValue }>((tie)
 })).value;
 
 describe("native values", () => {
-  it("come back as they went", () => {
+  it("round-trip unchanged", () => {
     const item = fc.dictionary(fc.string(), value, { maxKeys: 5, noNullPrototype: true });
     fc.assert(
       fc.property(item, (native) => {
@@ -78,7 +78,7 @@ describe("a number in a response", () => {
   });
 });
 
-describe("what cannot be stored", () => {
+describe("a value that cannot be stored", () => {
   it.each([
     ["undefined", { a: undefined }, "item.a is undefined"],
     ["NaN", { a: [1, NaN] }, "item.a[1] is NaN"],
@@ -86,7 +86,7 @@ describe("what cannot be stored", () => {
     ["a class instance", { a: new Date(0) }, "item.a is a Date"],
     ["an empty set", { a: new Set() }, "item.a is an empty set"],
     ["a mixed set", { a: new Set([1, "x"]) }, "item.a is a set of mixed types"],
-  ])("%s is refused with its place", (_name, item, message) => {
+  ])("is refused with its path: %s", (_name, item, message) => {
     expect(() => marshalItem(item as never, "item")).toThrow(message);
   });
 });

@@ -22,7 +22,7 @@ describe("the token of a request", () => {
         ExpressionAttributeValues: { ":x": { S: "x" }, ":s": { S: "other" } },
       },
     ],
-  ])("of %s is its partition key's: %j", (operation, input) => {
+  ])("for %s is the token of its partition key: %j", (operation, input) => {
     expect(tokenOfRequest(operation, input, textKey)).toBe(token);
   });
 
@@ -47,25 +47,25 @@ describe("the token of a request", () => {
       "Query",
       { IndexName: "i", KeyConditionExpression: "id = :x", ExpressionAttributeValues: { ":x": { S: "x" } } },
     ],
-  ])("of %s %j cannot be told", (operation, input) => {
+  ])("is unknown for %s %j", (operation, input) => {
     expect(tokenOfRequest(operation, input, textKey)).toBeUndefined();
   });
 
-  it("of a number that is none is left to the server to refuse", () => {
+  it("is unknown for an invalid number, which the server will refuse", () => {
     const input = { Key: { id: { N: "twelve" } } };
     expect(tokenOfRequest("GetItem", input, { name: "id", type: "N" })).toBeUndefined();
   });
 });
 
-describe("the purpose of a request", () => {
-  it("is any replica for eventual reads and the leader for everything else", () => {
+describe("the routing of a request", () => {
+  it("allows any replica for eventual reads, and needs the leader for everything else", () => {
     expect(purposeOf("GetItem", {})).toBe("replica");
     expect(purposeOf("Query", { ConsistentRead: false })).toBe("replica");
     expect(purposeOf("GetItem", { ConsistentRead: true })).toBe("leader");
     expect(purposeOf("PutItem", {})).toBe("leader");
   });
 
-  it("takes an operation that it does not know for one that must not be repeated", () => {
+  it("treats an unknown operation as unsafe to retry", () => {
     expect(traitsOf("constructor").effect).toBe("definition");
     expect(traitsOf("CreateTable").effect).toBe("definition");
   });

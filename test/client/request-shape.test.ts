@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { fromWire, toWire } from "../../client/request-shape.js";
 
 describe("a request in DynamoDB JSON", () => {
-  it("has capital members, attribute values in items and keys, and names left alone", () => {
+  it("capitalizes member names, marshals items and keys, and leaves attribute names unchanged", () => {
     expect(
       toWire({
         tableName: "t",
@@ -53,7 +53,7 @@ describe("a request in DynamoDB JSON", () => {
     });
   });
 
-  it("has global indexes as lists in requests, and by name in what they consumed", () => {
+  it("has global indexes as lists in requests, and keyed by name in consumed capacity", () => {
     const index = { indexName: "byA", keySchema: [{ attributeName: "a", keyType: "HASH" }] };
     const wire = { IndexName: "byA", KeySchema: [{ AttributeName: "a", KeyType: "HASH" }] };
     expect(toWire({ globalSecondaryIndexes: [index] })).toEqual({ GlobalSecondaryIndexes: [wire] });
@@ -63,7 +63,7 @@ describe("a request in DynamoDB JSON", () => {
     });
   });
 
-  it("names the place of a value that cannot be stored", () => {
+  it("reports the path of a value that cannot be stored", () => {
     expect(() => toWire({ tableName: "t", item: { a: { b: undefined } } })).toThrow("item.a.b");
   });
 });
@@ -80,7 +80,7 @@ describe("a response converted to the client's format", () => {
     ).toEqual({ items: [{ id: "x" }, { Id: 1 }], lastEvaluatedKey: { id: "x" }, count: 2, scannedCount: 3 });
   });
 
-  it("keeps table names in batches, and gives back what was not done as a request", () => {
+  it("keeps table names in batches, and returns unprocessed work in request format", () => {
     expect(
       fromWire({
         Responses: { MyTable: [{ id: { N: "1" } }] },

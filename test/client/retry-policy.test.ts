@@ -15,32 +15,32 @@ const delay = (failed: Partial<FailedAttempt>) =>
 
 describe("the retry policy", () => {
   it.each(["ThrottlingException", "ServiceUnavailable", "InternalServerError"] as const)(
-    "repeats %s that had no effect",
+    "retries %s that had no effect",
     (code) => {
       expect(delay({ error: { code, outcome: "none" } })).toBeGreaterThanOrEqual(0);
     },
   );
 
   it.each(["ValidationException", "ConditionalCheckFailedException", "ResourceNotFoundException"] as const)(
-    "does not repeat %s",
+    "does not retry %s",
     (code) => {
       expect(delay({ error: { code, outcome: "none" }, repeatable: true })).toBeUndefined();
     },
   );
 
-  it("repeats what may have taken effect only when repeating is safe", () => {
+  it("retries a request that may have taken effect only when that is safe", () => {
     const error = { code: "InternalServerError", outcome: "unknown" } as const;
     expect(delay({ error, repeatable: false })).toBeUndefined();
     expect(delay({ error, repeatable: true })).toBeDefined();
   });
 
-  it("ends after its attempts, and when there is no time", () => {
+  it("gives up when it runs out of attempts or time", () => {
     expect(delay({ attempt: DEFAULT_RETRY_POLICY.attemptsMax })).toBeUndefined();
     expect(delay({ remainingMs: 0 })).toBeUndefined();
     expect(delay({ remainingMs: -5 })).toBeUndefined();
   });
 
-  it("waits at most twice as long each time, up to its bound, and never past the deadline", () => {
+  it("at most doubles the delay each time, up to its maximum, and never waits past the deadline", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 11 }), fc.nat(2_000), fc.nat(), (attempt, remainingMs, seed) => {
         const failed = { ...transient, attempt, remainingMs };

@@ -32,7 +32,7 @@ const replica = (partition: number) => ({ partition, purpose: "replica" }) as co
 const anyNode = { purpose: "replica" } as const;
 
 describe("the route table", () => {
-  it("knows no node before it knows a topology", () => {
+  it("chooses no node until it has a topology", () => {
     const table = new RouteTable();
     expect(table.epoch).toBe(0);
     expect(table.partitionOf(5)).toBeUndefined();
@@ -46,7 +46,7 @@ describe("the route table", () => {
     ]);
   });
 
-  it("chooses the leader, and the first replica where none is known", () => {
+  it("chooses the leader, or the first replica if no leader is known", () => {
     const table = tableOf(topology());
     expect(table.choose(leader(0), idle, NONE)!.nodeId).toBe("b");
     expect(table.choose(leader(1), idle, NONE)!.nodeId).toBe("b");
@@ -61,19 +61,19 @@ describe("the route table", () => {
       expect(table.choose(leader(0), idle, new Set(["a"]))!.nodeId).toBe("a");
   });
 
-  it("passes over a leader that failed, is dead, or cannot be reached", () => {
+  it("skips a leader that failed, is dead, or cannot be reached", () => {
     expect(tableOf(topology()).choose(leader(0), idle, new Set(["b"]))!.nodeId).toBe("a");
     expect(tableOf(topology({}, ["b"])).choose(leader(0), idle, NONE)!.nodeId).toBe("a");
     const load = (nodeId: string) => (nodeId === "b" ? undefined : 0);
     expect(tableOf(topology()).choose(leader(0), load, NONE)!.nodeId).toBe("a");
   });
 
-  it("leaves the partition's replicas when none of them is usable", () => {
+  it("falls back to another node when none of the partition's replicas is usable", () => {
     const table = tableOf(topology({}, ["a", "b", "c"]));
     expect(table.choose(leader(0), idle, NONE)!.nodeId).toBe("d");
   });
 
-  it("still names a node when all are said to be dead, another one each time", () => {
+  it("rotates through the nodes when all are reported dead", () => {
     const table = tableOf(topology({}, ["a", "b", "c", "d"]));
     const chosen = Array.from({ length: 4 }, () => table.choose(anyNode, idle, NONE)!.nodeId);
     expect(new Set(chosen).size).toBe(4);
@@ -81,7 +81,7 @@ describe("the route table", () => {
     expect(table.choose(anyNode, idle, new Set(["a", "b", "c", "d"]))).toBeDefined();
   });
 
-  it("takes turns among replicas that are equally busy, and prefers the least busy", () => {
+  it("rotates among replicas that are equally busy, and prefers the least busy", () => {
     const table = tableOf(topology());
     const chosen = Array.from({ length: 6 }, () => table.choose(replica(0), idle, NONE)!.nodeId);
     expect(chosen.sort()).toEqual(["a", "a", "b", "b", "c", "c"]);
@@ -89,7 +89,7 @@ describe("the route table", () => {
     expect(table.choose(replica(0), load, NONE)!.nodeId).toBe("c");
   });
 
-  it("learns leaders, but none that it does not know", () => {
+  it("learns new leaders, but ignores unknown nodes and partitions", () => {
     const table = tableOf(topology());
     table.learnLeader(0, "c");
     expect(table.choose(leader(0), idle, NONE)!.nodeId).toBe("c");
@@ -98,7 +98,7 @@ describe("the route table", () => {
     expect(table.choose(leader(0), idle, NONE)!.nodeId).toBe("c");
   });
 
-  it("takes a topology of the same or a newer epoch, no older one, and none of another cluster", () => {
+  it("accepts a topology of the same or a newer epoch, but not an older one or another cluster's", () => {
     const table = tableOf(topology({ epoch: 5 }));
     table.update(topology({ epoch: 4, nodes: [] }));
     expect(table.nodes.length).toBe(4);

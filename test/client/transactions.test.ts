@@ -116,7 +116,7 @@ describe("the client's transactions", () => {
     expect(await balances()).toEqual([100, 100]);
   });
 
-  it("read by statements, and retry reads that conflict", async () => {
+  it("can read with PartiQL statements, and retry reads that conflict", async () => {
     inject(cancellation("TransactionConflict", "None"));
     expect(await balances()).toEqual([100, 100]);
     const read = client.sqlTransaction().sql`SELECT * FROM accounts WHERE id = ${"it's"}`
@@ -135,8 +135,8 @@ describe("the client's transactions", () => {
   describe.each([
     ["actions", transfer],
     ["statements", sqlTransfer],
-  ])("of %s", (_, begin) => {
-    it("retry a cancellation as a new operation, and a lost response as the same", async () => {
+  ])("made of %s", (_, begin) => {
+    it("retry with a new operation id after a cancellation, and the same id after a lost response", async () => {
       inject(cancellation("None", "TransactionConflict"), cancellation("ThrottlingError", "None"), LOST);
       await begin().commit();
       expect(sent()).toEqual({
@@ -147,7 +147,7 @@ describe("the client's transactions", () => {
       expect(await balances()).toEqual([99, 101]);
     });
 
-    it("do not retry a conflict beside a failed condition", async () => {
+    it("do not retry a conflict if a condition also failed", async () => {
       inject(cancellation("TransactionConflict", "ConditionalCheckFailed"));
       await expect(begin().commit()).rejects.toMatchObject({ isTransient: false });
     });
@@ -162,7 +162,7 @@ describe("the client's transactions", () => {
       throttled("tests"),
       new CoveyError("ResourceNotFoundException", "no table"),
       new CoveyError("TransactionInProgressException", "in progress"),
-    ])("stay unknown after $code, until a commit finds out", async (refusal) => {
+    ])("keep an unknown outcome after $code, until a later commit resolves it", async (refusal) => {
       const transaction = begin();
       inject(LOST, ...always(refusal));
       await expect(transaction.commit()).rejects.toBeInstanceOf(UnknownOutcomeError);
@@ -175,7 +175,7 @@ describe("the client's transactions", () => {
       expect(await balances()).toEqual([99, 101]);
     });
 
-    it("fail for certain when every attempt was refused, unless the token may have been used", async () => {
+    it("report no effect when every attempt was refused, unless the token may have been used before", async () => {
       inject(...always(throttled("tests")), ...always(throttled("tests")));
       await expect(begin().commit()).rejects.toMatchObject({ code: "ThrottlingException", outcome: "none" });
       await expect(begin({ clientRequestToken: "t" }).commit()).rejects.toBeInstanceOf(UnknownOutcomeError);

@@ -30,19 +30,22 @@ function multiples(size: number, step: number): Source<number> {
   };
 }
 
-describe("pages", () => {
-  it.each([1, 3, 700])("have every %ith item once, and count every read once", async (step) => {
-    const [numbers, source] = [[] as number[], multiples(5_001, step)];
-    let readCount = 0;
-    for (let cursor: Cursor<number> | undefined = FIRST_PAGE; cursor;) {
-      const page: Awaited<ReturnType<typeof readPage<number>>> = await readPage(source, cursor, signal);
-      expect(page.items.length).toBeLessThanOrEqual(50);
-      numbers.push(...page.items.map(({ n }) => Number(n!.N)));
-      readCount += page.readCount ?? 0;
-      cursor = page.next;
-    }
-    expect([numbers, readCount]).toEqual([range(0, 5_001).filter((n) => n % step === 0), 5_001]);
-  });
+describe("the console's result pages", () => {
+  it.each([1, 3, 700])(
+    "show each match once, and count each read once, if 1 in %i items matches",
+    async (step) => {
+      const [numbers, source] = [[] as number[], multiples(5_001, step)];
+      let readCount = 0;
+      for (let cursor: Cursor<number> | undefined = FIRST_PAGE; cursor;) {
+        const page: Awaited<ReturnType<typeof readPage<number>>> = await readPage(source, cursor, signal);
+        expect(page.items.length).toBeLessThanOrEqual(50);
+        numbers.push(...page.items.map(({ n }) => Number(n!.N)));
+        readCount += page.readCount ?? 0;
+        cursor = page.next;
+      }
+      expect([numbers, readCount]).toEqual([range(0, 5_001).filter((n) => n % step === 0), 5_001]);
+    },
+  );
 
   it("read no more than they show, and stop early if a filter matches little", async () => {
     expect(await readPage(multiples(1e6, 1), FIRST_PAGE, signal)).toMatchObject({ readCount: 50 });
@@ -72,7 +75,7 @@ describe("an export", () => {
   });
 });
 
-describe("the changes of a stream", () => {
+describe("the console's list of stream changes", () => {
   const record = (n: number, SizeBytes = 10): StreamRecord => ({
     eventID: String(n),
     eventName: n % 2 === 0 ? "INSERT" : "REMOVE",
@@ -81,7 +84,7 @@ describe("the changes of a stream", () => {
   const none = { event: undefined, text: undefined };
   const idsOf = (changes: StreamRecord[]): number[] => changes.map(({ eventID }) => Number(eventID));
 
-  it("are the latest, and the latest that match", () => {
+  it("keeps the latest changes, and the latest that match the filter", () => {
     const filter = { event: "REMOVE", text: 'item "7"' };
     const changes = range(0, 500).reduce<StreamRecord[]>(
       (kept, n) => withRecords(kept, [record(n)], filter),
@@ -91,7 +94,7 @@ describe("the changes of a stream", () => {
     expect(matching(changes, { ...filter, event: "INSERT" })).toEqual([]);
   });
 
-  it("are fewer if they are large", () => {
+  it("keeps fewer changes if they are large", () => {
     expect(
       idsOf(
         withRecords(

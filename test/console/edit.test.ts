@@ -15,7 +15,7 @@ const table = await describeTable(api, "things");
 const key = { id: { S: "k" } };
 const put = (Item: Item) => api.call("PutItem", { TableName: "things", Item });
 
-describe("a draft", () => {
+describe("an item draft", () => {
   const name = fc.constantFrom(
     "a",
     "b",
@@ -48,7 +48,7 @@ describe("a draft", () => {
     ),
   }));
 
-  it.each(["form", "plain", "typed"] as const)("in the mode %s gives the same item back", (mode) => {
+  it.each(["form", "plain", "typed"] as const)("round-trips the item in %s mode", (mode) => {
     fc.assert(
       fc.property(item, (original) => {
         expect(differences(original, itemOfDraft(draftOf(original, mode, [])))).toEqual([]);
@@ -79,7 +79,7 @@ describe("a draft", () => {
     expect(itemOfDraft({ mode: "form", fields: [field] })).toEqual({ a: { L: [{ N: "1" }] } });
   });
 
-  it("shows numbers that JSON does not allow as ones that it does", () => {
+  it("rewrites numbers such as +7 and 007 as valid JSON", () => {
     const NS = ["+7", "007", "-.5", "5.", "5.e3", "00.10", "0", "-0e1", "100"];
     const { text } = draftOf({ a: { NS } }, "plain", []) as { text: string };
     expect(text.replace(/\s/g, "")).toBe('{"a":[7,7,-0.5,5,5e3,0.10,0,-0e1,100]}');
@@ -94,7 +94,7 @@ describe("a draft", () => {
   });
 });
 
-describe("values", () => {
+describe("attribute values", () => {
   it("differ by type and within maps, but not by the order of a set", () => {
     const before = { s: { SS: ["a", "b"] }, t: { S: "1" }, m: { M: { same: { N: "1" }, gone: { N: "2" } } } };
     const after = {
@@ -110,7 +110,7 @@ describe("values", () => {
     ]);
   });
 
-  it("are previewed as plain JSON, cut between characters", () => {
+  it("are previewed as plain JSON, truncated at a character boundary", () => {
     expect(preview({ M: { a: { NS: ["1", "2"] }, b: { S: "" } } }, 50)).toBe('{"a": [1, 2], "b": ""}');
     expect(preview({ S: "a😀" }, 2)).toBe("a…");
   });
@@ -143,7 +143,7 @@ describe("saving an edit", () => {
     expect(await readItem(api, table, key)).toEqual(theirs);
   });
 
-  it("reports another attribute that was added, and keeps one that is added at the last moment", async () => {
+  it("reports a conflict if someone added an attribute, but keeps one added during the save", async () => {
     const theirs = { ...seen, d: { S: "theirs" } };
     await put(theirs);
     expect(await editItem(api, table, seen, mine)).toEqual({ kind: "conflict", stored: theirs });
@@ -159,7 +159,7 @@ describe("saving an edit", () => {
     expect(await editItem(api, table, seen, mine)).toEqual({ kind: "saved", stored: mine });
   });
 
-  it("changes and guards all of 1,000 attributes in 400 KB, whatever their names", async () => {
+  it("updates and detects conflicts in all 1,000 attributes of a 400 KB item, whatever their names", async () => {
     const names = ["__proto__", "constructor", "a.b", ...Array.from({ length: 997 }, (_, i) => `name ${i}`)];
     const wide = (letter: string): Item => ({
       ...key,
@@ -174,7 +174,7 @@ describe("saving an edit", () => {
     expect(differences(await readItem(api, table, key), wide("b"))).toEqual([]);
   });
 
-  it("neither changes a key nor creates over an item", async () => {
+  it("neither changes a key nor overwrites an existing item with a new one", async () => {
     await put(seen);
     await expect(editItem(api, table, seen, { ...mine, id: { S: "other" } })).rejects.toThrow(
       "cannot be changed",
@@ -183,7 +183,7 @@ describe("saving an edit", () => {
     expect(await readItem(api, table, key)).toEqual(seen);
   });
 
-  it("merges the chosen attributes, also removals", () => {
+  it("merges the chosen attributes, including removals", () => {
     expect(merged({ ...seen, d: { N: "4" } }, { ...key, a: { N: "2" } }, new Set(["a", "b"]))).toEqual({
       ...key,
       a: { N: "2" },

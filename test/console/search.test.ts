@@ -79,7 +79,7 @@ describe("a search", () => {
     expect(await found({ filters: [{ path, operator, type, operands }] })).toBe(expected);
   });
 
-  it("needs all filters to match, or any", async () => {
+  it("can require all filters to match, or any of them", async () => {
     const filters: Filter[] = [
       { path: "n", operator: "=", type: "N", operands: ["1"] },
       { path: "s", operator: "contains", type: "S", operands: ["b"] },
@@ -97,12 +97,12 @@ describe("a search", () => {
     [{ filters: '[["n","=","N","x"]]' }, 'needs a number, not "x"'],
     [{ filters: '[["n","= :x OR","N","1"]]' }, '"filters" in the address'],
     [{ filters: "{" }, '"filters" in the address'],
-  ])("refuses the address %j", (parameters, message) => {
+  ])("refuses the URL parameters %j", (parameters, message) => {
     expect(() => requestOf(table, searchOf(parameters))).toThrow(message);
   });
 });
 
-describe("a request as code", () => {
+describe("the code snippet for a request", () => {
   const hostile = "'; echo $(id) `id` \"\\\n\u2028\u202e\u001b${x} 😀";
   const request = requestOf(table, {
     ...searchOf({ key: hostile, order: "descending" }),
@@ -120,7 +120,7 @@ describe("a request as code", () => {
     ]);
   });
 
-  it("is the same request in JavaScript", () => {
+  it("makes the same request in JavaScript", () => {
     const [literal] = /^const request = [^]*^};$/m.exec(snippetOf(request, "JavaScript"))!;
     expect(runInNewContext(`${literal} request`, { Buffer })).toEqual({
       ...request.input,
@@ -128,7 +128,7 @@ describe("a request as code", () => {
     });
   });
 
-  it("uses Python's words, and hides no character", () => {
+  it("uses Python literals in Python, and escapes invisible characters", () => {
     const code = snippetOf(request, "Python");
     expect(code).toContain("ScanIndexForward=False,");
     expect(code).toContain('{"B": base64.b64decode("aGk=")}');

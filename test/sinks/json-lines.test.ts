@@ -26,7 +26,7 @@ describe("JSON lines in a folder", () => {
   });
   afterEach(() => rm(path, { recursive: true, force: true }));
 
-  it("are one file for a delivery, however often it comes", async () => {
+  it("produce one file per delivery, even if the delivery is repeated", async () => {
     const sink = new JsonLines({ ...source, store: await storeOf(path, undefined, {}) });
     for (let times = 0; times < 2; times++) expect(await sink.deliver(RECORDS, NEVER)).toEqual([]);
     await sink.deliver([recordOf("c", 3)], NEVER);
@@ -59,7 +59,7 @@ describe("JSON lines in a bucket", () => {
     return new JsonLines({ ...source, store });
   };
 
-  it("are put there with a signature that the store accepts", async () => {
+  it("are uploaded with a signature that the store accepts", async () => {
     await (await sink()).deliver(RECORDS, NEVER);
     const [request] = receiver.requests as [Received];
     expect(request.method).toBe("PUT");

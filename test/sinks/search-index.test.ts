@@ -5,7 +5,7 @@ import { Receiver } from "../support/receiver.js";
 import { SearchCluster } from "../support/search-cluster.js";
 import { NEVER, recordOf, STREAM_ARN } from "./records.js";
 
-describe("a search index", () => {
+describe("the search index sink", () => {
   let cluster: SearchCluster;
   let sink: SearchIndex;
 
@@ -26,7 +26,7 @@ describe("a search index", () => {
     return record;
   };
 
-  it("has a document for each item, and loses it with the item", async () => {
+  it("keeps a document for each item, and deletes it with the item", async () => {
     expect(await sink.deliver([recordOf("a", 1), recordOf("b", 2), recordOf("a", 3)], NEVER)).toEqual([]);
     expect(cluster.documents("things")).toEqual(
       new Map([
@@ -38,7 +38,7 @@ describe("a search index", () => {
     expect([...cluster.documents("things").keys()]).toEqual(["b"]);
   });
 
-  it("is not harmed by changes that come again", async () => {
+  it("handles redelivered changes idempotently", async () => {
     const changes = [recordOf("a", 1), recordOf("a", 2), deletion("b", 3)];
     await sink.deliver(changes, NEVER);
     expect(await sink.deliver([recordOf("a", 1), recordOf("b", 2)], NEVER)).toEqual([]);
@@ -46,19 +46,19 @@ describe("a search index", () => {
     expect(cluster.conflictCount).toBe(2);
   });
 
-  it("refuses a document without the others", async () => {
+  it("reports a rejected document, and still indexes the others", async () => {
     const wrong = recordOf("b", 2, { newImage: { pk: "b", price: "free" } });
     const reason = "status 400: document_parsing_exception: price is not a number";
     expect(await sink.deliver([recordOf("a", 1), wrong], NEVER)).toEqual([{ record: wrong, reason }]);
     expect([...cluster.documents("things").keys()]).toEqual(["a"]);
   });
 
-  it("is tried again while it cannot take anything", async () => {
+  it("is retried while the index cannot accept any writes", async () => {
     cluster.failsWith = 500;
     await expect(sink.deliver([recordOf("a", 1)], NEVER)).rejects.toThrow("returned status 500");
   });
 
-  it("is tried again when an error concerns the index, and not a document", async () => {
+  it("is retried when an error concerns the whole index rather than one document", async () => {
     for (const [status, type] of [
       [404, "index_not_found_exception"],
       [403, "cluster_block_exception"],
@@ -90,14 +90,14 @@ describe("a search index", () => {
   });
 });
 
-describe("what a search index is sent", () => {
-  it("has an id for each key, whatever is in it", () => {
+describe("a document sent to a search index", () => {
+  it("has an id built from the item's key, whatever characters the key contains", () => {
     expect(documentId(["a/b", 5])).toBe("a%2Fb/5");
     expect(documentId([Uint8Array.of(255)])).toBe("%2Fw%3D%3D");
     expect(documentId(["é".repeat(1_000)])).toMatch(/^[0-9a-f]{64}$/);
   });
 
-  it("has greater versions for later changes, also after an unsafe recovery, within 63 bits", () => {
+  it("has a higher 63-bit version for each later change, even after an unsafe recovery", () => {
     const sequence = (recoveryEpoch: number, index: number) =>
       `1${String(recoveryEpoch).padStart(10, "0")}${String(index).padStart(15, "0")}000`;
     const versions = [sequence(0, 9), sequence(0, 10), sequence(3, 1), sequence(1_000_000, 2 ** 42)].map(
@@ -107,7 +107,7 @@ describe("what a search index is sent", () => {
     expect(versions.at(-1)).toBeLessThan(2n ** 63n);
   });
 
-  it("has all digits, lists for sets, and base64 for binaries", () => {
+  it("keeps all digits of numbers, and has lists for sets and base64 for binaries", () => {
     const text = plainJson({
       big: 12345678901234567890n,
       exact: new DecimalNumber("0.12345678901234567890"),

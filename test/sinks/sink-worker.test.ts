@@ -55,7 +55,7 @@ describe("a sink's worker", () => {
     await cluster.stop();
   });
 
-  it("delivers the changes of all shards together, and goes on where the last worker was", async () => {
+  it("delivers the changes of all shards together, and resumes where the last worker stopped", async () => {
     await cluster.write(20, 0, 3);
     const first = await start(sink());
     await expect.poll(() => seen.isComplete(20, 3), PATIENT).toBe(true);
@@ -67,7 +67,7 @@ describe("a sink's worker", () => {
     expect(seen.count).toBe(100);
   }, 60_000);
 
-  it("keeps what the receiver refuses in a table, and goes on", async () => {
+  it("stores refused records in a table, and continues", async () => {
     await cluster.write(3, 0, 1, { text: { S: "x" } });
     const reasons: number[] = [];
     const deliver = (records: readonly StreamRecord[]) =>
@@ -105,7 +105,7 @@ describe("a sink's worker", () => {
     expect(seen.isComplete(5, 1)).toBe(true);
   }, 60_000);
 
-  it("delivers again what could not be delivered", async () => {
+  it("retries a delivery that failed", async () => {
     await cluster.write(5, 0, 2);
     let failures = 3;
     const made = sink();
@@ -115,7 +115,7 @@ describe("a sink's worker", () => {
     await expect.poll(() => seen.isComplete(5, 2), PATIENT).toBe(true);
   }, 60_000);
 
-  it("goes on with other shards while the receiver cannot handle one record", async () => {
+  it("continues with other shards while the receiver cannot handle one record", async () => {
     await cluster.write(20, 0, 1);
     const made = sink();
     const isBad = ({ dynamodb }: StreamRecord) => dynamodb.keys["pk"] === "item-0";

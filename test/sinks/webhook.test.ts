@@ -37,7 +37,7 @@ describe("a webhook", () => {
   });
   afterEach(() => receiver.stop());
 
-  it("gets the event that functions triggered by DynamoDB get", async () => {
+  it("gets the same event as a Lambda function triggered by DynamoDB", async () => {
     const record = recordOf("a", 7, {
       newImage: { pk: "a", exact: new DecimalNumber("0.12345678901234567890"), tags: new Set(["x"]) },
       oldImage: { pk: "a", bytes: Uint8Array.of(1, 2), gone: null },
@@ -71,7 +71,7 @@ describe("a webhook", () => {
   it.each([
     ["whsec_c2VjcmV0", "secret"],
     ["a plain text", "a plain text"],
-  ])("is signed with time, by the secret %s", async (secret, key) => {
+  ])("gets requests signed with a timestamp and the secret %s", async (secret, key) => {
     await webhook({ secret, authorization: "Bearer token" }).deliver([recordOf("a", 1)], NEVER);
     const [{ headers, body }] = receiver.requests as [Received];
     const signed = `${String(headers["webhook-id"])}.${String(headers["webhook-timestamp"])}.${body.toString()}`;
@@ -88,7 +88,7 @@ describe("a webhook", () => {
     expect(receiver.requests.flatMap(idsIn)).toEqual(records.map(({ eventID }) => eventID));
   });
 
-  it("refuses one record without holding up the others", async () => {
+  it("can refuse one record without holding up the others", async () => {
     const taken = new Set<string>();
     receiver.respond = (request) => {
       const ids = idsIn(request);
@@ -103,7 +103,7 @@ describe("a webhook", () => {
     expect(clock.pausesMs).toEqual([500, 1_000, 2_000]);
   });
 
-  it("spends a few seconds on a delivery of which all is refused", async () => {
+  it("delays a delivery by only a few seconds if it refuses every record", async () => {
     receiver.respond = () => ({ status: 400 });
     const records = Array.from({ length: 8 }, (_, i) => recordOf("a", i));
     expect((await webhook().deliver(records, NEVER)).map(({ record }) => record)).toEqual(records);
@@ -118,7 +118,7 @@ describe("a webhook", () => {
     expect(receiver.requests.map(({ path }) => path)).toEqual(["/"]);
   });
 
-  it("is tried again by its worker while it is busy, away or locked", async () => {
+  it("is retried by the worker while it is busy, unreachable or denying access", async () => {
     for (const status of [401, 429, 500, 503]) {
       receiver.respond = () => ({ status });
       await expect(webhook().deliver([recordOf("a", 1)], NEVER)).rejects.toThrow(`returned status ${status}`);
@@ -151,7 +151,7 @@ describe("a webhook", () => {
       return undefined;
     };
 
-    it("gives it up after some minutes in which it accepts others", async () => {
+    it("has that record dropped after a few minutes in which it accepts others", async () => {
       const hook = webhook({ giveUpAfterMinutes: 5 });
       let others = 0;
       const sendOther = () => hook.deliver([recordOf("b", others++)], NEVER);
@@ -165,7 +165,7 @@ describe("a webhook", () => {
       );
     });
 
-    it("gives up nothing while it fails on all, even when it recovers for a moment", async () => {
+    it("has no record dropped while it fails on all of them, even if it recovers briefly", async () => {
       const hook = webhook({ giveUpAfterMinutes: 2 });
       isDown = true;
       expect(await tryFor(hook, 60, () => Promise.resolve())).toBeUndefined();
@@ -178,13 +178,13 @@ describe("a webhook", () => {
   });
 
   it.each(["127.0.0.1:19200/hook", "localhost:19200/hook", "http://user:word@localhost/"])(
-    "does not begin with the URL %s",
+    "refuses to start with the URL %s",
     (url) => {
       expect(() => webhook({ url })).toThrow(StartError);
     },
   );
 
-  it("is given up when the worker stops", async () => {
+  it("has its delivery aborted when the worker stops", async () => {
     receiver.respond = () => ({ status: 400 });
     const abort = new AbortController();
     clock = new SystemClock() as ImpatientClock;

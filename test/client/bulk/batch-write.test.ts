@@ -80,7 +80,7 @@ describe("batchWriteAll", () => {
     expect(texts).toEqual(["version 2", "version 2", "version 2"]);
   });
 
-  it("reads only a bounded way ahead, and closes the input when it is aborted", async () => {
+  it("limits how far it reads ahead, and closes the input when it is aborted", async () => {
     const slow = gate();
     cluster.intercept("BatchWriteItem", (_input, run) => slow.opened.then(() => run()));
     let readCount = 0;

@@ -37,7 +37,7 @@ describe("StreamConsumer", () => {
 
   const shardsOf = () => workers.map((worker) => worker.stats().shards);
 
-  it("shares the shards among workers, and hands them on without a repetition", async () => {
+  it("shares the shards among workers, and hands them over without repeating records", async () => {
     await cluster.write(20, 0, 3);
     const first = await work(cluster.connect());
     await expect.poll(() => seen.isComplete(20, 3), PATIENT).toBe(true);
@@ -62,7 +62,7 @@ describe("StreamConsumer", () => {
     expect(shardsOf()).toEqual([0]);
   });
 
-  it("writes once in a while, and not for each shard, while nothing changes", async () => {
+  it("writes one heartbeat per round while idle, not one per shard", async () => {
     await cluster.write(20, 0, 1);
     await work(cluster.connect());
     await expect.poll(() => seen.count, PATIENT).toBe(20);
@@ -83,7 +83,7 @@ describe("StreamConsumer", () => {
     expect(counts.PutItem).toBeLessThanOrEqual(counts.Scan + 1);
   }, 60_000);
 
-  it("goes on with the shards of a worker that is lost", async () => {
+  it("takes over the shards of a lost worker", async () => {
     const lost = cluster.connect();
     await work(lost);
     await work(cluster.connect());
@@ -130,7 +130,7 @@ describe("StreamConsumer", () => {
     expect(performance.now() - beginMs).toBeLessThan(7_000);
   }, 60_000);
 
-  it("gives records again that were refused, and tells how far behind it is", async () => {
+  it("redelivers records after the handler throws, and reports its lag", async () => {
     const errors: unknown[] = [];
     let isBroken = true;
     const worker = await work(cluster.connect(), {
@@ -149,7 +149,7 @@ describe("StreamConsumer", () => {
     await expect.poll(() => worker.stats().behindMs, PATIENT).toBe(0);
   }, 60_000);
 
-  it("misses nothing from when it began, with fromLatest, whoever goes on", async () => {
+  it("with fromLatest, misses no record after its start, even if another worker takes over", async () => {
     await cluster.write(5, 0, 2);
     const client = cluster.connect();
     const first = await work(client, { fromLatest: true });
@@ -166,7 +166,7 @@ describe("StreamConsumer", () => {
     expect([...seen.byItem.values()]).toEqual(Array.from({ length: 5 }, () => [2, 3]));
   }, 60_000);
 
-  it("says when a disabled stream has been read to its end, and not before", async () => {
+  it("reports the end of a disabled stream only after reading all of it", async () => {
     await cluster.write(20, 0, 1);
     const ends: number[] = [];
     const onEnd = () => ends.push(seen.count);
@@ -184,7 +184,7 @@ describe("StreamConsumer", () => {
     expect(ends).toHaveLength(1);
   }, 60_000);
 
-  it("says when the table is deleted", async () => {
+  it("reports that the table was deleted", async () => {
     let isOver = false;
     await work(cluster.connect(), { onEnd: () => (isOver = true) });
     await expect.poll(shardsOf, PATIENT).toEqual([4]);
@@ -193,7 +193,7 @@ describe("StreamConsumer", () => {
     await expect.poll(() => isOver, PATIENT).toBe(true);
   }, 60_000);
 
-  it("leaves nothing of workers that have stopped or are lost", async () => {
+  it("removes the lease rows of stopped and lost workers", async () => {
     const [lost, stopping, staying] = [cluster.connect(), cluster.connect(), cluster.connect()];
     await work(lost, { workerId: "lost" });
     const second = await work(stopping, { workerId: "stopping" });

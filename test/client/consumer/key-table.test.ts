@@ -11,7 +11,7 @@ function create(createTable: () => Promise<never>): Promise<void> {
   return createKeyTable({ client, clock: new SystemClock(), tableName: "leases", key: "name" });
 }
 
-it("asks again when its node dies during CreateTable, and accepts the table of the first attempt", async () => {
+it("retries CreateTable when its node dies, and accepts the table from the first attempt", async () => {
   const exists = new CoveyError("ResourceInUseException", "Table already exists: leases");
   const createTable = vi.fn().mockRejectedValueOnce(LOST).mockRejectedValue(exists);
   await create(createTable);

@@ -3,7 +3,7 @@ import { CoveyError, type FollowStreamInput } from "../../../client/index.js";
 import { ShardReader } from "../../../client/consumer/shard-reader.js";
 import { SystemClock } from "../../../core/system.js";
 
-it("goes on with the oldest record that is left when those after its checkpoint are gone", async () => {
+it("resumes at the oldest remaining record when the records after its checkpoint were trimmed", async () => {
   const inputs: FollowStreamInput[] = [];
   const errors: unknown[] = [];
   const reader = new ShardReader({

@@ -24,7 +24,7 @@ it("resends only the unprocessed writes", async () => {
   expect(sizes).toEqual([3, 2, 1]);
 });
 
-it("gives up on a table that accepts nothing", async () => {
+it("gives up on a table that accepts no writes", async () => {
   const api = apiOf({ BatchWriteItem: ({ RequestItems }) => ({ UnprocessedItems: RequestItems }) });
   await expect(writeBatch(api, "things", [put("1")], { timeoutMs: 0 })).rejects.toMatchObject({
     code: "Timeout",
@@ -93,7 +93,7 @@ it("treats keys that differ only in lone surrogates as one key, as the server do
   expect(sizes).toEqual([1, 1]);
 });
 
-it("reports no entry after a batch that failed, although later batches succeeded", async () => {
+it("does not report progress past a failed batch, even if later batches succeeded", async () => {
   const failure = new ApiError("InternalServerError", "unknown", { status: 500 });
   const api = apiOf({
     BatchWriteItem: async ({ RequestItems }) => {

@@ -60,7 +60,7 @@ async function follow(api: ReturnType<typeof apiOf>, options: FollowOptions): Pr
 
 const EXPIRED = new ApiError("ExpiredIteratorException", "expired", { status: 400 });
 
-it("reads a parent to its end before its child, and returns when the stream is off", async () => {
+it("reads a parent shard to its end before its child, and returns when the stream is disabled", async () => {
   const shards = [
     { id: "child", parent: "parent", records: ["3"], isClosed: true },
     { id: "parent", parent: "trimmed", records: ["1", "2"], isClosed: true },
@@ -83,7 +83,7 @@ it.each([
   expect(await follow(streamOf(shards, failures), { onReady })).toEqual(["1", "2", "3"]);
 });
 
-it("outlasts an outage only if asked to, and returns when the signal aborts", async () => {
+it("retries through an outage only if asked to, and returns when the signal aborts", async () => {
   const reset = new ApiError("ECONNRESET", "reset");
   const shards = [{ id: "a", records: ["1"] }];
   await expect(follow(streamOf(shards, [reset]), {})).rejects.toBe(reset);
@@ -102,7 +102,7 @@ async function readRound(reader: StreamReader): Promise<string[]> {
   return seen;
 }
 
-it("continues from saved progress, which does not pass a closed shard before its child is listed", async () => {
+it("resumes from saved progress, which waits at a closed shard until its child is listed", async () => {
   const shards: Shard[] = [
     { id: "parent", records: ["old1", "old2"], isClosed: true },
     { id: "other", records: [] },
@@ -126,7 +126,7 @@ it("continues from saved progress, which does not pass a closed shard before its
   expect(reader.progress.upToMs).toBeGreaterThanOrEqual(beforeMs);
 });
 
-it("passes over expired records only if it no longer needed them", async () => {
+it("skips expired records only if it no longer needed them", async () => {
   const trimmed = new ApiError("TrimmedDataAccessException", "trimmed", { status: 400 });
   const readerAt = (upToMs: number, timeMs: number): StreamReader =>
     new StreamReader(streamOf([{ id: "a", records: ["2"] }], [trimmed]), "arn", undefined, {

@@ -70,10 +70,10 @@ describe("the plan of a statement", () => {
   });
 });
 
-describe("an error", () => {
+describe("a syntax error in a statement", () => {
   const text = "SELECT *\nFROM chat WHERE p = 2 zz";
 
-  it("is found without a request", () => {
+  it("is detected without a request to the server", () => {
     expect(readStatement(text)).toMatchObject({ span: { start: 31, end: 33 } });
   });
 
@@ -87,7 +87,7 @@ describe("an error", () => {
   });
 });
 
-describe("completion", () => {
+describe("statement completion", () => {
   it.each([
     ["se|", ["SELECT"]],
     ["SELECT * FROM |", ["chat", '"my-carts"', '"order"']],

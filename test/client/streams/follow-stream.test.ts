@@ -37,7 +37,7 @@ describe("followStream", () => {
     await following;
   });
 
-  it("begins behind the last record, or at a position", async () => {
+  it("starts after the last record, or at a given position", async () => {
     await cluster.write(1, 0, 2);
     const client = cluster.connect();
     const positions: Record<string, string> = {};
@@ -54,7 +54,7 @@ describe("followStream", () => {
     expect(seen.byItem.get("item-0")).toEqual([2, 3]);
   });
 
-  it("reads no more while its client takes nothing", async () => {
+  it("stops reading while the caller consumes nothing", async () => {
     await cluster.write(1, 0, 150, { text: { S: "x".repeat(300_000) } });
     let readCount = 0;
     for (const { database } of cluster.servers) {
@@ -100,7 +100,7 @@ describe("followStream", () => {
     expect(closed).toHaveLength(4);
   });
 
-  it("says what is wrong with a stream that there is not", async () => {
+  it("throws ResourceNotFoundException for a stream that does not exist", async () => {
     const missing = streamArn.replace("Things", "Others");
     await expect(cluster.connect().followStream({ streamArn: missing }).next()).rejects.toMatchObject({
       code: "ResourceNotFoundException",
@@ -108,8 +108,8 @@ describe("followStream", () => {
   });
 });
 
-describe("the operations on streams", () => {
-  it("take and give plain values", async () => {
+describe("the client's stream operations", () => {
+  it("accept and return plain values", async () => {
     const cluster = await StreamCluster.start();
     try {
       const streamArn = await cluster.createTable();
