@@ -31,21 +31,21 @@ describe("log agreement (I12)", () => {
   const a = { nodeId: "n1", life: 1 };
   const b = { nodeId: "n2", life: 1 };
 
-  test("accepts the same entry from everyone, and keeps it in order", () => {
+  test("accepts the same entry from every replica, and keeps the entries in order", () => {
     const agreement = new LogAgreement();
     for (const node of [a, b])
       for (const index of [1, 2]) agreement.applied(node, 0, index, bytes(`${index}`));
     expect(agreement.entries(0).map(String)).toEqual(["49", "50"]);
   });
 
-  test("finds two entries at one index, and an index that was jumped over", () => {
+  test("detects two entries at one index, and a skipped index", () => {
     const agreement = new LogAgreement();
     agreement.applied(a, 0, 1, bytes("x"));
     expect(() => agreement.applied(b, 0, 1, bytes("y"))).toThrow(/^I12: entry 1 /);
     expect(() => agreement.applied(b, 0, 3, bytes("z"))).toThrow(/nobody has applied 2/);
   });
 
-  test("finds a commit index that goes back within one life, not over a restart", () => {
+  test("detects a commit index that goes backward, except across a restart", () => {
     const agreement = new LogAgreement();
     const replica = { partition: 0, commitIndex: 5 };
     agreement.committed(a, replica);
@@ -67,7 +67,7 @@ describe("acknowledged writes (I3)", () => {
 });
 
 describe("failed writes (I4)", () => {
-  test("never appear", () => {
+  test("must never appear in the log", () => {
     checkFailedWrites([write("a", "failed"), write("b", "unknown")], [logged("b", 1)]);
     expect(() => checkFailedWrites([write("a", "failed")], [logged("a", 1)])).toThrow(/^I4: a /);
   });
@@ -81,7 +81,7 @@ describe("operations (I5)", () => {
     );
   });
 
-  test("add up between what was acknowledged and what was possible", () => {
+  test("must leave a counter between the acknowledged and the possible number of increments", () => {
     const counter = { key: "c", acknowledged: 3, possible: 5 };
     for (const value of [3, 4, 5]) checkCounters([{ ...counter, value }]);
     for (const value of [2, 6]) expect(() => checkCounters([{ ...counter, value }])).toThrow(/^I5: c is /);
@@ -101,7 +101,7 @@ describe("the states of replicas (I6, I8)", () => {
   const check = (...rows: [string, string][]): void =>
     checkReplicaStates(0, replayed, [{ nodeId: "n1", state: new Map(rows) }]);
 
-  test("are what the log leaves behind", () => {
+  test("must match the result of replaying the log", () => {
     check(["x", "1"]);
     expect(() => check(["x", "2"])).toThrow(/^I6: n1 holds x = 2/);
     expect(() => check()).toThrow(/^I6: n1 lacks x/);
@@ -127,7 +127,7 @@ test("requests must be served within the deadline after healing (I14)", () => {
   expect(() => checkProgress([{ ...probe, repliedMs: undefined }], 100)).toThrow(/did not succeed/);
 });
 
-test("one replica's eventual reads must not go back; another replica or another life may be behind", () => {
+test("eventual reads must not go backward on one replica, but may on another or after a restart", () => {
   const reads = new MonotonicReads();
   const read = (reader: string, value: number | null): void =>
     reads.shown(reader, "c", value, reads.floor(reader, "c"));
@@ -138,7 +138,7 @@ test("one replica's eventual reads must not go back; another replica or another 
   expect(() => read("n2, life 1", null)).toThrow(/^eventual reads: /);
 });
 
-test("an eventual read that began before another one returned may show less than that one", () => {
+test("an eventual read may return older data than a read that overlaps it", () => {
   const reads = new MonotonicReads();
   const floor = reads.floor("n1, life 1", "c");
   reads.shown("n1, life 1", "c", 5, floor);

@@ -31,7 +31,7 @@ describe("the projection of a table (I9)", () => {
     ["and the item gives", items, [{ ...rowOfRed, size: { N: "2" } }]],
     ["which no item gives", [], [rowOfRed]],
     ["has two rows", items, [rowOfRed, { ...rowOfRed, color: { S: "blue" } }]],
-  ])("is not that when it %s", (what, of, rows) => {
+  ])("is reported as violated with the message: %s", (what, of, rows) => {
     expect(() => checkIndexProjection(byColor, of, { rows })).toThrow(new RegExp(`^I9: byColor .*${what}`));
   });
 

@@ -25,7 +25,7 @@ const add = (calledMs: number, returnedMs: number, before: number | undefined): 
 
 const outcomeOf = (...history: HistoryEntry[]): string => checkLinearizable(history).outcome;
 
-describe("the search for an order that explains a history", () => {
+describe("the linearizability checker", () => {
   test("accepts reads that agree with writes around them, and operations that overlap in either order", () => {
     expect(outcomeOf(put(0, 1, 1), read(2, 3, 1))).toBe("linearizable");
     expect(outcomeOf(put(0, 9, 1), read(2, 3, null), read(4, 5, 1))).toBe("linearizable");
@@ -35,7 +35,7 @@ describe("the search for an order that explains a history", () => {
     expect(outcomeOf(put(0, 1, 1), put(2, 9, 2), read(3, 4, 2), read(5, 6, 1))).toBe("violated");
   });
 
-  test("refuses a read that misses a write acknowledged before, also windows later", () => {
+  test("rejects a read that misses an earlier acknowledged write, even several windows later", () => {
     expect(outcomeOf(put(0, 1, 1), read(2, 3, null))).toBe("violated");
     expect(outcomeOf(put(0, 1, 1), put(2, 3, 2), read(4, 5, 2), read(6, 7, 1))).toBe("violated");
   });
@@ -51,17 +51,17 @@ describe("the search for an order that explains a history", () => {
     expect(outcomeOf(add(0, 5, 0), add(1, 6, 0))).toBe("violated");
   });
 
-  test("a state carried over a quiet moment may be any of those that the window before allows", () => {
+  test("carries every possible final state of one window into the next", () => {
     expect(outcomeOf(put(0, 5, 1), put(0, 5, 2), read(7, 8, 1))).toBe("linearizable");
     expect(outcomeOf(put(0, 5, 1), put(0, 5, 2), read(7, 8, 3))).toBe("violated");
   });
 
-  test("says that it is undecided when its bound is reached, and neither yes nor no", () => {
+  test("reports undecided when it reaches its search limit", () => {
     const hard = Array.from({ length: 12 }, (_, i) => put(i / 100, Infinity, i));
     expect(checkLinearizable([...hard, read(2, 3, -1)], 50).outcome).toBe("undecided");
   });
 
-  test("positions only tell where to look first: wrong ones change no verdict", () => {
+  test("uses positions only as search hints, so wrong ones do not change the verdict", () => {
     const history = [put(0, 9, 1), put(0, 9, 2), read(10, 11, 1)];
     const misled = history.map((entry, i) => ({ ...entry, position: i }));
     expect(checkLinearizable(misled).outcome).toBe("linearizable");

@@ -19,25 +19,25 @@ function sweep(epochs: Readonly<Record<string, PartitionConfiguration>>): Config
   return new Map(Object.entries(epochs).map(([nodeId, configuration]) => [nodeId, [configuration]]));
 }
 
-it("finds two majorities", () => {
+it("detects two separate majorities", () => {
   const split = sweep({ a: OLD, b: OLD, c: NEW, d: NEW });
   expect(() => checkOneMajority(split, split)).toThrow(
     "I11: partition 0 has two majorities: a, b under epoch 2 (learners); c, d under epoch 4 (stable)",
   );
 });
 
-it("lets a joint configuration stand beside a minority of the old one", () => {
+it("accepts a joint configuration while a minority still has the old one", () => {
   const joint = sweep({ a: OLD, b: JOINT, c: JOINT, d: JOINT });
   expect(() => checkOneMajority(joint, joint)).not.toThrow();
 });
 
-it("does not count a node that moved on between two sweeps", () => {
+it("ignores a node whose configuration changed between two sweeps", () => {
   const before = sweep({ a: OLD, b: OLD, c: JOINT, d: JOINT });
   const after = sweep({ a: OLD, b: JOINT, c: NEW, d: NEW });
   expect(() => checkOneMajority(before, after)).not.toThrow();
 });
 
-it("does not count a node that was not there in both", () => {
+it("ignores a node that is missing from one of the two sweeps", () => {
   const after = sweep({ a: OLD, b: OLD, c: NEW, d: NEW });
   expect(() => checkOneMajority(sweep({ a: OLD, c: NEW, d: NEW }), after)).not.toThrow();
 });

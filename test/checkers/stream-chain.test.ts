@@ -12,7 +12,7 @@ const record = (index: number, before?: string, after?: string, recoveryEpoch = 
 const [first, second, third] = [record(1, undefined, "a"), record(2, "a", "b"), record(5, "b")];
 const NOTHING = { items: new Map<string, string>(), writes: [] };
 
-describe("a stream (I10)", () => {
+describe("the stream checker (I10)", () => {
   let chain: StreamChain;
   const read = (after: number | undefined, ...records: SeenRecord[]): void =>
     chain.read("s", { after: after === undefined ? undefined : number(after), records });
@@ -21,7 +21,7 @@ describe("a stream (I10)", () => {
     chain = new StreamChain();
   });
 
-  test("may be read again from any place, and tells each change once", () => {
+  test("accepts rereading from any position, and counts each change once", () => {
     read(undefined, first);
     read(1, second, third);
     read(undefined, first, second);
@@ -30,17 +30,17 @@ describe("a stream (I10)", () => {
     expect(chain.count).toBe(3);
   });
 
-  test("is in order", () => {
+  test("requires records to be in order", () => {
     expect(() => read(undefined, second, first)).toThrow(/^I10: s shows .* after/);
     expect(() => read(1, first)).toThrow(/^I10: s shows/);
   });
 
-  test("shows no record for the first time when later ones were seen", () => {
+  test("rejects a record that first appears after later ones were seen", () => {
     read(undefined, first, third);
     expect(() => read(1, second)).toThrow(/for the first time/);
   });
 
-  test("goes on showing what it has shown, with the same images", () => {
+  test("rejects a record that disappears or changes its images", () => {
     read(undefined, first, second);
     expect(() => read(undefined, second)).toThrow(/does not show .* any more/);
     expect(() => chain.read("s", { after: number(1), records: [], isWhole: true })).toThrow(/any more/);
@@ -49,15 +49,15 @@ describe("a stream (I10)", () => {
 
   test.each([
     ["a change is missing", [first, third]],
-    ["a change is told twice", [first, second, record(3, "a", "b")]],
+    ["a change appears twice", [first, second, record(3, "a", "b")]],
     ["nothing has changed", [first, record(2, "a", "a")]],
     ["the item was there before", [second]],
-  ])("is not chained when %s", (_, records) => {
+  ])("reports a broken chain when %s", (_, records) => {
     read(undefined, ...records);
     expect(() => chain.check(NOTHING)).toThrow(/^I10: s shows/);
   });
 
-  test("ends with the item, and has the writes that succeeded and none that failed", () => {
+  test("requires the last image to match the item, with every successful write and no failed one", () => {
     read(undefined, first, second);
     const items = new Map([["k", "b"]]);
     chain.check({ items, writes: [{ key: "k", value: "lost", end: "unknown" }] });
@@ -69,7 +69,7 @@ describe("a stream (I10)", () => {
     expect(() => chain.check({ items, writes: [{ key: "k", value: "a", end: "failed" }] })).toThrow(/failed/);
   });
 
-  test("may lose its end in an unsafe recovery, and uses no sequence number again", () => {
+  test("allows an unsafe recovery to lose the last records, but not to reuse a sequence number", () => {
     read(undefined, first, second);
     chain.recovered("s");
     read(undefined, first, record(2, "a", "c", 7));
@@ -77,7 +77,7 @@ describe("a stream (I10)", () => {
     expect(() => read(1, record(2, "a", "d", 7))).toThrow(/and before as/);
   });
 
-  test("may show the survivor's own entries in the places of lost ones", () => {
+  test("allows the surviving replica's entries to replace lost ones after a recovery", () => {
     read(undefined, first, second);
     expect(() => read(1, record(2, "a", "c"))).toThrow(/and before as/);
     chain.recovered("s");

@@ -18,7 +18,7 @@ describe("a process that was killed", () => {
 
   afterEach(() => removeDirectory(directory));
 
-  it("kept others out of its directory while it lived, and left every write that it had acknowledged", async () => {
+  it("locked its directory while it ran, and lost no acknowledged write", async () => {
     const path = join(directory, "data");
     const child = await runCompiled(join(directory, "program"), "write-until-killed", [path]);
     /** Each writer's latest acknowledged write. */

@@ -49,14 +49,14 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
       expect(await store.get(0, bytes("k"))).toBeUndefined();
     });
 
-    it("shows a write to reads once its promise has resolved, whatever it waited for", async () => {
+    it("makes a write visible to reads once its promise resolves, in every sync mode", async () => {
       for (const sync of ["none", "group", "always"] as const) {
         await store.write([put(0, "k", sync)], { sync });
         expect(text(await store.get(0, bytes("k")))).toBe(sync);
       }
     });
 
-    it("keeps families apart, the node's and the system group's too", async () => {
+    it("keeps column families separate, including the node's and the system group's", async () => {
       expect([store.nodeFamily, store.systemFamily]).toEqual([PARTITION_COUNT, PARTITION_COUNT + 1]);
       const families = Array.from({ length: FAMILY_COUNT }, (_, family) => family);
       await store.write(
@@ -103,7 +103,7 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
       expect(text(await store.get(0, bytes("last")))).toBe("199");
     });
 
-    it("resolves writes that wait for the same thing in the order of their calls", async () => {
+    it("resolves writes with the same sync mode in the order of their calls", async () => {
       const resolved: number[] = [];
       await Promise.all(
         Array.from({ length: 50 }, async (_, i) => {
@@ -114,11 +114,11 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
       expect(resolved).toEqual(Array.from({ length: 50 }, (_, i) => i));
     });
 
-    it("accepts a write of nothing, which waits like any other", async () => {
+    it("accepts an empty write", async () => {
       await store.write([], { sync: "always" });
     });
 
-    it("scans from the lower bound, included, to the upper, excluded", async () => {
+    it("scans from an inclusive lower bound to an exclusive upper bound", async () => {
       await store.write(
         ["a", "b", "c", "d"].map((key) => put(0, key, key)),
         { sync: "none" },
@@ -128,7 +128,7 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
       expect(pairs(await store.scan(0, { ...range, reverse: true }))).toEqual(["c=c", "b=b"]);
     });
 
-    it("scans bounds that are no keys, and ranges that are empty or upside down", async () => {
+    it("scans with bounds that are not stored keys, and with empty or inverted ranges", async () => {
       await store.write([put(0, "b", "1"), put(0, "d", "2")], { sync: "none" });
       const scan = async (gte: string, lt: string, reverse: boolean) =>
         pairs(await store.scan(0, { gte: bytes(gte), lt: bytes(lt), reverse, limit: 10 }));
@@ -157,7 +157,7 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
       }
     });
 
-    it("orders keys by unsigned bytes, a prefix before what it begins", async () => {
+    it("orders keys by unsigned bytes, with a prefix before the keys that extend it", async () => {
       const keys = [
         "\x00",
         "\x00\x00",
@@ -180,7 +180,7 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
       expect((await store.getMany(0, keys.map(bytes))).map(text)).toEqual(keys.map(() => "v"));
     });
 
-    it("deletes a range, in the order it stands among the mutations, and only in its family", async () => {
+    it("applies a range deletion in order with the other mutations, and only in its family", async () => {
       const keys = ["a", "b", "c", "d"];
       await store.write(
         keys.flatMap((key) => [put(0, key, "old"), put(1, key, "old")]),
@@ -193,7 +193,7 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
       expect(await store.scan(1, EVERYTHING)).toHaveLength(4);
     });
 
-    it("takes the deletion of an empty or upside-down range as no change", async () => {
+    it("treats the deletion of an empty or inverted range as a no-op", async () => {
       await store.write([put(0, "a", "1"), put(0, "b", "2")], { sync: "none" });
       await store.write(
         [
@@ -215,7 +215,7 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
       expect((await store.scan(0, EVERYTHING)).map((row) => row.value.length)).toEqual([0, large.length]);
     });
 
-    it("does not see what a caller does to the arrays that it has read", async () => {
+    it("is not affected when a caller modifies an array that it has read", async () => {
       const key = Buffer.from("key");
       const value = Buffer.from("value");
       await store.write([{ family: 0, key, value }], { sync: "none" });
@@ -241,7 +241,7 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
       expect(torn).toBe(0);
     });
 
-    it("freezes a snapshot while writes go on", async () => {
+    it("keeps a snapshot unchanged while writes continue", async () => {
       await store.write([put(0, "a", "1"), put(1, "b", "1")], { sync: "none" });
       const view = store.snapshot();
       await store.write(
@@ -256,7 +256,7 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
       expect(pairs(await store.scan(0, EVERYTHING))).toEqual(["a=2", "c=2"]);
     });
 
-    it("estimates the bytes of a range: nothing for an empty one, more for more", async () => {
+    it("estimates zero bytes for an empty range, and more bytes for more data", async () => {
       const half = { gte: bytes("0"), lt: bytes("5") };
       const all = { gte: bytes("0"), lt: bytes("a") };
       for (let i = 0; i < 10; i++) {
@@ -277,7 +277,7 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
       expect(most).toBeGreaterThan(some);
     });
 
-    it("finds everything again after it was closed", async () => {
+    it("keeps all its data after it is closed and reopened", async () => {
       await store.write([put(0, "a", "1"), put(1, "b", "2")], { sync: "group" });
       await store.write([put(0, "c", "3"), { family: 0, key: bytes("a") }], { sync: "none" });
       subject = await subject.reopen();

@@ -34,7 +34,7 @@ describe("the row cache", () => {
     return rows === MISS ? MISS : rows.map(({ key }) => Buffer.from(key).toString());
   }
 
-  it("keeps no row that a transfer fills in, nor what it knew before", async () => {
+  it("does not cache rows that a transfer fills in, and invalidates their old entries", async () => {
     const { store } = underTest(ROOMY_CACHE_BYTES);
     await store.write([put(0, "a", "old"), put(1, "a", "other")], NOW);
     await store.get(0, bytes("b"));
@@ -49,7 +49,7 @@ describe("the row cache", () => {
     expect(store.cache.get(1, bytes("a"))).not.toBe(MISS);
   });
 
-  it("has what was written, and knows of a row that was not found", async () => {
+  it("caches written rows, and remembers that a row was not found", async () => {
     const { store } = underTest(ROOMY_CACHE_BYTES);
     await store.write([put(0, "a", "1")], NOW);
     await store.get(0, bytes("b"));
@@ -61,7 +61,7 @@ describe("the row cache", () => {
     expect(store.cache.stats).toMatchObject({ hits: 2, misses: 1, evictions: 0 });
   });
 
-  it("joins ranges that were read, and keeps them through writes", async () => {
+  it("merges ranges that were read, and keeps them up to date through writes", async () => {
     const { store } = underTest(ROOMY_CACHE_BYTES);
     await store.write([put(0, "a1", ""), put(0, "a3", ""), put(0, "a5", "")], NOW);
     await store.scan(0, { gte: bytes("a"), lt: bytes("b"), limit: 2 });
@@ -71,7 +71,7 @@ describe("the row cache", () => {
     expect(cachedKeys(store, "a", "b")).toEqual(["a3", "a4", "a5"]);
   });
 
-  it("gives a range up when its keys become too many", async () => {
+  it("evicts a range when it has too many keys", async () => {
     const { store } = underTest(ROOMY_CACHE_BYTES);
     const range = { gte: bytes("a"), lt: bytes("b"), limit: 100 };
     await store.scan(0, range);
@@ -80,7 +80,7 @@ describe("the row cache", () => {
     expect(cachedKeys(store, "a", "b")).toBe(MISS);
   });
 
-  it("takes nothing from other kinds, other families, scans of many collections, or snapshots", async () => {
+  it("does not cache other record kinds, other families, scans of many collections, or snapshots", async () => {
     const { store, disk } = underTest(ROOMY_CACHE_BYTES);
     await disk.write([put(0, "a1", "1")], NOW);
     await store.write([put(0, "L1", "1"), put(store.nodeFamily, "a", "1")], NOW);
@@ -96,7 +96,7 @@ describe("the row cache", () => {
     expect(store.cache.get(0, bytes("a"))).toEqual(bytes("1"));
   });
 
-  it("admits rows in use when it is full, and keeps them through a flood of others", async () => {
+  it("admits frequently used rows when it is full, and keeps them through a flood of others", async () => {
     const budgetBytes = 256 * 1_024;
     const { store } = underTest(budgetBytes);
     const rows = (name: string, length: number) =>

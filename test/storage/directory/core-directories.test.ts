@@ -24,7 +24,7 @@ async function runNodeIn(name: string, { retires = false, clusterId = "c" } = {}
   return directory.path;
 }
 
-it("keeps a single node where it is, and the others when that node starts over", async () => {
+it("finds the first core's node in the root folder, and keeps the other cores when it starts over", async () => {
   await runNodeIn("", { retires: true });
   const path = await runNodeIn("core-2");
   await runNodeIn("");

@@ -22,7 +22,7 @@ let directory: string;
 beforeEach(async () => (directory = await makeDirectory()));
 afterEach(() => removeDirectory(directory));
 
-it("is remembered when a compaction finds it, with what RocksDB said, and keeps the database from being opened", async () => {
+it("corruption found by a compaction is recorded with RocksDB's message, and blocks the next open", async () => {
   await fill(0);
   // Reopening flushes the write to an SST file.
   await (await openStore(directory)).close();
@@ -46,7 +46,7 @@ it("is remembered when a compaction finds it, with what RocksDB said, and keeps 
   expect(existsSync(join(directory, "rocksdb.corrupt"))).toBe(false);
 });
 
-it("that was set aside is kept when the next one is, or when a crash repeats that", async () => {
+it("a corrupt store that was set aside survives setting aside another, even if a crash repeats that", async () => {
   for (let i = 0; i < 2; i++) {
     await (await openStore(directory)).close();
     markCorrupt(directory, "for a reason");

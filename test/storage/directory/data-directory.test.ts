@@ -30,7 +30,7 @@ describe("a data directory", () => {
     });
   }
 
-  it("gets an identity when it is made, and keeps it", async () => {
+  it("gets an identity when it is created, and keeps it", async () => {
     const made = await open();
     const { nodeId, storeId } = made;
     expect(nodeId).toMatch(/^[0-9a-f]{16}$/);
@@ -43,7 +43,7 @@ describe("a data directory", () => {
     await again.close();
   });
 
-  it("is of the node of its key when it is made with one, and refuses another key", async () => {
+  it("takes its node id from the key that it is created with, and refuses another key", async () => {
     const made = await open({ newKey: () => NodeKey.create() });
     expect(made.key?.nodeId).toBe(made.nodeId);
     await made.close();
@@ -58,7 +58,7 @@ describe("a data directory", () => {
     }
   });
 
-  it("is another node's, and empty, after it was retired, also when the first start after that was cut short", async () => {
+  it("is emptied and gets a new node id after it is retired, even if the next start is interrupted", async () => {
     const first = await open();
     await first.joinCluster({ clusterId: "c", partitionCount: 8, clusterVersion: 1 });
     await mkdir(first.storePath);
@@ -75,7 +75,7 @@ describe("a data directory", () => {
     await second.close();
   });
 
-  it("counts its starts, those of runs that were killed too", async () => {
+  it("counts its boots, including runs that were killed", async () => {
     const counts: number[] = [];
     for (let i = 0; i < 3; i++) {
       const directory = await open();
@@ -86,7 +86,7 @@ describe("a data directory", () => {
     expect(counts).toEqual([1, 2, 3]);
   });
 
-  it("syncs the new count, and the name it stands under, before the start goes on", async () => {
+  it("syncs the new boot count and its directory entry before startup continues", async () => {
     const synced: string[] = [];
     const directory = await open({
       fileSync: {
@@ -116,7 +116,7 @@ describe("a data directory", () => {
       return directory.version;
     }
 
-    it("can go back until its minimum is raised, and then names the release that it needs", async () => {
+    it("allows a downgrade until its minimum version is raised, and then names the release that it needs", async () => {
       await run(NEW, (directory) => directory.joinCluster(CLUSTER));
       await run(OLD);
       await run(NEW, (directory) => directory.raiseMinimum(2));
@@ -175,7 +175,7 @@ describe("a data directory", () => {
     await again.close();
   });
 
-  it("cannot be opened twice, and can after it was closed", async () => {
+  it("cannot be opened twice, but can be reopened after it is closed", async () => {
     const directory = await open();
     await expect(open()).rejects.toMatchObject({ code: "DirectoryInUse", name: "DirectoryInUseError" });
     // Try again, to check that the lock is still held. With classic POSIX locks, the refused open would have dropped
@@ -187,14 +187,14 @@ describe("a data directory", () => {
     await again.close();
   });
 
-  it("is not made of a directory with files that are not Covey's", async () => {
+  it("is not created in a directory with files that are not Covey's", async () => {
     await mkdir(path);
     await writeFile(join(path, "thesis.txt"), "do not touch");
     await expect(open()).rejects.toMatchObject({ code: "ForeignDirectory" });
     await expect(open()).rejects.toThrow("thesis.txt");
   });
 
-  it("may be the root of a file system, or what an interrupted format left", async () => {
+  it("can be created in the root of a file system, or over an interrupted format", async () => {
     await mkdir(join(path, "lost+found"), { recursive: true });
     await mkdir(join(path, "lock"));
     await writeFile(join(path, "covey.json.new"), '{"format":');
@@ -221,17 +221,17 @@ describe("a data directory", () => {
     }
   });
 
-  it("says so when it cannot be made or written", async () => {
+  it("reports DirectoryNotWritable when it cannot be created or written", async () => {
     await writeFile(path, "a file");
     await expect(open()).rejects.toMatchObject({ code: "DirectoryNotWritable" });
     await expect(open({ path: join(path, "below") })).rejects.toMatchObject({ code: "DirectoryNotWritable" });
   });
 
-  it("says so for a place where nothing can be made", needs("linux"), async () => {
+  it("reports DirectoryNotWritable under /proc, where nothing can be created", needs("linux"), async () => {
     await expect(open({ path: "/proc/covey/data" })).rejects.toMatchObject({ code: "DirectoryNotWritable" });
   });
 
-  it("remembers that its store may have forgotten something, until it is trusted again", async () => {
+  it("remembers that its store may have lost writes, until it is trusted again", async () => {
     let directory = await open();
     await directory.distrust("first reason");
     await directory.distrust("second reason");
@@ -252,7 +252,7 @@ describe("a data directory", () => {
     await directory.close();
   });
 
-  it("distrusts it too where the system does not tell one boot from another", async () => {
+  it("distrusts a store that ran with os durability if the system provides no boot id", async () => {
     const unknown = { durability: "os", machineBoot: async () => undefined } as const;
     await (await open(unknown)).abandon();
     const directory = await open(unknown);

@@ -89,7 +89,7 @@ it("reports a failure once, and treats a full disk as responsive", async () => {
   expect(heartbeat.silentMs).toBe(0);
 });
 
-it("cannot be started where nothing can be written", async () => {
+it("the disk heartbeat fails to start in a directory that is not writable", async () => {
   const options = { directory: `${directory}/missing`, clock: bench.clock, onFailure: () => undefined };
   await expect(DiskHeartbeat.start(options)).rejects.toMatchObject({ code: "DirectoryNotWritable" });
 });

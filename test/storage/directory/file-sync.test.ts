@@ -20,7 +20,7 @@ function writeUntilFull(...[, , , length, position, done]: WriteArguments): void
   else done(new Error("no space left on device"));
 }
 
-it("a durable write that fills the disk halfway says that the disk is full", async () => {
+it("a durable write that runs out of space partway reports a full disk", async () => {
   const write = vi.spyOn(fs, "write").mockImplementation(writeUntilFull as typeof fs.write);
   syncBuiltinESMExports();
   onTestFinished(() => {

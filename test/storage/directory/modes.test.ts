@@ -5,7 +5,7 @@ import { newId } from "../../../core/system.js";
 import { DataDirectory } from "../../../storage/directory/data-directory.js";
 import { makeDirectory, removeDirectory } from "../rocks-directory.js";
 
-it.each([false, true])("a data directory is private; made beforehand: %s", async (exists) => {
+it.each([false, true])("a data directory is private (existed beforehand: %s)", async (exists) => {
   const parent = await makeDirectory();
   onTestFinished(() => removeDirectory(parent));
   const path = join(parent, "data");

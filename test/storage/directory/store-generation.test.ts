@@ -32,13 +32,13 @@ describe("checkStore", () => {
   });
 });
 
-it("reads the record that it wrote", () => {
+it("reads back the store generation record that it wrote", () => {
   const record = { storeId: "0123456789abcdef", generation: 2 ** 40 };
   expect(decodeGeneration(encodeGeneration(record))).toEqual(record);
 });
 
 describe("a store that is opened", () => {
-  it("is sound, time after time", async () => {
+  it("is found sound on every reopen", async () => {
     const node = new Node();
     for (let i = 1; i <= 3; i++) {
       expect(await node.open()).toBe("sound");
@@ -47,7 +47,7 @@ describe("a store that is opened", () => {
     expect(node.distrusted).toBeUndefined();
   });
 
-  it("raises no false alarm, wherever its opens are killed", async () => {
+  it("is not wrongly distrusted, at whatever step an open is killed", async () => {
     for (let first = 0; first < STEPS_MAX; first++) {
       for (let second = 0; second < STEPS_MAX; second++) {
         const node = new Node();
@@ -60,7 +60,7 @@ describe("a store that is opened", () => {
   });
 
   it.each(["missing", "older"] as const)(
-    "is distrusted when it is %s, wherever the open that finds it is killed",
+    "is distrusted when it is %s, at whatever step the open that detects this is killed",
     async (finding) => {
       for (let steps = 0; steps < STEPS_MAX; steps++) {
         const node = new Node();
@@ -78,7 +78,7 @@ describe("a store that is opened", () => {
     },
   );
 
-  it("is left alone when it is another node's", async () => {
+  it("is left untouched if it belongs to another node", async () => {
     const node = new Node();
     await writeGeneration(node.store, "theirs", 7);
     const before = node.store.rowsNow(node.store.nodeFamily, EVERYTHING);

@@ -24,7 +24,7 @@ beforeEach(async () => {
 });
 
 describe("group commit", () => {
-  it("makes writes durable with one record, and those that come meanwhile with the next", async () => {
+  it("makes a group of writes durable with one record, and batches later writes into the next", async () => {
     write("a", "durable");
     write("b", "durable");
     write("visible", "visible");
@@ -51,7 +51,7 @@ describe("group commit", () => {
     expect(disk.begun.journal).toBe(1);
   });
 
-  it("has the database apply a write that waits for that, without a sync", async () => {
+  it("resolves a write that only waits to be applied, without a sync", async () => {
     write("a", "applied");
     await disk.end("sync");
     expect(log).toEqual([]);
@@ -78,7 +78,7 @@ describe("group commit", () => {
     expect(disk.begun.apply).toBe(1);
   });
 
-  it("lets writers wait, in order, while the database does not keep up", async () => {
+  it("queues writers in order while the database cannot keep up", async () => {
     const keys = Array.from({ length: 10_000 }, (_, i) => `${i}`);
     for (const key of keys) write(key, "visible");
     for (let i = 0; i < 4; i++) await disk.end("apply");
@@ -88,7 +88,7 @@ describe("group commit", () => {
     expect(log).toEqual([...keys, "last"]);
   });
 
-  it("lets go of applied writes while a sync stalls, and journals nothing that follows them", async () => {
+  it("frees applied writes while a sync stalls, and makes later writes wait for a checkpoint", async () => {
     const value = Buffer.alloc(1024 * 1024);
     const held: WeakRef<object>[] = [];
     for (let i = 0; i < 40; i++) {
@@ -112,7 +112,7 @@ describe("group commit", () => {
   });
 
   it.each(["journal", "apply", "sync"] as const)(
-    "fails for ever, and repeats nothing, when %s fails",
+    "fails permanently, without retrying, when %s fails",
     async (kind) => {
       write("syncing", "durable");
       disk.commit.checkpointSoon();
@@ -133,7 +133,7 @@ describe("group commit", () => {
     },
   );
 
-  it("closes when all that was accepted is applied and synced", async () => {
+  it("closes only after every accepted write is applied and synced", async () => {
     write("a", "visible");
     void disk.commit.close().then(() => log.push("closed"));
     write("late", "visible");

@@ -15,7 +15,7 @@ const SEEDS = IS_LONG ? 1_000 : 40;
 const RUNS = 4;
 const STEPS = 150;
 
-it("recovers every durable write after a power cut at any step, and hides that writes are held back", async () => {
+it("recovers every durable write after a power cut at any step, and reads see buffered writes", async () => {
   let records = 0;
   for (let seed = SEED; seed < SEED + SEEDS; seed++) {
     let image: Image | undefined;
@@ -31,7 +31,7 @@ it("recovers every durable write after a power cut at any step, and hides that w
   expect(records / SEEDS / RUNS).toBeGreaterThan(8);
 });
 
-it("reports no loss when the power is cut again and again while runs begin", async () => {
+it("reports no loss after repeated power cuts during startup", async () => {
   const random = new SeededRandom(1);
   const steps = ["apply", "sync", "journal", "apply", "sync", "journal"] as const;
   let image: Image | undefined;

@@ -66,7 +66,7 @@ describe("a store after a crash", () => {
     expect(await found("third")).toEqual({ keys: "abcdexy", isLossy: false });
   });
 
-  it("names a disk that fails during the replay, and loses nothing by it", async () => {
+  it("reports a disk failure during the replay, and loses no data", async () => {
     let syncs = 0;
     // Let the first sync succeed, since it comes before the replay, and fail the later ones.
     const fdatasync = async (): Promise<void> => {
@@ -119,7 +119,7 @@ describe("a store after a crash", () => {
     expect(await found("large")).toEqual({ keys: "abcdex", isLossy: true });
   });
 
-  it("reports damage before the last record until it is written to, and never replays what followed it", async () => {
+  it("keeps reporting mid-journal damage until the next write, and never replays the records after it", async () => {
     await damageRecord(2);
     for (let i = 0; i < 2; i++) expect(await found("crashed")).toEqual({ keys: "ab", isLossy: true });
     await crashAfter("x", "crashed", "second");
@@ -172,7 +172,7 @@ it("a store that was closed needs no journal", async () => {
   expect(await found("closed")).toEqual({ keys: "abcde", isLossy: false });
 });
 
-it("reports a damaged last record after empty records on both sides of the file's end", async () => {
+it("reports a damaged last record after empty records that wrap around the end of the journal", async () => {
   const [file, salt] = [blankSectors(4 * BLOCK_BYTES), bytes("saltsalt")];
   const write = (blocks: Buffer, at: number) => Promise.resolve(void blocks.copy(file, at));
   const medium = {

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { FileQueue } from "../../../storage/objects/file-queue.js";
 
-it("lets the process end while a call hangs, and no longer interferes once it has returned", async () => {
+it("kills the process on exit if a file call hangs, and removes that hook once the call returns", async () => {
   vi.useFakeTimers();
   const kill = vi.spyOn(process, "kill").mockReturnValue(true);
   onTestFinished(() => {

@@ -27,13 +27,13 @@ function bucketWith(name: string, fsync: (descriptor: number) => Promise<void> =
   return { path, bucket: new FolderStore(directory.path, { sync: { fsync } }).bucket(name) };
 }
 
-describe("the store in memory that other tests use", () => {
+describe("the in-memory object store that other tests use", () => {
   const store = new MemoryObjectStore();
   store.missingBuckets.add("absent");
   behavesLikeAnObjectStore(() => store);
 });
 
-describe("a folder", () => {
+describe("an object store in a folder", () => {
   mkdirSync(join(directory.path, BUCKET));
   // Each call gets a store of its own, as each node has.
   behavesLikeAnObjectStore(() => new FolderStore(directory.path, { pageLength: 2, sync: NO_SYNC }));
@@ -45,7 +45,7 @@ describe("a folder", () => {
     expect(await namesIn(bucket, "")).toEqual(names);
   });
 
-  it("syncs a file before it gets its name, and every folder on its path", async () => {
+  it("syncs a file before renaming it into place, and syncs every folder on its path", async () => {
     const synced: string[] = [];
     const { bucket, path } = bucketWith("synced", async (descriptor) => {
       synced.push(`${fstatSync(descriptor).isFile() ? "file" : "folder"} ${existsSync(join(path, "a/b/c"))}`);
@@ -122,7 +122,7 @@ describe("a folder", () => {
     expect(await bucket.get("pipe", NEVER)).toBeUndefined();
   });
 
-  it("sends nothing more to a mount that hangs, and drops the calls that gave up", async () => {
+  it("sends no more calls to a hung mount, and drops queued calls that were aborted", async () => {
     let release!: () => void;
     const hang = new Promise<void>((resolve) => (release = resolve));
     const fsync = vi.fn(() => hang);

@@ -5,7 +5,7 @@ import { send } from "../../../storage/objects/http-request.js";
 import { NEVER } from "./contract.js";
 
 it.each(["content-length: 1000000", "connection: close"])(
-  "gives up a response with %j that drips for longer than the time limit",
+  "aborts a response with %j that trickles in for longer than the time limit",
   async (header) => {
     const server = createServer((socket) => {
       socket.write(`HTTP/1.1 200 OK\r\n${header}\r\n\r\n`);

@@ -19,7 +19,7 @@ describe("a real S3 server", needs("seaweedfs"), () => {
 
   behavesLikeAnObjectStore(() => storeAt(server.endpoint));
 
-  it("lists a folder beside names that start like it", async () => {
+  it("lists a folder together with the siblings whose names have the same prefix", async () => {
     const bucket = storeAt(server.endpoint).bucket(BUCKET);
     const names = ["alike/a-b/1", "alike/a.csv", "alike/a/1", "alike/a/2", "alike/a0"];
     for (const name of names) await bucket.put(name, Buffer.of(1), NEVER);
@@ -57,7 +57,7 @@ describe("requests to S3", () => {
     expect(owners).toEqual(["111111111111", undefined]);
   });
 
-  it("do not take another server's pages for a missing object or an empty list", async () => {
+  it("do not mistake a non-S3 server's pages for a missing object or an empty list", async () => {
     receiver.respond = () => ({ status: 404, body: "<h1>Not Found</h1>" });
     await expect(bucket().get("a", NEVER)).rejects.toMatchObject({ reason: "unreachable" });
     receiver.respond = () => ({ status: 200, body: "<h1>Welcome</h1>" });
@@ -82,7 +82,7 @@ describe("requests to S3", () => {
     await expect(bucket().put("a", Buffer.of(1), NEVER)).rejects.toMatchObject({ reason });
   });
 
-  it("count as denied without credentials, and as unreachable if their source has worked before", async () => {
+  it("count as denied without credentials, but as unreachable if the credential source worked before", async () => {
     const credentials = vi.fn<() => Promise<S3Credentials>>().mockRejectedValue(new Error("STS is busy"));
     const store = new S3Store({ endpoint: receiver.url, region: "us-east-1", credentials });
     await expect(store.bucket(BUCKET).get("a", NEVER)).rejects.toMatchObject({ reason: "denied" });
@@ -104,7 +104,7 @@ describe("requests to S3", () => {
     await expect(namesIn(bucket(), "a/")).rejects.toMatchObject({ reason: "unreachable" });
   });
 
-  it("do not follow a list that goes in a circle", async () => {
+  it("stop following a listing whose pages loop", async () => {
     receiver.respond = () => {
       const count = receiver.requests.length;
       const token = `<NextContinuationToken>page-${count % 2}</NextContinuationToken>`;
@@ -135,7 +135,7 @@ describe("requests to S3", () => {
     ["switches between two orders", [["a/1"], ["a.csv"], ["a/1"]], ""],
     ["ignores where it should start", [["a/1"]], "a/~"],
     ["has only empty pages", emptyPages(1_001), ""],
-  ])("give up a list that %s", async (_, pages, after) => {
+  ])("give up on a list that %s", async (_, pages, after) => {
     servePages(pages);
     await expect(namesIn(bucket(), "", after)).rejects.toMatchObject({
       reason: "unreachable",
@@ -163,7 +163,7 @@ describe("requests to S3", () => {
     ["the same range again", { status: 206, body: "ab", headers: { "content-range": "bytes 0-1/4" } }],
     ["an unnamed range", { status: 206, body: "ab" }],
     ["no content", { status: 204 }],
-  ])("do not take %s for an object", async (_, response) => {
+  ])("do not mistake %s for an object", async (_, response) => {
     receiver.respond = () => (receiver.requests.length < 10 ? response : { status: 403 });
     await expect(buffer(bucket().stream("a", NEVER))).rejects.toMatchObject({ reason: "unreachable" });
     await expect(bucket().get("a", NEVER)).rejects.toMatchObject({ reason: "unreachable" });

@@ -39,7 +39,7 @@ class SlowReads {
   }
 }
 
-describe("gathered reads", () => {
+describe("batched reads", () => {
   it("send the reads of one turn, of all families, as one batch", async () => {
     const reads = new SlowReads();
     const a = reads.gather.get(0, bytes("a"));
@@ -53,7 +53,7 @@ describe("gathered reads", () => {
     expect(await rest).toEqual([bytes("b"), undefined, bytes("c")]);
   });
 
-  it("gather while two batches are out, and go with the next", async () => {
+  it("queue up while two batches are in flight, and go out together in the next", async () => {
     const reads = new SlowReads();
     for (let turn = 0; turn < 4; turn++) {
       void reads.gather.get(0, bytes("a"));
@@ -65,7 +65,7 @@ describe("gathered reads", () => {
     expect(reads.sizes).toEqual([2, 2, 4]);
   });
 
-  it("split what is too much for one batch", () => {
+  it("are split when there are too many for one batch", () => {
     const reads = new SlowReads();
     void reads.gather.getMany(
       0,

@@ -56,7 +56,7 @@ function beginRun(store: RocksStore): Promise<void> {
 }
 
 describe("a RocksDB store's syncs", () => {
-  it("happen for the writes that wait for them, once for all writes of a turn", async () => {
+  it("happen once per turn for all the writes that wait for them", async () => {
     const fileSync = new WatchedSync();
     const store = await openStore(directory, { fileSync, clock: stillClock });
     await beginRun(store);
@@ -70,7 +70,7 @@ describe("a RocksDB store's syncs", () => {
     await store.close();
   });
 
-  it("are left to the operating system with os durability, but for writes that always want them", async () => {
+  it("are left to the operating system with os durability, except for writes that always sync", async () => {
     const fileSync = new WatchedSync();
     const store = await openStore(directory, { fileSync, durability: "os", clock: stillClock });
     await beginRun(store);
@@ -104,7 +104,7 @@ describe("a RocksDB store's syncs", () => {
     await store.close();
   });
 
-  it("fail the store for ever: nothing is written, read or synced any more, and it is told once", async () => {
+  it("stop the store for good if one fails: all later calls fail, and the failure is reported once", async () => {
     const fileSync = new WatchedSync();
     const causes: unknown[] = [];
     const store = await openStore(directory, { fileSync, onFailure: (cause) => causes.push(cause) });
@@ -146,7 +146,7 @@ describe("a RocksDB store's write-ahead log", () => {
     return sizes.reduce((sum, bytesOfOne) => sum + bytesOfOne, 0);
   }
 
-  it("stays within its bound, though one family was written only once", async () => {
+  it("stays within its size limit, even if one family was written only once", async () => {
     const walBytesMax = 512 * 1024;
     const store = await openStore(directory, { walBytesMax });
     await store.write([put(3, "cold", "still here")], { sync: "none" });
@@ -162,7 +162,7 @@ describe("a RocksDB store's write-ahead log", () => {
     await again.close();
   });
 
-  it("tells on the next open when it ends below what had been synced", async () => {
+  it("is reported on the next open if it has lost synced writes", async () => {
     const store = await openStore(directory);
     for (let i = 0; i < 20; i++) await store.write([put(0, `${i}`, "v")], { sync: "group" });
     await store.close();
@@ -231,7 +231,7 @@ describe("opening a RocksDB store", () => {
     expect(logs).toHaveLength(3);
   });
 
-  it("lets RocksDB's information log be cut while it is written", async () => {
+  it("lets RocksDB's information log be truncated while it is being written", async () => {
     const store = await openStore(directory, { walBytesMax: 1 });
     const database = join(directory, "rocksdb");
     await trimInfoLog(database, 0);
@@ -245,7 +245,7 @@ describe("opening a RocksDB store", () => {
 });
 
 describe("a RocksDB store on a full disk", () => {
-  it("gives the ballast's room back before it tells, and takes it again when it can", async () => {
+  it("deletes the ballast file before it reports the failure, and recreates it when there is room", async () => {
     const fileSync = new WatchedSync();
     const ballast = (): boolean => existsSync(join(directory, "ballast"));
     const toldWithBallast: boolean[] = [];

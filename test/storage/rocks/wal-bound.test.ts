@@ -5,7 +5,7 @@ import { WalBound } from "../../../storage/rocks/wal-bound.js";
 import { walName } from "../../../storage/rocks/wal-sync.js";
 import { makeDirectory, removeDirectory } from "../rocks-directory.js";
 
-describe("the bound of the write-ahead log", () => {
+describe("the size limit of the write-ahead log", () => {
   let directory: string;
   let flushed: number[];
   let bound: WalBound;
@@ -58,7 +58,7 @@ describe("the bound of the write-ahead log", () => {
     expect(flushed).toEqual([]);
   });
 
-  it("flushes a family at most once a time, though it is written again meanwhile", async () => {
+  it("flushes each family at most once per pass, even if it is written again meanwhile", async () => {
     await logFile(4, 5000);
     const busy: WalBound = new WalBound({
       directory,
@@ -74,7 +74,7 @@ describe("the bound of the write-ahead log", () => {
     expect(flushed).toEqual([0, 1, 2]);
   });
 
-  it("takes a file that is gone since it was listed for nothing", async () => {
+  it("ignores a file that was deleted after it was listed", async () => {
     await logFile(4, 5000);
     bound.written(0, 4);
     const enforced = bound.enforce();

@@ -64,7 +64,7 @@ describe("syncing the write-ahead log", () => {
     expect(wal.currentNumber).toBe(9);
   });
 
-  it("syncs a file once more after it was replaced, since writes may have followed its sync, then lets go", async () => {
+  it("syncs a replaced file exactly once more, since writes may have followed its last sync", async () => {
     await rotateTo(7);
     await wal.sync();
     await synced();
@@ -74,7 +74,7 @@ describe("syncing the write-ahead log", () => {
     expect(await synced()).toEqual(["000007.log"]);
   });
 
-  it("passes over a file that RocksDB no longer needs", async () => {
+  it("skips a file that RocksDB no longer needs", async () => {
     await rotateTo(7);
     await rotateTo(9);
     await rm(join(directory, walName(7)));
