@@ -12,7 +12,7 @@ const twoLeaders: ExplorerOptions = {
   worldsMax: 60_000,
 };
 
-describe("every order of messages between three replicas", () => {
+describe("exploring every order of messages between three replicas", () => {
   test("preserves committed entries when two replicas propose concurrently", () => {
     const { violation, worlds, worldsWithTwoBallots } = explore(twoLeaders);
     expect(violation).toBeUndefined();
@@ -37,7 +37,7 @@ describe("every order of messages between three replicas", () => {
   });
 });
 
-test("random ways that are far deeper keep what was committed too", () => {
+test("much deeper random walks also preserve committed entries", () => {
   for (const seed of [1, 2, 3, 4]) {
     const { violation, worldsWithTwoBallots } = walk(seed);
     expect(violation, `seed ${seed}`).toBeUndefined();

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { AgreedTime } from "../../replication/agreed-time.js";
 import { ManualClock } from "../support/single-node.js";
 
-it("tells how far the clocks of other nodes are ahead, however long ago they told", () => {
+it("reports how far other nodes' clocks are ahead, however old their last report is", () => {
   const clock = new ManualClock();
   const time = new AgreedTime("self", clock);
   time.heard("fast", clock.wallMs() + 5_000);

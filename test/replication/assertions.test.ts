@@ -49,7 +49,7 @@ test("a replica that crashed at the end of a transfer promises the ballot of its
   expect(group.member("a").replica.promised).toEqual(ballot(5));
 });
 
-describe("a node", () => {
+describe("a node's assertions", () => {
   async function started() {
     const world = new World(1);
     const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
@@ -94,7 +94,7 @@ describe("a node", () => {
     ],
     ["applies an entry twice", (one) => applyNext(one, one.commitIndex), "R5"],
     ["applies an entry that is not committed", (one) => applyNext(one, one.commitIndex + 1), "R5"],
-  ])("stops if it %s", async (_name, plant, rule) => {
+  ])("stop the node if it %s", async (_name, plant, rule) => {
     const { driver, replica, expectStopped } = await started();
     plant(replica.consensus);
     driver.write(0, PUT, {}).catch(() => undefined);
@@ -112,7 +112,7 @@ describe("a node", () => {
       "configure",
       ({ driver }) => driver.reconfigure([0, 1].map((partition) => driver.configurationOf(partition))),
     ],
-  ])("stops although the caller catches an assertion that fails in %s", async (method, call) => {
+  ])("stop the node even if the caller catches an assertion that fails in %s", async (method, call) => {
     const node = await started();
     const { replica, expectStopped } = node;
     const failure = new FailedAssertion("R4", "planted");

@@ -62,7 +62,7 @@ describe("a partition on three nodes", () => {
     expect(c!.driver.replicaOf(0)!.consensus.commitIndex).toBe(a!.driver.replicaOf(0)!.consensus.commitIndex);
   });
 
-  test("a node that has resigned and goes on is given no ballot, until it resumes", async () => {
+  test("a node that has resigned but keeps running leads no partition until it resumes", async () => {
     const world = new World(5);
     const leaving = new Set<string>();
     const cluster = new ReplicaCluster(world, {

@@ -171,7 +171,7 @@ describe("an oversized payload fails immediately and is counted and logged, and 
     ["write", "log entry", () => commandOf({ valueBytes: bytes }), "InternalServerError"],
     ["write", "result", () => commandOf({ resultBytes: bytes }), "InternalServerError"],
     ["read", "result", () => commandOf({ resultBytes: bytes }), "InternalServerError"],
-  ] as const)("%s: %s", async (operation, what, command, code) => {
+  ] as const)("for a %s with an oversized %s", async (operation, what, command, code) => {
     const { world, a, b, write, onCommandBug } = await start();
     const sent = b.driver[operation](0, command(), { consistency: "strong" });
     const message = expect.stringMatching(`${what} .*too large`);
@@ -181,7 +181,7 @@ describe("an oversized payload fails immediately and is counted and logged, and 
     await write(b, { valueBytes: 1 });
   });
 
-  test("the outcome of a retry stays unknown (R11)", async () => {
+  test("for a retry, the outcome stays unknown (R11)", async () => {
     const { world, b } = await start();
     const sent = b.driver.write(0, commandOf({ valueBytes: bytes }), { operationId: "again", retry: true });
     await expect(world.within(100, sent)).rejects.toMatchObject({ outcome: "unknown" });

@@ -43,7 +43,7 @@ async function restart(node: ReplicaNode, { distrusted = false } = {}): Promise<
   await pass(100);
 }
 
-test("two starts share no request id and no operation id", async () => {
+test("two starts of a node share no request id and no operation id", async () => {
   for (const value of [1, 2]) {
     await restart(n3);
     await put(n3, "x", value);
@@ -75,7 +75,7 @@ test("a replica that lost its state does not regain its vote from replies to an 
   expect(await get(n2, "x", "strong")).toBe(2);
 });
 
-test("an older copy that nobody detects does not write other entries under a ballot that it has used", async () => {
+test("an undetected older copy of a store does not write different entries under a ballot that it has already used", async () => {
   const [older, restoreIdentity] = [n1.disk.copy(), n1.identity.copy()];
   n3.crash({ powerCut: false });
   await put(n1, "x", 1);
@@ -105,7 +105,7 @@ test("the last chunk of an earlier start's transfer does not finish a new one", 
   expect(await get(n3, "a", "eventual")).toBe(1);
 });
 
-test("a scrub takes the place of one that an earlier start left open", async () => {
+test("a new scrub replaces one that an earlier start left open", async () => {
   await put(n1, "x", 1);
   await pass(1_000);
   // Restart often enough that the random ids go both up and down.
@@ -120,7 +120,7 @@ test("a scrub takes the place of one that an earlier start left open", async () 
   }
 });
 
-test("an eventual read does not take the commit index that an earlier start was told (R37)", async () => {
+test("an eventual read ignores a commit index reply that was meant for an earlier start (R37)", async () => {
   const readAfterPut = async (value: number) => {
     await put(n1, "x", value);
     await pass(5);

@@ -80,7 +80,7 @@ describe("a placement", () => {
     );
   });
 
-  test("stays sound while members come, go and are reweighted at random", () => {
+  test("stays valid while members join, leave and are reweighted at random", () => {
     fc.assert(
       fc.property(fc.array(anyMembers, { minLength: 2, maxLength: 4 }), (memberships) => {
         let previous: string[][] | undefined;
@@ -136,7 +136,7 @@ describe("a placement", () => {
     );
   });
 
-  test("puts nodes of equal weight first for their share of partitions, rounded down or up", () => {
+  test("makes each node of equal weight the first replica for its share of partitions, rounded down or up", () => {
     fc.assert(
       fc.property(shapes, (shape) => {
         const placement = place({ ...shape, members: membersOf(shape) });
@@ -151,7 +151,7 @@ describe("a placement", () => {
     );
   });
 
-  test("is the same for members in any order, and leaves itself as it is", () => {
+  test("is the same for members in any order, and does not change when it is computed again", () => {
     fc.assert(
       fc.property(anyMembers, (members) => {
         const placement = place({ members, partitionCount: 64, replicationFactor: 3 });
@@ -166,7 +166,7 @@ describe("a placement", () => {
     );
   });
 
-  test("never changes for clusters that exist: the walk's points are fixed", () => {
+  test("stays the same for existing clusters, because the ring's points are fixed", () => {
     const placement = place({
       members: membersOf({ nodes: 5, zones: 1 }),
       partitionCount: 8,
@@ -193,12 +193,12 @@ describe("a placement", () => {
 });
 
 describe("the numbers in ADR 4", () => {
-  test("stand in the document as they are measured", () => {
+  test("match the measured values", () => {
     const document = readFileSync(new URL("../../docs/adr/0004-placement.md", import.meta.url), "utf8");
     expect(document).toContain(statsTable());
   });
 
-  test("meet the aims where the zones have equal weight", () => {
+  test("meet the targets if the zones have equal weight", () => {
     for (const shape of [
       { nodes: 99, zones: 3, partitionCount: 1024, replicationFactor: 3 },
       { nodes: 50, zones: 5, partitionCount: 64, replicationFactor: 3 },

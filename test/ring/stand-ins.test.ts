@@ -16,17 +16,17 @@ function standIns(configuration: Configuration, ...away: string[]): string {
 }
 
 describe("a stand-in", () => {
-  it("is the next node on the ring that is no replica", () => {
+  it("is the next node on the ring that is not a replica", () => {
     expect(standIns(STABLE, "a")).toBe("d for a");
     expect(standIns(STABLE, "c")).toBe("d for c");
   });
 
-  it("is there, and stands in for one", () => {
+  it("is always an available node, and covers only one replica", () => {
     expect(standIns(STABLE, "a", "d")).toBe("e for a");
     expect(standIns(STABLE, "a", "b")).toBe("d for b, e for a");
   });
 
-  it("is nobody when nobody is away, or nobody is left", () => {
+  it("is not chosen if no replica is down, or if no node is left", () => {
     expect(standIns(STABLE)).toBe("");
     expect(standIns(STABLE, "a", "d", "e", "f")).toBe("");
     expect(standIns(STABLE, "a", "b", "d", "e")).toBe("f for b");
@@ -41,7 +41,7 @@ describe("a stand-in", () => {
     expect(Object.fromEntries(found)).toEqual({ b: "d", a: "e" });
   });
 
-  it("is no learner, and of a joint configuration no replica of either set", () => {
+  it("is never a learner, nor a replica in either set of a joint configuration", () => {
     expect(standIns({ ...STABLE, learners: ["d"] }, "a")).toBe("e for a");
     expect(
       standIns(
@@ -60,7 +60,7 @@ describe("a stand-in", () => {
 });
 
 describe("the order of the ring", () => {
-  it("names every member once from each partition's point on, and is not the same from all", () => {
+  it("lists every member once from each partition's point, and varies between partitions", () => {
     const topology = topologyOf(RING, { partitionCount: 16 });
     const order = new RingOrder(topology);
     const orders = Array.from({ length: 16 }, (_, partition) =>

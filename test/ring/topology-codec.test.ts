@@ -18,7 +18,7 @@ const busy = changed(
 );
 
 describe("an encoded topology", () => {
-  test("decodes to what it was, whatever is under way", () => {
+  test("decodes to the original, whatever changes are in progress", () => {
     for (const topology of [base, busy]) {
       const decoded = decodeTopology(encodeTopology(topology));
       expect(decoded).toEqual(topology);
@@ -68,7 +68,7 @@ describe("an encoded topology", () => {
     );
   });
 
-  test("is refused with the place of the fault", () => {
+  test("is refused with the location of the error if it is invalid", () => {
     const edit = (change: (document: Record<string, unknown>) => void): string => {
       const document = JSON.parse(new TextDecoder().decode(encodeTopology(base))) as Record<string, unknown>;
       change(document);
@@ -105,7 +105,7 @@ describe("an encoded topology", () => {
     ).toBe("partitions");
   });
 
-  test("is refused quickly and in few words, however many faults it has", () => {
+  test("is refused quickly and with a short message, however many errors it has", () => {
     const row = ["", "", ...Array<unknown>(3).fill(Array(7).fill(""))];
     const { partitions, ...document } = JSON.parse(new TextDecoder().decode(encodeTopology(base))) as {
       partitions: unknown[];

@@ -16,7 +16,7 @@ function withState(state: "active" | "leaving"): Topology {
   return { ...active, members };
 }
 
-it("is true only of a node that was decommissioned: others may have data that nobody else has", () => {
+it("hasHandedOver is true only for a decommissioned node, because others may hold the only copy of some data", () => {
   expect(hasHandedOver("d", leaving, gone)).toBe(true);
   expect(hasHandedOver("d", active, leaving)).toBe(false);
   expect(hasHandedOver("a", leaving, gone)).toBe(false);

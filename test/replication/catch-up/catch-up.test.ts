@@ -113,7 +113,7 @@ class Scene {
   }
 }
 
-describe("a replica that was away", () => {
+describe("a replica that was down", () => {
   it("gets the entries that it missed, while its peers have them", async () => {
     const scene = await new Scene({
       consensus: { ...DEFAULT_REPLICA_SETTINGS, tailBytesMax: 500 },
@@ -130,7 +130,7 @@ describe("a replica that was away", () => {
     expect(scene.delivered["transferChunk"]).toBeUndefined();
   });
 
-  it("gets them no faster than clients leave time for (S25)", async () => {
+  it("gets the missed entries only as fast as client load allows (S25)", async () => {
     const scene = await new Scene({ chunkBytesMax: 500, consensus: SHORT_LOG.consensus! }, 1).start();
     await scene.put(5);
     scene.away.crash({ powerCut: false });
@@ -172,19 +172,22 @@ describe("a replica that was away", () => {
   it.each([
     { others: "are a quorum without it", isYielding: true },
     { others: "need it for a quorum", isYielding: false },
-  ])("gets a snapshot in steps on both sides only if the others $others (S25)", async ({ isYielding }) => {
-    const scene = await new Scene(SHORT_LOG, 20).start();
-    await scene.missMuch();
-    if (!isYielding) scene.cluster.nodes[1]!.crash({ powerCut: false });
-    await scene.cluster.startNode(scene.away);
-    await scene.pass(6_000);
-    expect(await scene.read("k0", "k19")).toEqual([100, 119]);
-    const stepsOf = (node: ReplicaNode) => node.background.stats.get("transfer")?.steps ?? 0;
-    const chunks = isYielding ? scene.delivered["transferChunk"]! : 0;
-    expect(stepsOf(scene.leader) + stepsOf(scene.cluster.nodes[1]!)).toBe(chunks);
-    if (isYielding) expect(stepsOf(scene.away)).toBeGreaterThanOrEqual(chunks);
-    else expect(stepsOf(scene.away)).toBe(0);
-  });
+  ])(
+    "gets a snapshot in background steps on both sides only if the others $others (S25)",
+    async ({ isYielding }) => {
+      const scene = await new Scene(SHORT_LOG, 20).start();
+      await scene.missMuch();
+      if (!isYielding) scene.cluster.nodes[1]!.crash({ powerCut: false });
+      await scene.cluster.startNode(scene.away);
+      await scene.pass(6_000);
+      expect(await scene.read("k0", "k19")).toEqual([100, 119]);
+      const stepsOf = (node: ReplicaNode) => node.background.stats.get("transfer")?.steps ?? 0;
+      const chunks = isYielding ? scene.delivered["transferChunk"]! : 0;
+      expect(stepsOf(scene.leader) + stepsOf(scene.cluster.nodes[1]!)).toBe(chunks);
+      if (isYielding) expect(stepsOf(scene.away)).toBeGreaterThanOrEqual(chunks);
+      else expect(stepsOf(scene.away)).toBe(0);
+    },
+  );
 
   it.each([
     { limit: "size", settings: { hintBytesMax: 8_000 } },
@@ -226,7 +229,7 @@ describe("a replica that was away", () => {
     expect(away.driver.replicaOf(1)!.visibleIndex).toBeGreaterThan(3);
   });
 
-  it("knows when it has what its peers had when it came back, whatever is written meanwhile", async () => {
+  it("knows when it has caught up with its peers' state at its return, even while writes continue", async () => {
     const scene = await new Scene({ chunkBytesMax: 500 }, 1).start();
     await scene.put(5);
     scene.away.crash({ powerCut: false });
@@ -244,7 +247,7 @@ describe("a replica that was away", () => {
     expect(consensus.commitIndex).toBeGreaterThanOrEqual(missed);
   });
 
-  it("gets a snapshot when they have not, in many parts", async () => {
+  it("gets a snapshot in many chunks if its peers no longer have the entries", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
     await scene.cluster.startNode(scene.away);
@@ -266,7 +269,7 @@ describe("a replica that was away", () => {
     expect(await scene.read("k0", "k9", "k10")).toEqual([null, null, 110]);
   });
 
-  it("takes part again once it has its snapshot, also when it restarts right after", async () => {
+  it("votes again once it has its snapshot, even if it restarts right after", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
     await scene.cluster.startNode(scene.away);
@@ -281,7 +284,7 @@ describe("a replica that was away", () => {
 });
 
 describe("a transfer", () => {
-  it("whose bytes were changed on the way is not taken, and is asked for again", async () => {
+  it("whose bytes were corrupted in transit is rejected and requested again", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
     await scene.cluster.startNode(scene.away);
@@ -320,7 +323,7 @@ describe("a transfer", () => {
     expect(await scene.read("k0", "k19")).toEqual([100, 119]);
   });
 
-  it("may show less than an interrupted one did, if it has all that the replica had accepted", async () => {
+  it("may be older than an interrupted one, if it has everything that the replica had accepted", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
     const [first, second] = scene.cluster.nodes;
@@ -340,7 +343,7 @@ describe("a transfer", () => {
     expect(scene.canVote).toBe(true);
   });
 
-  it("that shows less than the replica had accepted before an interrupted one is refused (R16)", async () => {
+  it("is refused if it lacks entries that the replica had accepted before an interrupted transfer (R16)", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
     await scene.cluster.startNode(scene.away);
@@ -377,7 +380,7 @@ describe("a transfer", () => {
     expect(scene.isCaughtUp).toBe(true);
   });
 
-  it("of which something is corrupt as soon as it is written is asked for again, and the node goes on (R15)", async () => {
+  it("that is corrupt right after it is written is requested again, and the node keeps running (R15)", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
     const { disk } = scene.away;
@@ -402,7 +405,7 @@ describe("a transfer", () => {
     expect(await scene.read("k0", "k19")).toEqual([100, 119]);
   });
 
-  it("that one peer refuses is asked of another one", async () => {
+  it("that one peer refuses is requested from another", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
     // The first peer to be asked keeps refusing.
@@ -418,7 +421,7 @@ describe("a transfer", () => {
     expect(await scene.read("k0", "k19")).toEqual([100, 119]);
   });
 
-  it("that is begun again ends the one before: its source keeps no snapshot of it", async () => {
+  it("that is restarted ends the previous one, whose snapshot the source releases", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.put(40);
     const replies: TransferChunk[] = [];
@@ -455,7 +458,7 @@ describe("a transfer", () => {
   });
 });
 
-describe("a replica without a vote that had promised itself more than its peers reach", () => {
+describe("a replica without a vote whose own promise is higher than its peers' ballots", () => {
   /**
    * Quarantines the replica as if it had accepted entries under its own ballot. To regain its vote, it then needs a
    * snapshot with a higher ballot.
@@ -475,7 +478,7 @@ describe("a replica without a vote that had promised itself more than its peers 
     };
   }
 
-  it("has one of them take a ballot: not the one that leads, unless there is no other", async () => {
+  it("asks a peer to start a new ballot, and asks the leader only if there is no other peer", async () => {
     const scene = await new Scene({}).start();
     await scene.put(5);
     const { network } = scene.cluster;
@@ -525,7 +528,7 @@ describe("a replica without a vote that had promised itself more than its peers 
     expect(await asked("n1", "n1")).toEqual(["n1"]);
   });
 
-  it("gets its copy although the peer that it asks leads", async () => {
+  it("gets its copy even if the peer that it asks is the leader", async () => {
     const scene = await new Scene({}).start();
     await scene.put(5);
     onlyFirstTells(scene.cluster);

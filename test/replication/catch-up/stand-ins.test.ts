@@ -71,7 +71,7 @@ class Scene {
 }
 
 describe("a stand-in", () => {
-  it("keeps what a replica misses that has been away for a while, so that it is on three nodes again", async () => {
+  it("keeps the entries that a replica misses after a while, so that they are on three nodes again", async () => {
     const scene = new Scene();
     await scene.missTen();
     expect(scene.kept).toBe(10);
@@ -82,13 +82,13 @@ describe("a stand-in", () => {
     expect(scene.kept).toBe(13);
   });
 
-  it("keeps nothing for one that is back soon", async () => {
+  it("keeps nothing for a replica that returns quickly", async () => {
     const scene = new Scene({ standInAfterMs: 60_000 });
     await scene.missTen();
     expect(scene.kept).toBe(0);
   });
 
-  it("drops it once the replica has it", async () => {
+  it("drops its hints once the replica has them", async () => {
     const scene = new Scene();
     await scene.missTen();
     await scene.cluster.startNode(scene.nodes[2]);
@@ -101,7 +101,7 @@ describe("a stand-in", () => {
     expect(scene.standIn.driver.standInHints().size).toBe(0);
   });
 
-  it("hands it over when nobody else is there, and has no vote for all that", async () => {
+  it("hands its hints over when no other replica is up, but does not vote", async () => {
     const scene = new Scene();
     await scene.missTen();
     const [first, second, third] = scene.nodes;
@@ -124,7 +124,7 @@ describe("a stand-in", () => {
     expect(scene.kept).toBe(10);
   });
 
-  it("still has it after a power cut, and goes on from there", async () => {
+  it("keeps its hints through a power cut, and continues from there", async () => {
     const scene = new Scene();
     await scene.missTen();
     scene.standIn.crash({ powerCut: true });
@@ -136,7 +136,7 @@ describe("a stand-in", () => {
     expect(scene.indexesOnDisk.length).toBe(13);
   });
 
-  it("is bounded with the logs of the replicas: what they keep no longer it drops", async () => {
+  it("drops the hints that the replicas have trimmed from their logs", async () => {
     const scene = new Scene({ hintBytesMax: 2_000, logBytesKept: 500 });
     await scene.missTen();
     for (let i = 0; i < 6; i++) {
@@ -175,7 +175,7 @@ describe("a stand-in", () => {
     expect(replies[0]!.entries.at(-1)!.index).toBe(commitIndex);
   });
 
-  it("drops what it has when the partition's configuration changes: a recovery may have given it up (R33)", async () => {
+  it("drops its hints when the partition's configuration changes, because a recovery may have discarded them (R33)", async () => {
     const scene = new Scene();
     await scene.missTen();
     // Crash the other replicas, so that the stand-in receives nothing under the new epoch.

@@ -46,7 +46,7 @@ async function isServed(receiver: string): Promise<boolean | undefined> {
   return served;
 }
 
-test("a third receiver is refused", async () => {
+test("a transfer source refuses a third concurrent receiver", async () => {
   expect(await isServed("n3")).toBe(false);
 });
 

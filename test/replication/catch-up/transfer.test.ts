@@ -87,7 +87,7 @@ describe("a transfer", () => {
     expect(copied).toEqual(behind.map(() => first.driver.replicaOf(0)!.consensus.commitIndex));
   });
 
-  test("that was not finished is not made good by one from a peer that has less than this replica had", async () => {
+  test("that was interrupted cannot be completed by one from a peer that has less than this replica had", async () => {
     const { world, cluster, nodes } = await threeNodes({});
     const [a, , node] = nodes;
     for (let i = 1; i <= 9; i++) await put(world, a, i, `op.${i}`);
@@ -111,7 +111,7 @@ describe("a transfer", () => {
     expect(consensus.canVote).toBe(false);
   });
 
-  test("that begins while an eventual read is under way does not make it see the emptied state", async () => {
+  test("that begins during an eventual read does not expose the emptied state to that read", async () => {
     const { world, cluster, nodes } = await threeNodes({
       logBytesKept: 100,
       hintBytesMax: 200,

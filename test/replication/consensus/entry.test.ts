@@ -26,8 +26,8 @@ const writeEntry: fc.Arbitrary<WriteEntry> = fc.record({
   effects: fc.array(effect, { maxLength: 5 }),
 });
 
-describe("an entry", () => {
-  it("reads back as it was written", () => {
+describe("a log entry", () => {
+  it("survives encoding and decoding", () => {
     fc.assert(
       fc.property(writeEntry, (entry) => {
         expect(decodeEntry(encodeWriteEntry(entry))).toEqual(entry);
@@ -36,11 +36,11 @@ describe("an entry", () => {
     );
   });
 
-  it("that opens a ballot says only that", () => {
+  it("that opens a ballot carries nothing else", () => {
     expect(decodeEntry(encodeOpenEntry(BALLOT_NONE))).toEqual({ kind: "open" });
   });
 
-  it("that deletes is told apart from one that stores nothing", () => {
+  it("that deletes a key is distinct from one that stores an empty value", () => {
     const key = Uint8Array.of(1);
     const decoded = decodeEntry(
       encodeWriteEntry({
@@ -59,7 +59,7 @@ describe("an entry", () => {
     ]);
   });
 
-  it("cut anywhere is malformed", () => {
+  it("is malformed if it is truncated anywhere", () => {
     fc.assert(
       fc.property(writeEntry, fc.nat(), (entry, cut) => {
         const written = encodeWriteEntry(entry);
@@ -69,7 +69,7 @@ describe("an entry", () => {
     );
   });
 
-  it("of any bytes at all is read or malformed, never anything else", () => {
+  it("decoded from arbitrary bytes is either valid or reported as malformed", () => {
     const garbage = fc.tuple(fc.nat(4), fc.uint8Array({ maxLength: 60 }));
     fc.assert(
       fc.property(garbage, ([kind, rest]) => {
@@ -83,7 +83,7 @@ describe("an entry", () => {
     );
   });
 
-  it("of an unknown kind, or with an effect of one, is malformed", () => {
+  it("is malformed if its kind, or the kind of one of its effects, is unknown", () => {
     const key = Uint8Array.of(7, 7, 7);
     const entry: WriteEntry = {
       kind: "write",
@@ -103,7 +103,7 @@ describe("an entry", () => {
 });
 
 describe("the operation of an entry", () => {
-  it("is found without its effects, and only when it has an id", () => {
+  it("is read without the entry's effects, and only if it has an id", () => {
     fc.assert(
       fc.property(writeEntry, (entry) => {
         const { operationId, commandHash, result } = entry;
@@ -114,7 +114,7 @@ describe("the operation of an entry", () => {
     );
   });
 
-  it("is none for an entry that opens a ballot", () => {
+  it("is absent from an entry that opens a ballot", () => {
     expect(operationOf(encodeOpenEntry(BALLOT_NONE))).toBeUndefined();
     expect(operationOf(new Uint8Array())).toBeUndefined();
   });

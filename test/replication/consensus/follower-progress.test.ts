@@ -8,7 +8,7 @@ const RESEND_MS = 400;
 
 const ballot = { round: 1, nodeId: "a", boot: 1 };
 
-describe("a follower's progress", () => {
+describe("the leader's tracking of a follower", () => {
   let tail: LogTail;
   let follower: FollowerProgress;
   let commitIndex: number;
@@ -60,7 +60,7 @@ describe("a follower's progress", () => {
     expect(follower.matchIndex).toBe(4);
   });
 
-  it("never takes a match index back", () => {
+  it("never lowers the match index", () => {
     append(4);
     sent();
     follower.accepted(5, 1);
@@ -70,7 +70,7 @@ describe("a follower's progress", () => {
     expect(sent()).toEqual([[5, 6]]);
   });
 
-  it("tells a new commit index once, when there are no entries to carry it", () => {
+  it("sends a new commit index once if there are no entries to carry it", () => {
     sent();
     follower.accepted(1, 1);
     commitIndex = 1;
@@ -78,7 +78,7 @@ describe("a follower's progress", () => {
     expect(sent()).toEqual([]);
   });
 
-  it("waits for entries to carry a commit index unless it is asked to tell it", () => {
+  it("waits for entries to carry a commit index, unless asked to send it now", () => {
     sent();
     follower.accepted(1, 1);
     commitIndex = 1;
@@ -89,7 +89,7 @@ describe("a follower's progress", () => {
     expect(follower.needsCommitNotice(1)).toBe(false);
   });
 
-  it("after a refusal goes on from where the follower says, one message at a time", () => {
+  it("resumes after a refusal from the index that the follower names, one message at a time", () => {
     append(9);
     follower = new FollowerProgress(10, 0);
     expect(sent()).toEqual([[9, 10]]);
@@ -102,7 +102,7 @@ describe("a follower's progress", () => {
     expect(sent().at(0)).toEqual([3, 4]);
   });
 
-  it("does not begin anew for every refusal of what was streamed behind the first", () => {
+  it("does not start over for each refusal of the messages streamed after the first refused one", () => {
     append(9);
     follower = new FollowerProgress(8, 0);
     expect(sent()).toHaveLength(3);
@@ -113,7 +113,7 @@ describe("a follower's progress", () => {
     expect(sent()).toEqual([]);
   });
 
-  it("does not believe a follower that asks for what it has accepted, or for what there is not", () => {
+  it("clamps a follower's request for entries that it has already accepted, or that do not exist", () => {
     append(4);
     sent();
     follower.accepted(3, 1);
@@ -148,7 +148,7 @@ describe("a follower's progress", () => {
     expect(sent(9_999)).toEqual([]);
   });
 
-  it("goes on from the last match when the link comes up anew", () => {
+  it("resumes from the last match when the link reconnects", () => {
     append(4);
     sent();
     follower.accepted(2, 1);
@@ -161,7 +161,7 @@ describe("a follower's progress", () => {
     ]);
   });
 
-  it("is not sent what is no longer in memory: the first entry that is, alone, asks where it is", () => {
+  it("probes with the first entry in memory if the follower needs older ones", () => {
     append(9);
     tail.release(6, 0);
     expect(sent(0)).toEqual([[6, 7]]);
@@ -179,7 +179,7 @@ describe("a follower's progress", () => {
     ]);
   });
 
-  it("is not asked in circles when its log has a gap above and a conflict that begins below memory", () => {
+  it("does not probe in a loop if the follower's log is short and conflicts below the entries in memory", () => {
     append(9);
     tail.release(3, 0);
     follower = new FollowerProgress(10, 0);
@@ -193,7 +193,7 @@ describe("a follower's progress", () => {
     expect(asked).toEqual([9, 7, 3]);
   });
 
-  it("knows the highest read round that the follower has confirmed, and when it was heard", () => {
+  it("records the follower's highest confirmed read round, and when it last replied", () => {
     follower.confirmed(3, 10);
     follower.confirmed(2, 20);
     expect(follower.confirmedRound).toBe(3);

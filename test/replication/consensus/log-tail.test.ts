@@ -90,14 +90,14 @@ describe("the tail of a log", () => {
     expect(() => tail.append(entry(2))).toThrow("does not follow");
   });
 
-  it("hands out at least one entry, then as many as fit", () => {
+  it("returns at least one entry, then as many as fit", () => {
     const tail = tailOf(10);
     expect(tail.slice(3, 1).map(({ index }) => index)).toEqual([3]);
     expect(tail.slice(3, 350).map(({ index }) => index)).toEqual([3, 4, 5]);
     expect(tail.slice(3, Infinity)).toHaveLength(8);
   });
 
-  it("hands out nothing from where it holds nothing", () => {
+  it("returns no entries for indexes that it does not hold", () => {
     const tail = new LogTail(5, ballot(1));
     tail.append(entry(6));
     expect(tail.slice(5, Infinity)).toEqual([]);
@@ -113,7 +113,7 @@ describe("the tail of a log", () => {
     expect(tail.lastBallot).toEqual(ballot(10));
   });
 
-  it("releases no more than its bound on bytes asks for", () => {
+  it("releases no more entries than its byte limit requires", () => {
     const tail = tailOf(10);
     const { bytes } = tail;
     tail.release(10, bytes / 2);

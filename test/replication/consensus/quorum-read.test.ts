@@ -45,7 +45,7 @@ describe("a quorum read (R8)", () => {
     expect(outcomeOf("a6/7 b6/7 c6/6")).toBe("pending");
   });
 
-  it("is not stopped by an entry that only a minority has: it was acknowledged to nobody", () => {
+  it("is not blocked by an entry that only a minority has, because it was never acknowledged", () => {
     expect(outcomeOf("a6/7 b6/6 c6/6")).toBe("a");
   });
 
@@ -208,7 +208,7 @@ describe("strong reads whose replies exceed the links' bandwidth", () => {
     expect(replica.driver.quorumReads).toMatchObject({ begun: 1, replied: 1 });
   });
 
-  it("are refused, and writes are not, before they break the link to who asks", async () => {
+  it("are refused before they overload the link to the requesting node, while writes still succeed", async () => {
     const scene = await new Scene().start();
     const [, replica] = scene.nodes;
     scene.cluster.network.waitingBytes = 33 * 1024 * 1024;

@@ -32,8 +32,8 @@ function slowReached({ voters: sets }: Configuration, reached: ReadonlyMap<strin
   return 0;
 }
 
-describe("how far a quorum has come", () => {
-  it("agrees with counting one number after another", () => {
+describe("the highest index that a quorum has reached", () => {
+  it("agrees with a brute-force count", () => {
     const numbers = fc.array(fc.nat(10), { minLength: NODES.length, maxLength: NODES.length });
     fc.assert(
       fc.property(configuration, numbers, (configured, list) => {
@@ -50,7 +50,7 @@ describe("how far a quorum has come", () => {
     [["a", "b", "c"], 2],
     [["a", "b", "c", "d"], 3],
     [["a", "b", "c", "d", "e"], 3],
-  ])("of %j needs %d of them", (set, needed) => {
+  ])("among the voters %j needs %d of them", (set, needed) => {
     const reachedBy = (count: number): number =>
       quorumReached(stable(...set), (id) => (set.indexOf(id) < count ? 5 : 0));
     expect(reachedBy(needed)).toBe(5);
@@ -67,13 +67,13 @@ describe("how far a quorum has come", () => {
 });
 
 describe("a voter", () => {
-  it("is in any of the sets; a learner is none", () => {
+  it("is a member of any voter set, unlike a learner", () => {
     for (const id of ["a", "b", "c", "d", "e"]) expect(isVoter(joint, id)).toBe(true);
     expect(isVoter(stable("a"), "x")).toBe(false);
   });
 });
 
-describe("a tally", () => {
+describe("a tally of votes", () => {
   it("is open until a majority agrees or can no longer agree", () => {
     const tally = new Tally(stable("a", "b", "c"));
     expect(tally.outcome).toBe("open");
@@ -84,7 +84,7 @@ describe("a tally", () => {
     expect(tally.outcome).toBe("won");
   });
 
-  it("is lost as soon as the rest would not do", () => {
+  it("is lost as soon as the remaining voters cannot make a majority", () => {
     const tally = new Tally(stable("a", "b", "c"));
     tally.add("a", false);
     expect(tally.outcome).toBe("open");
@@ -103,7 +103,7 @@ describe("a tally", () => {
     expect(tally.outcome).toBe("won");
   });
 
-  it("in a joint configuration needs both majorities, and is lost with either", () => {
+  it("in a joint configuration needs both majorities, and is lost if either is lost", () => {
     const tally = new Tally(joint);
     for (const id of ["a", "b", "c"]) tally.add(id, true);
     expect(tally.outcome).toBe("open");

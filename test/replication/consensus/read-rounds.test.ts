@@ -14,7 +14,7 @@ describe("read rounds", () => {
     expect(rounds.waiting).toBe(false);
   });
 
-  it("confirm no read that came after the round had left", () => {
+  it("confirm no read that arrived after the round was sent", () => {
     const rounds = new ReadRounds();
     rounds.request({ id: 1, index: 0 });
     rounds.seal(0);
@@ -26,7 +26,7 @@ describe("read rounds", () => {
     expect(ids(rounds.takeReady(2, 0))).toEqual([2]);
   });
 
-  it("are confirmed together with a later one", () => {
+  it("are confirmed implicitly when a later round is confirmed", () => {
     const rounds = new ReadRounds();
     for (const id of [1, 2, 3]) {
       rounds.request({ id, index: 0 });
@@ -59,7 +59,7 @@ describe("read rounds", () => {
     expect(rounds.seal(600)).toBeUndefined();
   });
 
-  it("are sent again to others only while somebody waits", () => {
+  it("are resent on request only while a read is waiting", () => {
     const rounds = new ReadRounds();
     rounds.sendAgain();
     expect(rounds.seal(0)).toBeUndefined();

@@ -39,21 +39,21 @@ describe("accepting in order (R4)", () => {
     expect(group.inFlight[0]?.message).toMatchObject({ kind: "accepted", matchIndex: 2 });
   });
 
-  it("a gap is refused and says where", () => {
+  it("refuses entries after a gap, and says where its log ends", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x") } });
     accept(group, "1open 1x 1y 1z 9open", { previousIndex: 4, previousRound: 1 });
     expect(refusal(group).nextIndex).toBe(3);
     expect(group.log("b")).toBe("1open 1x");
   });
 
-  it("a mismatch is refused and says where the disagreeing ballot begins", () => {
+  it("refuses a mismatch, and says where the conflicting ballot begins", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 2open 2x 2y") } });
     accept(group, "1open 1p 1q 1r 9open", { previousIndex: 4, previousRound: 1 });
     expect(refusal(group).nextIndex).toBe(2);
     expect(group.log("b")).toBe("1open 2open 2x 2y");
   });
 
-  it("only an uncommitted suffix is cut", () => {
+  it("truncates only an uncommitted suffix", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y 1z") } });
     accept(group, "1open 1x", { previousIndex: 0, previousRound: 0, commitIndex: 2 });
     group.persist("b");
@@ -71,7 +71,7 @@ describe("accepting in order (R4)", () => {
     expect(group.inFlight).toEqual([]);
   });
 
-  it("cuts and appends before either was written", () => {
+  it("can truncate and append before either change is on disk", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y") } });
     const replica = group.replica("b");
     const send = (text: string, ballot: Ballot, previousIndex: number): void => {
@@ -89,7 +89,7 @@ describe("accepting in order (R4)", () => {
     expect(group.member("b").disk.promised.round).toBe(9);
   });
 
-  it("takes entries that come again, or late, as what they are", () => {
+  it("acknowledges duplicate or late entries without truncating the log", () => {
     const group = new ReplicaGroup(THREE);
     accept(group, "9open 9x 9y", { previousIndex: 0, previousRound: 0 });
     group.persist("b");
@@ -102,7 +102,7 @@ describe("accepting in order (R4)", () => {
     ]);
   });
 
-  it("commits nothing that is not known to be the leader's", () => {
+  it("commits only entries that are known to match the leader's log", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y") } });
     accept(group, "1open", { previousIndex: 1, previousRound: 1, commitIndex: 3 });
     expect(group.applied("b")).toBe("1open");
@@ -110,21 +110,21 @@ describe("accepting in order (R4)", () => {
     expect(group.applied("b")).toBe("1open 9open");
   });
 
-  it("is refused under a beaten ballot, with the one that beat it", () => {
+  it("refuses entries from a superseded ballot, and names the higher one", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 10open") } });
     accept(group, "9open", { previousIndex: 0, previousRound: 0 });
     expect(refusal(group).promised.round).toBe(10);
     expect(group.log("b")).toBe("1open 10open");
   });
 
-  it("under a newer ballot than the promised one raises the promise, durably", () => {
+  it("durably raises its promise when entries come from a newer ballot", () => {
     const group = new ReplicaGroup(THREE);
     accept(group, "9open", { previousIndex: 0, previousRound: 0 });
     group.persist("b");
     expect(group.member("b").disk.promised).toEqual(leader);
   });
 
-  it("brings a follower with another log to the leader's, however far they differ", () => {
+  it("makes a follower's log match the leader's, however much they differ", () => {
     const group = new ReplicaGroup(THREE, {
       disks: { a: diskOf("1open 1x 4open 4y"), b: diskOf("1open 2open 2p 2q 3open 3r") },
     });

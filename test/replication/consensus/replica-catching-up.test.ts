@@ -16,7 +16,7 @@ describe("catching up (R9)", () => {
     trimmed: false,
   });
 
-  it("takes committed entries, and cuts what contradicts them", () => {
+  it("accepts committed entries, and truncates those that conflict with them", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y") } });
     group.at("b", (replica) => replica.receive("c", caughtUp("1open 2open 2z"), 0));
     group.persist("b");
@@ -38,7 +38,7 @@ describe("catching up (R9)", () => {
     expect(group.log("b")).toBe("");
   });
 
-  it("is not for a leader: what it lacks is its own to commit", () => {
+  it("is ignored by a leader, which commits its own entries", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");
@@ -46,7 +46,7 @@ describe("catching up (R9)", () => {
     expect(group.log("a")).toBe("1open 1x");
   });
 
-  it("promises the ballot that committed the entries: a replica never holds more than it has promised", () => {
+  it("raises the promise to the ballot that committed the entries, so that no entry is newer than the promise", () => {
     const group = new ReplicaGroup(THREE);
     group.at("b", (replica) => replica.receive("c", caughtUp("1open 4open 4x"), 0));
     group.persist("b");
@@ -101,7 +101,7 @@ describe("a replica without its data (R16)", () => {
     expect(group.propose("a", "x")).toBeUndefined();
   });
 
-  it("never goes back: a copy older than what it has committed is an invariant broken", () => {
+  it("throws if a copy is installed that is older than what it has committed", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     expect(() => group.replica("a").installed(0, BALLOT_NONE)).toThrow("older");

@@ -5,7 +5,7 @@ import { asText, ReplicaGroup } from "./replica-group.js";
 import { is, THREE } from "./replica-scenario.js";
 
 describe("sending to followers", () => {
-  it("a lost accept is sent again", () => {
+  it("resends a lost accept", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");
@@ -26,7 +26,7 @@ describe("sending to followers", () => {
     expect(group.applied("a")).toBe("1open 1x");
   });
 
-  it("entries that arrive in the wrong order end in the right one", () => {
+  it("puts entries that arrive out of order in the right order", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     for (const content of ["x", "y", "z"]) group.propose("a", content);
@@ -37,7 +37,7 @@ describe("sending to followers", () => {
     for (const nodeId of group.ids) expect(group.log(nodeId)).toBe("1open 1x 1y 1z");
   });
 
-  it("a far-behind follower is not sent what is not in memory, and goes on once it has caught up", () => {
+  it("sends a lagging follower only entries that are in memory, and resumes once it has caught up", () => {
     const group = new ReplicaGroup(THREE, { settings: { tailBytesMax: 0 } });
     group.elect("a");
     group.isolate("c");
@@ -82,8 +82,8 @@ describe("sending to followers", () => {
   });
 });
 
-describe("applying (R5)", () => {
-  it("gets every committed entry once, in order, and nothing else", () => {
+describe("applying entries (R5)", () => {
+  it("applies every committed entry once, in order, and nothing else", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");
@@ -103,7 +103,7 @@ describe("applying (R5)", () => {
     expect(asText(group.member("a").disk.log)).toBe("1open");
   });
 
-  it("does not count what is not durable at the leader either", () => {
+  it("does not count the leader toward a majority until its own copy is durable", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");

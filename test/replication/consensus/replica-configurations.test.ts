@@ -5,7 +5,7 @@ import type { Configuration } from "../../../ring/configuration.js";
 import { ReplicaGroup } from "./replica-group.js";
 import { FIVE, SILENCE_MS, THREE } from "./replica-scenario.js";
 
-describe("a configuration", () => {
+describe("a replica configuration", () => {
   const JOINT: Configuration = {
     epoch: 2,
     voters: [
@@ -43,7 +43,7 @@ describe("a configuration", () => {
     expect(group.member("a").readsReady).toEqual([1]);
   });
 
-  it("that changes is opened by the leader once more, by a quorum of the new one", () => {
+  it("that changes makes the leader commit a new OPEN entry with a quorum of the new voters", () => {
     const before: Configuration = { epoch: 1, voters: [["a", "b", "c"]], learners: ["d", "e"] };
     const group = new ReplicaGroup(before);
     group.elect("a");
@@ -60,7 +60,7 @@ describe("a configuration", () => {
     expect(group.applied("a")).toBe("1open 1open");
   });
 
-  it("counts only what was acknowledged under it", () => {
+  it("counts only acknowledgments that were made under it", () => {
     const group = new ReplicaGroup({ epoch: 1, voters: [["a", "b", "c"]], learners: ["d"] });
     group.elect("b");
     // Isolate the leader with a learner, whose replies do not count.
@@ -77,7 +77,7 @@ describe("a configuration", () => {
     expect(group.applied("b")).toBe("1open 1x 1open");
   });
 
-  it("counts only what was confirmed of reads under it", () => {
+  it("counts only read confirmations that were made under it", () => {
     const group = new ReplicaGroup(FIVE);
     group.elect("b");
     // Only one of the four other nodes confirms. The remaining three could have elected a leader and committed on their
@@ -94,7 +94,7 @@ describe("a configuration", () => {
     expect(group.member("b").readsReady).toEqual([1]);
   });
 
-  it("without the leader among its voters ends its ballot", () => {
+  it("that removes the leader from the voters ends the leader's ballot", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     const without: Configuration = { epoch: 2, voters: [["b", "c", "d"]], learners: [] };
@@ -105,7 +105,7 @@ describe("a configuration", () => {
     expect(group.replica("a").isCampaigning).toBe(false);
   });
 
-  it("that changes ends an attempt to be elected under the old one", () => {
+  it("that changes ends any election begun under the old one", () => {
     const group = new ReplicaGroup(THREE);
     group.campaign("a");
     group.at("a", (replica) => replica.configure(JOINT, group.nowMs));
@@ -118,7 +118,7 @@ describe("a configuration", () => {
     expect(group.replica("a").configuration).toBe(JOINT);
   });
 
-  it("feeds learners and never counts them", () => {
+  it("sends entries to learners but never counts them toward a quorum", () => {
     const group = new ReplicaGroup({ epoch: 1, voters: [["a", "b", "c"]], learners: ["d"] });
     group.elect("a");
     group.propose("a", "x");
@@ -133,7 +133,7 @@ describe("a configuration", () => {
     expect(group.replica("d").isCampaigning).toBe(false);
   });
 
-  it("of five works with two away, and stands still with three away", () => {
+  it("of five voters makes progress with two down, and none with three down", () => {
     const group = new ReplicaGroup(FIVE);
     group.isolate("d", "e");
     group.elect("a");

@@ -4,7 +4,7 @@ import { ReplicaGroup } from "./replica-group.js";
 import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
 import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
 
-describe("a duel (R12)", () => {
+describe("competing for leadership (R12)", () => {
   it("voters that hear from the leader refuse a pre-vote", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
@@ -45,7 +45,7 @@ describe("a duel (R12)", () => {
     expect(group.replica("a").isOpen).toBe(true);
   });
 
-  it("between two simultaneous candidates ends with at most one open leader", () => {
+  it("two simultaneous candidates end with at most one open leader", () => {
     const group = new ReplicaGroup(THREE);
     for (const nodeId of ["a", "b"])
       group.at(nodeId, (replica) => replica.campaign(0, { skipPreVote: true }));
@@ -69,7 +69,7 @@ describe("a duel (R12)", () => {
     expect(group.replica("a").isLeading).toBe(false);
   });
 
-  it("a leader that hands over proposes nothing, until nobody takes over", () => {
+  it("a leader proposes nothing during a hand-over, and resumes if nobody takes over in time", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.at("a", (replica) => replica.handOver("b", group.nowMs));
@@ -79,7 +79,7 @@ describe("a duel (R12)", () => {
     expect(group.propose("a", "x")).toBe(2);
   });
 
-  it("a leader whose disk hangs gives its ballot up with an entry in flight, which the next one commits", () => {
+  it("a leader whose disk hangs gives up its ballot with an entry in flight, which the next leader commits", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");
@@ -119,7 +119,7 @@ describe("a duel (R12)", () => {
   });
 });
 
-describe("a partial partition (R13)", () => {
+describe("a partial network partition (R13)", () => {
   it("a leader without a quorum steps down, and says that its ballot is lost", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
@@ -133,7 +133,7 @@ describe("a partial partition (R13)", () => {
     expect(group.member("a").lost).toBe(1);
   });
 
-  it("a leader with nothing to do keeps its ballot through any silence", () => {
+  it("an idle leader keeps its ballot however long it hears nothing", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("a");
@@ -141,7 +141,7 @@ describe("a partial partition (R13)", () => {
     expect(group.replica("a").isLeading).toBe(true);
   });
 
-  it("a leader that hears one of three works on", () => {
+  it("a leader that reaches one of its two followers keeps working", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("c");
@@ -156,7 +156,7 @@ describe("a partial partition (R13)", () => {
 });
 
 describe("losing a ballot (R6, R10)", () => {
-  it("is said once, and what was in flight may yet be committed", () => {
+  it("is reported once, and entries in flight may still be committed", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");
@@ -175,7 +175,7 @@ describe("losing a ballot (R6, R10)", () => {
     for (const nodeId of group.ids) expect(group.applied(nodeId)).toBe("1open 1x 2open");
   });
 
-  it("comes with the first refusal that names a higher one", () => {
+  it("happens at the first refusal that names a higher ballot", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.at("b", (replica) =>

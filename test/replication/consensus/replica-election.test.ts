@@ -7,7 +7,7 @@ import type { Fetched } from "../../../replication/consensus/messages.js";
 import { asText, diskOf, ReplicaGroup } from "./replica-group.js";
 import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
 
-describe("choosing a log (R2)", () => {
+describe("choosing a log in an election (R2)", () => {
   it("a log with a higher last ballot wins over a longer one", () => {
     const group = new ReplicaGroup(THREE, {
       disks: { a: diskOf("1open 1x 1y 1z"), b: diskOf("1open 2open") },
@@ -27,7 +27,7 @@ describe("choosing a log (R2)", () => {
     expect(group.log("a")).toBe("1open 1x 1y 2open");
   });
 
-  it("is never a union: entries that only the candidate has are dropped", () => {
+  it("never merges logs: entries that only the candidate has are dropped", () => {
     const group = new ReplicaGroup(THREE, {
       disks: { a: diskOf("1open 1x 1y"), b: diskOf("1open 2open 2z") },
     });
@@ -59,7 +59,7 @@ describe("choosing a log (R2)", () => {
     expect(group.log("a")).toBe(`${long} 2open`);
   });
 
-  it("takes from the source's disk what it no longer has in memory", () => {
+  it("fetches from the source's disk the entries that are no longer in its memory", () => {
     const group = new ReplicaGroup(THREE, { settings: { tailBytesMax: 0 } });
     group.isolate("c");
     group.elect("a");
@@ -93,8 +93,8 @@ describe("choosing a log (R2)", () => {
   });
 });
 
-describe("a fetched log", () => {
-  it("is asked for page by page, once, although a page arrives twice", () => {
+describe("a log that a candidate fetches", () => {
+  it("is requested once per page, even if a page arrives twice", () => {
     const disks = { b: diskOf("1open 1x 1y") };
     const group = new ReplicaGroup(THREE, { disks, settings: { acceptBytesMax: 1 } });
     group.isolate("c");
@@ -108,7 +108,7 @@ describe("a fetched log", () => {
     expect(group.log("a")).toBe("1open 1x 1y 2open");
   });
 
-  it("that lacks what was asked for elects nobody", () => {
+  it("fails the election if it lacks the requested entries", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y") } });
     group.isolate("c");
     group.campaign("a");

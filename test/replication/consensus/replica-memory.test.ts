@@ -5,14 +5,14 @@ import { ReplicaGroup } from "./replica-group.js";
 import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
 
 describe("the log in memory", () => {
-  it("is forgotten once every replica has it, but for the last entry", () => {
+  it("is released once every replica has it, except for the last entry", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     propose(group, "x", "y");
     expect(baseIndexes(group)).toEqual([2, 2, 2]);
   });
 
-  it("is kept while a replica lacks it, also where that is only heard of", () => {
+  it("is kept while a replica lacks it, on followers as well as on the leader", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("c");
@@ -37,7 +37,7 @@ describe("the log in memory", () => {
     expect(group.log("c")).toBe("1open 1x 1y 2open");
   });
 
-  it("need not hold where another log begins to differ, to bring that one into line", () => {
+  it("need not reach back to where a follower's log diverges for that log to be repaired", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     propose(group, "x", "y");
@@ -62,7 +62,7 @@ describe("the log in memory", () => {
     expect(group.log("b")).toBe("1open 1x 1y 2open 2u 2v");
   });
 
-  it("need not hold what a candidate fetches that has not heard of the commit", () => {
+  it("need not hold the entries that a candidate with a stale commit index fetches", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     propose(group, "x", "y");
@@ -76,7 +76,7 @@ describe("the log in memory", () => {
     expect(group.log("c")).toBe("1open 1x 1y 1z 2open");
   });
 
-  it("need not hold what a replica lacks that is added later: that one catches up, and is then fed", () => {
+  it("need not hold the entries that a newly added replica lacks, which catches up first", () => {
     const without: Configuration = { epoch: 1, voters: [["a", "b", "c"]], learners: [] };
     const group = new ReplicaGroup({ ...without, learners: ["d"] });
     group.at("a", (replica) => replica.configure(without, group.nowMs));
@@ -96,7 +96,7 @@ describe("the log in memory", () => {
     expect(group.applied("d")).toBe("1open 1x 1y 1z");
   });
 
-  it("is forgotten beyond its bound whoever lacks it", () => {
+  it("is released beyond its size limit, even if a replica lacks it", () => {
     const group = new ReplicaGroup(THREE, { settings: { tailBytesMax: 0 } });
     group.elect("a");
     group.isolate("c");

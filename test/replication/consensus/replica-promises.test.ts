@@ -10,7 +10,7 @@ import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
 import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
 
 describe("a promise (R1)", () => {
-  it("is asked of nobody before the candidate's own is durable", () => {
+  it("is not requested from others before the candidate's own promise is durable", () => {
     const group = new ReplicaGroup(THREE);
     group.campaign("a");
     group.deliver(is("preVote", "a", "b"));
@@ -42,7 +42,7 @@ describe("a promise (R1)", () => {
     expect(group.replica("a").isOpen).toBe(true);
   });
 
-  it("of the candidate does not count because an earlier write became durable", () => {
+  it("of the candidate does not count just because an earlier write became durable", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open") } });
     const replica = group.replica("a");
     const accept: Accept = {
@@ -90,7 +90,7 @@ describe("a promise (R1)", () => {
     expect(group.member("b").writes).toEqual([]);
   });
 
-  it("that was refused is asked for again with a higher ballot", () => {
+  it("that was refused is requested again with a higher ballot", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("5open"), c: diskOf("5open") } });
     group.at("a", (replica) => replica.campaign(0, { skipPreVote: true }));
     group.settle();
@@ -126,7 +126,7 @@ describe("a promise (R1)", () => {
     expect(replies).toMatchObject([{ granted: true }, { granted: true }]);
   });
 
-  it("binds the node, not its life: a restarted leader never continues its old ballot", () => {
+  it("binds the node across restarts: a restarted leader never continues its old ballot", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     const before = group.replica("a").promised;
@@ -138,7 +138,7 @@ describe("a promise (R1)", () => {
     expect(group.log("a")).toBe("1open 2open");
   });
 
-  it("that does not come in time ends the attempt, and the next one waits a little", () => {
+  it("that does not arrive in time ends the election, and the next one starts after a short delay", () => {
     const group = new ReplicaGroup(THREE);
     group.isolate("a");
     group.campaign("a");

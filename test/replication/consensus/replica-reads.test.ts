@@ -4,7 +4,7 @@ import { ReplicaGroup } from "./replica-group.js";
 import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
 
 describe("a strong read (R7)", () => {
-  it("is ready when a majority has confirmed the ballot after it was asked for", () => {
+  it("is ready once a majority has confirmed the ballot after the read arrived", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     expect(group.at("a", (replica) => replica.requestRead(1, 0))).toBe(true);
@@ -17,7 +17,7 @@ describe("a strong read (R7)", () => {
     expect(group.member("a").readsReady).toEqual([1, 2]);
   });
 
-  it("of a deposed leader is not confirmed", () => {
+  it("at a deposed leader is not confirmed", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("a");
@@ -47,7 +47,7 @@ describe("a strong read (R7)", () => {
     expect(group.member("a").readsReady).toEqual([1]);
   });
 
-  it("whose round was lost is asked again", () => {
+  it("is retried if its confirmation round was lost", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.at("a", (replica) => replica.requestRead(1, 0));

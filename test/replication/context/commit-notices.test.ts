@@ -34,7 +34,7 @@ beforeEach(() => {
 });
 
 describe("a commit notice", () => {
-  it("leaves by itself when it has waited, each time", () => {
+  it("is sent on its own after each delay", () => {
     for (const partition of [0, 1]) {
       notices.send("a", notice(partition));
       expect(sent).toEqual([]);
@@ -43,7 +43,7 @@ describe("a commit notice", () => {
     }
   });
 
-  it("leaves ahead of the next message to its receiver, unless that has entries of its partition", () => {
+  it("is sent before the next message to its receiver, unless that message has entries of the same partition", () => {
     const entries = { ...notice(0), entries: [{ index: 2, ballot: BALLOT_NONE, bytes: Uint8Array.of(1) }] };
     notices.send("b", notice(0));
     for (const message of [notice(0), notice(1), entries]) notices.send("a", message);

@@ -33,7 +33,7 @@ test("a leader stops evaluating when its time is up, and continues in order in t
   expect(writes.map(results)).toEqual([done(null), done(1), done(2)]);
 });
 
-test("partitions that a turn has no time for come first in the next one", () => {
+test("partitions that do not get time in one turn go first in the next", () => {
   const clock = new ManualClock();
   const turns: (() => void)[] = [];
   clock.atTurnEnd = (callback) => void turns.push(callback);

@@ -83,7 +83,7 @@ class Scene {
 }
 
 describe("a log", () => {
-  it("is trimmed down to about its bound when every replica has applied it, without a gap", async () => {
+  it("is trimmed to about its size limit, without a gap, once every replica has applied it", async () => {
     const scene = await new Scene(1, { logBytesKept: 3_000 }).start();
     await scene.addMany("a", 100);
     await scene.pass(4_000);
@@ -96,14 +96,14 @@ describe("a log", () => {
     expect(scene.indexesOnDisk).toEqual(kept);
   });
 
-  it("below its bound is kept", async () => {
+  it("is not trimmed while it is below its size limit", async () => {
     const scene = await new Scene(1, { logBytesKept: 1_000_000 }).start();
     await scene.addMany("a", 50);
     await scene.pass(4_000);
     expect(scene.log.firstIndex).toBe(1);
   });
 
-  it("is kept for a replica that is away, its hints, until they pass their own bound", async () => {
+  it("is kept as hints for an unavailable replica, up to the size limit for hints", async () => {
     const scene = await new Scene(3, { logBytesKept: 1_000, hintBytesMax: 12_000 }).start();
     await scene.add("first");
     await scene.pass(2_000);
@@ -160,7 +160,7 @@ describe("hints", () => {
     expect(scene.node.driver.oldestHintAgeMs()).toBe(0);
   });
 
-  it("of a node that has just started stay, whatever their age, until the others could tell what they have", async () => {
+  it("are kept after a restart, whatever their age, until the other replicas have had time to report their positions", async () => {
     const scene = await new Scene(3, window).start();
     await scene.addMany("a", 5);
     await scene.pass(1_000);
@@ -174,8 +174,8 @@ describe("hints", () => {
   });
 });
 
-describe("trimming", () => {
-  it("that a transfer overtakes leaves the new log alone", async () => {
+describe("trimming the log", () => {
+  it("does not touch the new log if a transfer finishes first", async () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     await scene.addMany("a", 60);
     const replica = scene.node.driver.replicaOf(0)!;
@@ -189,7 +189,7 @@ describe("trimming", () => {
     expect(scene.trimmedOperations).toEqual([]);
   });
 
-  it("ends with its replica: what the node writes there later is left alone", async () => {
+  it("stops when its replica is closed, and deletes nothing afterward", async () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     await scene.addMany("a", 60);
     const replica = scene.node.driver.replicaOf(0)!;
@@ -218,7 +218,7 @@ describe("trimming", () => {
   });
 });
 
-describe("how much log there is", () => {
+describe("the tracked size of the log", () => {
   it("stays right when a few small entries before many large ones are trimmed", async () => {
     const scene = await new Scene(3, { logBytesKept: 5_000 }).start();
     await scene.addMany("small", 5);
@@ -260,7 +260,7 @@ describe("an operation whose entry was trimmed", () => {
     expect(await scene.value()).toBe(2 * large + 80);
   });
 
-  it("is still recognised, also after a restart (R11)", async () => {
+  it("is still recognized, even after a restart (R11)", async () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     expect(await scene.add("early")).toBeNull();
     await scene.addMany("a", 80);
@@ -275,7 +275,7 @@ describe("an operation whose entry was trimmed", () => {
     expect(await scene.value()).toBe(81);
   });
 
-  it("is recognised for its window, whatever the wall clock says (R11)", async () => {
+  it("is recognized throughout its window, whatever the wall clock says (R11)", async () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     for (const hours of [5, -9, 0]) {
       scene.node.skew.wallOffsetMs += hours * 3_600_000;
@@ -379,7 +379,7 @@ describe("the result of an operation", () => {
     expect(await find(store, 7, "operation 7")).toBeUndefined();
   });
 
-  it("is nowhere when its record was dropped", async () => {
+  it("is not found once its record has been dropped", async () => {
     expect(await find(new MemoryStore({ partitionCount: 1 }), 3, "one")).toBeUndefined();
   });
 });

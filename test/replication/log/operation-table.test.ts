@@ -19,13 +19,13 @@ const isKnown = (table: OperationTable, index: number): boolean =>
   table.find(`operation ${index}`)?.index === index;
 
 describe("the table of operations", () => {
-  it("finds the operations that it was given, and no others", () => {
+  it("finds the operations that were added, and no others", () => {
     const table = tableOf(3);
     expect(table.find("operation 2")).toEqual({ index: 2, known: operation(2) });
     expect(table.find("operation 4")).toBeUndefined();
   });
 
-  it("remembers every one of a million, in about 30 bytes each", () => {
+  it("remembers a million operations, in about 30 bytes each", () => {
     const table = tableOf(1_000_000);
     let missing = 0;
     for (let index = 1; index <= 1_000_000; index += 37) if (!isKnown(table, index)) missing++;
@@ -79,7 +79,7 @@ describe("the table of operations", () => {
     ]);
   });
 
-  it("forgets the oldest before their time when it is told to, and knows that too", () => {
+  it("forgets the oldest operations early on request, and records up to what time", () => {
     const table = tableOf(60);
     table.expire(1_000);
     for (let index = 61; index <= 100; index++) table.add(operation(index));
@@ -93,7 +93,7 @@ describe("the table of operations", () => {
     expect(table.expiredTo).toBe(0);
   });
 
-  it("forgets none of the newest, however many there are", () => {
+  it("never forgets the newest operations, however many there are", () => {
     const table = tableOf(500);
     table.expire(1_000);
     table.forgetSome(1_499);
@@ -102,7 +102,7 @@ describe("the table of operations", () => {
     expect([125, 126].map((index) => isKnown(table, index))).toEqual([false, true]);
   });
 
-  it("forgets the operations of entries that were cut off the log, and takes others at their indexes", () => {
+  it("forgets the operations of truncated entries, and accepts new ones at their indexes", () => {
     const table = tableOf(5);
     table.expire(1_000);
     table.removeFrom(4);
@@ -115,7 +115,7 @@ describe("the table of operations", () => {
     expect(table.find("another")?.index).toBe(4);
   });
 
-  it("takes new operations at indexes that had expired before they were cut off", () => {
+  it("accepts new operations at indexes that had expired before they were truncated", () => {
     const table = tableOf(5);
     table.expire(1_000);
     table.expire(1_000 + WINDOW_MS);
@@ -134,7 +134,7 @@ describe("the table of operations", () => {
     expect(table.find("operation 2")).toEqual({ index: 2, known: undefined });
   });
 
-  it("forgets everything before another copy's operations are read", () => {
+  it("can be cleared, and then accepts earlier indexes", () => {
     const table = tableOf(5);
     table.clear();
     expect([table.size, isKnown(table, 5)]).toEqual([0, false]);
@@ -149,7 +149,7 @@ describe("the table of operations", () => {
     expect(ids.map((id) => table.find(id)?.index)).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
   });
 
-  it("remembers, whatever is added, cut off and expired in whatever order, what a plain map would", () => {
+  it("agrees with a plain map under any order of adding, truncating and expiring", () => {
     const step = fc.oneof(
       { weight: 12, arbitrary: fc.record({ add: fc.nat(40) }) },
       { weight: 1, arbitrary: fc.record({ cut: fc.nat(30) }) },

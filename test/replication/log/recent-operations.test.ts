@@ -14,7 +14,7 @@ function recentOf(count: number): RecentOperations {
 }
 
 describe("recent operations", () => {
-  it("keep a short result as a copy, and no long one", () => {
+  it("keep a copy of a short result, but do not keep a long one", () => {
     const recent = new RecentOperations();
     const frame = new Uint8Array(1_000);
     recent.add({ ...operation(1), result: frame.subarray(0, 32) });
@@ -26,20 +26,20 @@ describe("recent operations", () => {
     expect(recent.between(1, 2)).toBeUndefined();
   });
 
-  it("do not take one operation for another at the same index", () => {
+  it("do not confuse two operations at the same index", () => {
     const recent = recentOf(3);
     expect(recent.find(2, "operation 2")).toEqual(operation(2));
     expect(recent.find(2, "operation 3")).toBeUndefined();
     expect(recent.find(4, "operation 4")).toBeUndefined();
   });
 
-  it("are the newest 8,192, and say so when one before them is asked for", () => {
+  it("keep only the newest 8,192, and return nothing for a range that starts earlier", () => {
     const recent = recentOf(10_000);
     expect(recent.between(1_808, 1_900)).toBeUndefined();
     expect(recent.between(1_809, 10_000)).toHaveLength(8_192);
   });
 
-  it("are, whatever is added, trimmed and cut off, a part of what a plain list holds", () => {
+  it("stay a subset of a plain list under any order of adding, trimming and truncating", () => {
     const step = fc.oneof(
       { weight: 6, arbitrary: fc.record({ add: fc.nat(60) }) },
       { weight: 1, arbitrary: fc.record({ cut: fc.nat(20) }) },

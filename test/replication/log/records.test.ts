@@ -45,8 +45,8 @@ const operation = fc.record({
 const within = (key: Uint8Array, { gte, lt }: { gte: Uint8Array; lt: Uint8Array }): boolean =>
   compareBytes(key, gte) >= 0 && compareBytes(key, lt) < 0;
 
-describe("records of replication", () => {
-  it("of log entries read back, the index from the key", () => {
+describe("stored replication records", () => {
+  it("round-trip log entries, taking the index from the key", () => {
     fc.assert(
       fc.property(index, ballot, bytes, (at, under, content) => {
         const entry = decodeLogEntry(
@@ -63,7 +63,7 @@ describe("records of replication", () => {
     );
   });
 
-  it("of promises, applied indexes and trimmed operations read back", () => {
+  it("round-trip promises, applied indexes and trimmed operations", () => {
     fc.assert(
       fc.property(ballot, index, fc.array(operation, { maxLength: 5 }), (promised, applied, operations) => {
         expect(decodeBallot(encodeBallot(promised))).toEqual(promised);
@@ -82,7 +82,7 @@ describe("records of replication", () => {
     expect(decodeApplied(undefined)).toEqual({ index: 0, ballot: BALLOT_NONE });
   });
 
-  it("of any bytes at all are read or malformed, never anything else", () => {
+  it("decoded from arbitrary bytes are either valid or reported as malformed", () => {
     fc.assert(
       fc.property(bytes, (garbage) => {
         for (const decode of [
@@ -114,7 +114,7 @@ describe("records of replication", () => {
   });
 });
 
-describe("keys of replication's records", () => {
+describe("the keys of replication records", () => {
   it("order log entries and trimmed operations by index, each within its range", () => {
     fc.assert(
       fc.property(index, index, (a, b) => {
@@ -127,7 +127,7 @@ describe("keys of replication's records", () => {
     );
   });
 
-  it("are part of the state that a transfer carries, but for the log and what is true of one replica only", () => {
+  it("are in the ranges that a transfer copies, except for the log and a replica's local state", () => {
     const isState = (key: Uint8Array): boolean => STATE_RANGES.some((range) => within(key, range));
     const states = [
       RecordKind.item,

@@ -59,14 +59,14 @@ class DiskByHand {
   }
 }
 
-describe("what a replica finds on disk", () => {
-  it("is nothing at first", async () => {
+describe("a replica's state restored from disk", () => {
+  it("is empty at first", async () => {
     const restored = await new DiskByHand().restore();
     expect(isBlank(restored)).toBe(true);
     expect(restored).toMatchObject({ complete: true, firstIndex: 1, logBytes: 0 });
   });
 
-  it("is not nothing once it has promised, accepted or applied anything", async () => {
+  it("is not empty once the replica has promised, accepted or applied anything", async () => {
     const disks = [
       new DiskByHand().put(PROMISE_KEY, encodeBallot(ballot(1))),
       new DiskByHand().log(1, 1),
@@ -75,7 +75,7 @@ describe("what a replica finds on disk", () => {
     for (const disk of disks) expect(isBlank(await (await disk).restore())).toBe(false);
   });
 
-  it("is its promise, its whole log and how far that is applied", async () => {
+  it("has the promise, the whole log and the applied index", async () => {
     const disk = new DiskByHand();
     await disk.put(PROMISE_KEY, encodeBallot(ballot(3)));
     await disk.log(1, 5);
@@ -86,27 +86,27 @@ describe("what a replica finds on disk", () => {
     expect(logBytes).toBeGreaterThan(0);
   });
 
-  it("after trimming reaches down to an entry whose ballot is known", async () => {
+  it("starts at an entry whose ballot is known if the log was trimmed", async () => {
     const disk = await new DiskByHand().log(50, 65);
     const { tail, firstIndex } = await (await disk.applied(60)).restore();
     expect([tail.baseIndex, tail.lastIndex, firstIndex]).toEqual([50, 65, 50]);
     expect(tail.ballotAt(50)).toEqual(ballot(1));
   });
 
-  it("after everything was trimmed goes on behind what is applied", async () => {
+  it("continues after the applied index if the whole log was trimmed", async () => {
     const { tail, firstIndex } = await (await new DiskByHand().applied(60)).restore();
     expect([tail.baseIndex, tail.lastIndex, firstIndex]).toEqual([60, 60, 61]);
     expect(tail.lastBallot).toEqual(ballot(1));
   });
 
-  it("after a transfer begins with the entry behind the copy", async () => {
+  it("starts with the first entry after the copy if there was a transfer", async () => {
     const disk = await new DiskByHand().applied(60);
     const { tail, firstIndex } = await (await disk.log(61, 63)).restore();
     expect([tail.baseIndex, tail.lastIndex, firstIndex]).toEqual([60, 63, 61]);
     expect(tail.ballotAt(60)).toEqual(ballot(1));
   });
 
-  it("keeps of the applied log no more in memory than its bound, of the rest everything", async () => {
+  it("keeps applied entries in memory only up to the limit, but all unapplied ones", async () => {
     const disk = await new DiskByHand().log(1, 1_200);
     const { tail, operations, firstIndex } = await (await disk.applied(1_100)).restore();
     expect([tail.baseIndex, tail.lastIndex, firstIndex]).toEqual([1_100, 1_200, 1]);
@@ -117,7 +117,7 @@ describe("what a replica finds on disk", () => {
     expect(restored.tail.baseIndex).toBeLessThan(1_195);
   });
 
-  it("recognises operations in the log and those that were trimmed from it", async () => {
+  it("recognizes operations in the log and those that were trimmed from it", async () => {
     const disk = await new DiskByHand().log(5, 6);
     const trimmed = [1, 2].map((index) => ({
       operationId: `operation ${index}`,
@@ -133,7 +133,7 @@ describe("what a replica finds on disk", () => {
     expect(operations.find("operation 2")?.known).toMatchObject({ commandHash: 2, result: Uint8Array.of(2) });
   });
 
-  it("passes over entries without an operation", async () => {
+  it("skips entries without an operation", async () => {
     const disk = new DiskByHand();
     await disk.put(
       logKey(1),

@@ -47,7 +47,7 @@ async function forgottenWrite(seed: number, options: { readonly distrusted: bool
 }
 
 describe("a replica that forgot a write which was committed with its help", () => {
-  test("has no vote while the one that remembers is away, and is copied anew when it is back", async () => {
+  test("has no vote while the replica that has the write is down, and gets a new copy when that one returns", async () => {
     const { world, cluster, nodes, read, lastIndex } = await forgottenWrite(1, { distrusted: true });
     const [n1, n2, n3] = nodes;
     await world.run(world.nowMs + 10_000);
@@ -65,12 +65,12 @@ describe("a replica that forgot a write which was committed with its help", () =
     expect(await read(n2)).toBe(1_000);
   });
 
-  test("loses it, when it does not know that it forgot something", async () => {
+  test("loses the write if it does not know that it forgot something", async () => {
     const { nodes, read } = await forgottenWrite(1, { distrusted: false });
     expect(await read(nodes[1])).toBe(WRITES - 1);
   });
 
-  test("does not take the word of another that has forgotten too", async () => {
+  test("does not regain its vote from another replica that has also forgotten", async () => {
     const { world, cluster, nodes, read } = await forgottenWrite(2, { distrusted: true });
     const [n1, n2, n3] = nodes;
     n2.crash({ powerCut: false });
@@ -85,7 +85,7 @@ describe("a replica that forgot a write which was committed with its help", () =
   });
 });
 
-test("a leader that has forgotten something gives way, though its links are up, and is copied anew", async () => {
+test("a leader that has lost data steps down, although its links are up, and gets a new copy", async () => {
   const world = new World(3);
   const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 2, replicationFactor: 3 });
   await cluster.start();
@@ -182,10 +182,10 @@ class Forgetful {
   }
 }
 
-describe("what all others know", () => {
+describe("recovering a forgotten promise from the other replicas", () => {
   const ballot = (round: number): Ballot => ({ round, nodeId: "b", boot: 1 });
 
-  test("is the highest promise and the greatest end of a log, once everybody was heard", () => {
+  test("takes the highest promise and the most advanced log end, once all of them have replied", () => {
     const replica = new Forgetful(7);
     expect(replica.recovered()).toBeUndefined();
     const question = { round: 0, nodeId: "a", boot: 7 };
@@ -200,7 +200,7 @@ describe("what all others know", () => {
     expect(replica.recovered()).toEqual({ promised: ballot(5), accepted: { index: 9, ballot: ballot(3) } });
   });
 
-  test("does without those that have forgotten too, unless these and the one that asks are a majority", () => {
+  test("ignores replicas that have also forgotten, unless they and this replica form a majority", () => {
     const five = ["a", "b", "c", "d", "e"];
     const known = { promised: ballot(5), accepted: { index: 9, ballot: ballot(5) } };
     const replica = new Forgetful(7);
@@ -217,7 +217,7 @@ describe("what all others know", () => {
     expect(other.recovered(five)).toBeUndefined();
   });
 
-  test("is nothing when there are no others", () => {
+  test("recovers nothing if there are no other replicas", () => {
     expect(new Forgetful(1).recovered(["a"])).toEqual({
       promised: BALLOT_NONE,
       accepted: { index: 0, ballot: BALLOT_NONE },

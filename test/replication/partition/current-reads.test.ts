@@ -57,7 +57,7 @@ describe("an eventual read (R37)", () => {
     }
   });
 
-  it("at another replica shows it too, for one question by all reads that wait", async () => {
+  it("at another replica also shows the write, with one commit index request shared by all waiting reads", async () => {
     await put(0, 1);
     await world.run(world.nowMs + 5);
     const found = await Promise.all(Array.from({ length: 20 }, () => read(1)));
@@ -65,7 +65,7 @@ describe("an eventual read (R37)", () => {
     expect(questions()).toBe(1);
   });
 
-  it("does not join a question that the transport has sent before the turn ended", async () => {
+  it("does not share a commit index request that was already sent before the turn ended", async () => {
     await put(0, 1);
     await world.run(world.nowMs + 5);
     const { clock, driver } = nodes[1]!;
@@ -90,7 +90,7 @@ describe("an eventual read (R37)", () => {
     expect(sent.filter((kind) => kind === "accept")).toHaveLength(3);
   });
 
-  it("that follows no write asks nobody and waits for nothing", async () => {
+  it("contacts no other node and does not wait if there was no recent write", async () => {
     for (let i = 0; i < 20; i++) for (const node of [0, 1, 2]) expect((await read(node)).value).toBe(0);
     expect(sent.filter((kind) => kind !== "digest")).toEqual([]);
   });
@@ -118,7 +118,7 @@ describe("an eventual read (R37)", () => {
     for (let i = 0; i < 20; i++) expect((await read(3, session)).value).toBe(1);
   });
 
-  it("shows what a failed condition has just told", async () => {
+  it("shows the value that has just made a condition fail", async () => {
     cluster.network.cut("n1", "n2", true);
     await put(0, 1);
     const command = encodeCommand({ kind: "compareAndSet", key: "x", expected: 0, value: 2 });

@@ -23,7 +23,7 @@ async function threeNodes(seed: number): Promise<{ world: World; cluster: Replic
 
 const put = (value: number): Uint8Array => encodeCommand({ kind: "put", key: "x", value });
 
-test("replicas that missed the last news of a quiet partition hear it again, although no link broke", async () => {
+test("replicas that missed an idle partition's last update get it again, although no link broke", async () => {
   const { world, cluster } = await threeNodes(1);
   await world.within(2_000, cluster.nodes[0]!.driver.write(0, put(1), {}));
   cluster.network.faults = { ...CALM, lossRate: 1 };

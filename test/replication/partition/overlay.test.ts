@@ -6,7 +6,7 @@ const key = (name: string): Uint8Array => Buffer.from(name);
 const value = (number: number): Uint8Array => Uint8Array.of(number);
 
 describe("the overlay of entries in flight", () => {
-  it("shows the newest effect on each key, and a deletion as such", () => {
+  it("shows the newest effect on each key, including a deletion", () => {
     const overlay = new Overlay();
     overlay.add(1, [{ key: key("x"), value: value(1) }]);
     overlay.add(2, [
@@ -30,7 +30,7 @@ describe("the overlay of entries in flight", () => {
     expect(overlay.size).toBe(0);
   });
 
-  it("does not show what a whole range's deletion deletes", () => {
+  it("does not track range deletions", () => {
     const overlay = new Overlay();
     overlay.add(1, [{ key: key("a"), end: key("b") }]);
     expect(overlay.size).toBe(0);

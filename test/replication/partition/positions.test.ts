@@ -27,6 +27,6 @@ it("entries keep their recovery epoch, and entries after an unsafe recovery get 
   expect([30, 31].map((index) => positions.at(index).recoveryEpoch)).toEqual([4, 6]);
 });
 
-it("a replica that starts after an unsafe recovery counts from there", () => {
+it("a replica that starts after an unsafe recovery uses that recovery's epoch in its positions", () => {
   expect(new Positions({ configuration: configuration(5, 4), lastIndex: 5 }).at(5).recoveryEpoch).toBe(4);
 });

@@ -4,7 +4,7 @@ import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
 import { encodeCommand, RegisterMachine } from "../../simulator/log/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
-test("a replica that comes back says that its outbox may have rows", async () => {
+test("a reopened replica reports that its outbox may have rows", async () => {
   const world = new World(1);
   const noticed: number[] = [];
   const cluster = new ReplicaCluster(world, {

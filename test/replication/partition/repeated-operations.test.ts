@@ -24,7 +24,7 @@ describe("a repeated operation (R11)", () => {
     expect(leader.consensus.lastIndex).toBe(2);
   });
 
-  it("with another request under the same id is refused", async () => {
+  it("is refused if the same id comes with a different request", async () => {
     leader.add("x", { operationId: "one" });
     const other = leader.submit({ kind: "add", key: "x", value: 2 }, { operationId: "one" });
     await leader.finish();
@@ -33,7 +33,7 @@ describe("a repeated operation (R11)", () => {
     ]);
   });
 
-  it("takes a large result from the log; without one its outcome is unknown", async () => {
+  it("gets a large result from the log, and has an unknown outcome if the result is gone", async () => {
     const commandHash = crc32(encodeCommand({ kind: "add", key: "x", value: 1 }));
     const large = new Uint8Array(200).fill(0x20);
     const operations = ["kept", "gone"].map((operationId, i) => ({
@@ -54,7 +54,7 @@ describe("a repeated operation (R11)", () => {
 });
 
 describe("an operation that may have been forgotten (R11)", () => {
-  it("is refused as unknown and not executed; one that began later is executed", async () => {
+  it("is refused with an unknown outcome and not executed, while one that began later is executed", async () => {
     const leader = new Leader();
     await leader.open();
     leader.add("x", { operationId: "first" });
@@ -91,7 +91,7 @@ describe("a negative result for a retry (R11)", () => {
   });
 });
 
-describe("a refusal that passes (R11)", () => {
+describe("a transient refusal (R11)", () => {
   it("is returned to a first attempt, but leaves the outcome of a retry unknown", async () => {
     const leader = new Leader();
     await leader.open();

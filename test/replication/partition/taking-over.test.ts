@@ -21,7 +21,7 @@ function replica(voters: readonly string[], restored: { commitIndex: number; pro
   });
 }
 
-test("a candidate whose source has trimmed what it asked for does not lead without it", () => {
+test("a candidate does not become leader if its source has trimmed the entries that it needs", () => {
   const candidate = replica(["n1", "n2", "n3"], { commitIndex: 3, promised: old });
   candidate.campaign(0, { skipPreVote: true });
   const { write } = candidate.takeOutput();

@@ -18,7 +18,7 @@ describe("a write at the leader", () => {
     expect(results(ends)).toEqual(done(null));
   });
 
-  it("waits for the ballot, and for what that adopted to be visible", async () => {
+  it("waits until the ballot is open and the entries that it adopted are visible", async () => {
     const waiting = new Leader();
     const ends = waiting.add("x");
     expect(waiting.pipeline.waitingCount).toBe(1);
@@ -39,7 +39,7 @@ describe("a write at the leader", () => {
     expect(adds.map(results)).toEqual(adds.map((_, i) => done(i === 0 ? null : i)));
   });
 
-  it("sees a deletion in flight as such", async () => {
+  it("sees a deletion that is still in flight", async () => {
     leader.add("x");
     await leader.finish();
     leader.submit({ kind: "delete", key: "x" });
@@ -80,7 +80,7 @@ describe("a write at the leader", () => {
     expect(leader.loadedKeys).toBe(2);
   });
 
-  it("keeps its place behind one that still waits for the store", async () => {
+  it("stays in order behind a write that is still waiting for the store", async () => {
     leader.holdsLoads = true;
     const slow = leader.add("slow");
     await leader.turn();
@@ -121,8 +121,8 @@ describe("a write at the leader", () => {
   });
 });
 
-describe("a command about something that this node has not learned of", () => {
-  it("waits until it has, has no result before, and does not hold up others", async () => {
+describe("a command that depends on something this node has not learned yet", () => {
+  it("waits without a result until the node has learned it, and does not hold up other commands", async () => {
     const leader = new Leader();
     await leader.open();
     const decodeWrite = leader.machine.decodeWrite.bind(leader.machine);
@@ -140,7 +140,7 @@ describe("a command about something that this node has not learned of", () => {
     expect(leader.pipeline.count).toBe(0);
   });
 
-  it("is sent elsewhere when its time is over or the ballot is lost", async () => {
+  it("is redirected when its deadline passes or the ballot is lost", async () => {
     const leader = new Leader();
     await leader.open();
     leader.machine.decodeWrite = () => ({ keys: [], evaluate: () => ({ kind: "tooEarly" }) });
@@ -158,7 +158,7 @@ describe("a command about something that this node has not learned of", () => {
 });
 
 describe("losing the ballot (R6, R10)", () => {
-  it("leaves what was proposed unknown, and sends everything else elsewhere", async () => {
+  it("gives proposed writes an unknown outcome, and redirects all others", async () => {
     const leader = new Leader();
     await leader.open();
     const proposed = leader.add("x", { operationId: "one" });
@@ -178,7 +178,7 @@ describe("losing the ballot (R6, R10)", () => {
     expect(unevaluated).toHaveLength(1);
   });
 
-  it("leaves no value to evaluate on that another leader may replace", async () => {
+  it("discards cached values, which another leader may overwrite", async () => {
     const other = new Leader();
     await other.open();
     other.add("x");
@@ -192,7 +192,7 @@ describe("losing the ballot (R6, R10)", () => {
     expect(other.loadedKeys).toBe(loaded + 1);
   });
 
-  it("leaves nothing in flight to evaluate on", async () => {
+  it("discards the effects of entries in flight", async () => {
     const leader = new Leader();
     await leader.open();
     leader.add("x");
@@ -206,8 +206,8 @@ describe("losing the ballot (R6, R10)", () => {
   });
 });
 
-describe("a deadline", () => {
-  it("that is over keeps a write from being executed", async () => {
+describe("a write's deadline", () => {
+  it("keeps the write from being executed once it has passed", async () => {
     const leader = new Leader();
     await leader.open();
     leader.nowMs = 100;
@@ -216,7 +216,7 @@ describe("a deadline", () => {
     expect(late).toEqual([{ kind: "elsewhere", hint: undefined }]);
   });
 
-  it("sends a write that was never sent elsewhere, and leaves one that was unknown", async () => {
+  it("redirects a write that was never proposed, and gives a proposed one an unknown outcome", async () => {
     const leader = new Leader();
     const waiting = leader.add("x", { deadlineMs: 100 });
     leader.pipeline.expire(99);

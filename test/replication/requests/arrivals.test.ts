@@ -3,7 +3,7 @@ import { Arrivals } from "../../../replication/requests/arrivals.js";
 import { SimulatedClock, Skew } from "../../simulator/world/clock.js";
 import { World } from "../../simulator/world/world.js";
 
-describe("a message that was just read", () => {
+describe("the arrival time of a message that was just read", () => {
   let world: World;
   let skew: Skew;
   let clock: SimulatedClock;
@@ -17,11 +17,11 @@ describe("a message that was just read", () => {
     await world.run(10_000);
   });
 
-  it("arrived now while the process runs", () => {
+  it("is now if the process has been running normally", () => {
     expect(arrivals.earliestMs()).toBe(10_000);
   });
 
-  it("may have arrived at any time since the process was frozen, for a few more passes of the event loop", async () => {
+  it("may be any time since the process was frozen, for a few more passes of the event loop", async () => {
     clock.pauseUntil(70_000);
     await world.run(70_000);
     for (const passedMs of [0, 100, 200]) {
@@ -33,7 +33,7 @@ describe("a message that was just read", () => {
     expect(arrivals.suspensions).toBe(0);
   });
 
-  it("may be as old as the wall clock says after the machine was suspended", async () => {
+  it("may be as early as the wall clock suggests after the machine was suspended", async () => {
     skew.wallOffsetMs += 3_600_000;
     await world.run(10_100);
     expect(arrivals.earliestMs()).toBeLessThan(10_000 - 3_500_000);

@@ -44,7 +44,7 @@ const reply = ({ forward }: Asked, result: AttemptResult, leader?: string): Forw
   replyOf(forward, result, leader);
 
 describe("a forwarded request", () => {
-  it("ends as it ended at the other node", () => {
+  it("has the same result as at the node that ran it", () => {
     const refusal = new CoveyError("ThrottlingException", "too much");
     const results: AttemptResult[] = [
       { kind: "done", result: Uint8Array.of(7), index: 3 },
@@ -70,7 +70,7 @@ describe("a forwarded request", () => {
     expect(asked.ends[0]).toMatchObject({ kind: "refused", error: { code: error.code, outcome: "none" } });
   });
 
-  it("that must go elsewhere takes the leader that the other node knows, or none", () => {
+  it("that is redirected updates the known leader to the one that the other node names, or to none", () => {
     const node = new Asking();
     const known = node.ask("read");
     node.forwarding.onReply("b", reply(known, { kind: "elsewhere", hint: undefined }, "c"));
@@ -93,7 +93,7 @@ describe("a forwarded request", () => {
     expect(asked.ends).toEqual([{ kind: "done", result: Uint8Array.of(2), index: 0 }]);
   });
 
-  it("whose link breaks has an unknown outcome when it writes, and none when it reads", () => {
+  it("whose link breaks has an unknown outcome if it is a write, and is redirected if it is a read", () => {
     const node = new Asking({ forwardsMax: 1 });
     const write = node.ask("write");
     const read = node.ask("read");
@@ -105,7 +105,7 @@ describe("a forwarded request", () => {
     expect(node.forwarding.isFull).toBe(true);
   });
 
-  it("ends at its deadline, and not before", () => {
+  it("times out at its deadline, and not before", () => {
     const node = new Asking();
     const { ends } = node.ask("write", "b", 500);
     node.forwarding.expire(499);

@@ -56,15 +56,18 @@ test("only a write with an operation id can be a retry", async () => {
   expect(consensus.lastIndex).toBe(before + 1);
 });
 
-test.each([0, 1_000])("a write from before a suspension is refused %i ms after it", async (ms) => {
-  const world = new World(1);
-  const cluster = new ReplicaCluster(world, { nodeCount: 1, partitionCount: 1, replicationFactor: 1 });
-  await cluster.start();
-  await world.run(world.nowMs + 2_000);
-  const { driver, clock, skew } = cluster.nodes[0]!;
-  const options = { operationId: "op", deadlineMs: clock.monotonicMs() + 2_000 };
-  skew.wallOffsetMs += 3_600_000;
-  await world.run(world.nowMs + ms);
-  const outcome = driver.write(0, put(1), options).catch((error: unknown) => error);
-  expect(await world.within(3_000, outcome)).toMatchObject({ outcome: "unknown" });
-});
+test.each([0, 1_000])(
+  "a write from before the machine was suspended is refused %i ms afterward",
+  async (ms) => {
+    const world = new World(1);
+    const cluster = new ReplicaCluster(world, { nodeCount: 1, partitionCount: 1, replicationFactor: 1 });
+    await cluster.start();
+    await world.run(world.nowMs + 2_000);
+    const { driver, clock, skew } = cluster.nodes[0]!;
+    const options = { operationId: "op", deadlineMs: clock.monotonicMs() + 2_000 };
+    skew.wallOffsetMs += 3_600_000;
+    await world.run(world.nowMs + ms);
+    const outcome = driver.write(0, put(1), options).catch((error: unknown) => error);
+    expect(await world.within(3_000, outcome)).toMatchObject({ outcome: "unknown" });
+  },
+);

@@ -125,7 +125,7 @@ test("a retry that the state machine transiently refuses gets its reply immediat
   expect(evaluations).toBe(1);
 });
 
-test("a retry with another request under its id is refused for good", async () => {
+test("a retry that reuses an id for a different request is refused permanently", async () => {
   const { world, cluster } = await clusterOf(1);
   const { driver } = cluster.nodes[0]!;
   await world.within(2_000, driver.write(0, put(2), FIRST));

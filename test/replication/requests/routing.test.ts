@@ -9,44 +9,44 @@ const view = (self: string, ...reachable: string[]): RoutingView => ({
   transport: { isLinked: (nodeId) => reachable.includes(nodeId) },
 });
 
-describe("a write or a strong read", () => {
-  it("goes to the leader while it votes and is there", () => {
+describe("routing a write or a strong read", () => {
+  it("picks the leader while it is a reachable voter", () => {
     expect(leaderOf(configuration, "c", view("x", "a", "b", "c"))).toBe("c");
     expect(leaderOf(configuration, "b", view("b"))).toBe("b");
   });
 
-  it("goes to the first replica in order of preference when the leader is gone or unknown", () => {
+  it("picks the first replica in order of preference if the leader is down or unknown", () => {
     expect(leaderOf(configuration, "c", view("x", "a", "b"))).toBe("a");
     expect(leaderOf(configuration, undefined, view("x", "b", "c"))).toBe("b");
     expect(leaderOf(configuration, undefined, view("b", "c"))).toBe("b");
   });
 
-  it("goes nowhere when no voter is there; a learner does not help", () => {
+  it("picks no node if no voter is reachable, even if a learner is", () => {
     expect(leaderOf(configuration, "a", view("x", "d"))).toBeUndefined();
   });
 
-  it("may go to a new replica while a partition moves", () => {
+  it("may pick a new replica while a partition moves", () => {
     const joint = { ...configuration, voters: [["a"], ["e"]] };
     expect(leaderOf(joint, undefined, view("x", "e"))).toBe("e");
   });
 });
 
-describe("an eventual read", () => {
+describe("routing an eventual read", () => {
   const random = new SeededRandom(1);
   const nobody = new Set<string>();
 
-  it("stays at this node when it is a replica", () => {
+  it("picks this node if it is a replica", () => {
     expect(anyReplicaOf(configuration, view("b", "a", "c"), random, nobody)).toBe("b");
   });
 
-  it("goes to any replica that is there, and in time to all of them", () => {
+  it("picks any reachable replica, and all of them over time", () => {
     const targets = Array.from({ length: 50 }, () =>
       anyReplicaOf(configuration, view("x", "a", "c", "d"), random, nobody),
     );
     expect(new Set(targets)).toEqual(new Set(["a", "c"]));
   });
 
-  it("avoids the replicas that could not serve it, this node included", () => {
+  it("avoids the replicas that could not serve the read, including this node", () => {
     expect(anyReplicaOf(configuration, view("b", "a", "c"), random, new Set(["b", "a"]))).toBe("c");
     expect(anyReplicaOf(configuration, view("b"), random, new Set(["b"]))).toBeUndefined();
   });

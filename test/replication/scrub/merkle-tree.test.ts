@@ -59,7 +59,7 @@ describe("a Merkle tree", () => {
     );
   });
 
-  test("differs where one row was and where it is when a bit of its key is flipped", () => {
+  test("differs in the row's old and new leaves when a bit of its key is flipped", () => {
     fc.assert(
       fc.property(rows, fc.nat(), fc.nat(), (content, row, bit) => {
         const [key, value] = content[row % content.length]!;
@@ -74,7 +74,7 @@ describe("a Merkle tree", () => {
     );
   });
 
-  test("spreads keys that differ in little over its leaves", () => {
+  test("spreads similar keys over its leaves", () => {
     const counts = new Array<number>(LEAF_COUNT).fill(0);
     for (let i = 0; i < 64 * LEAF_COUNT; i++) counts[leafOf(Buffer.from(`\u0001table\u0000user-${i}`))]!++;
     expect(Math.max(...counts)).toBeLessThan(2 * 64);

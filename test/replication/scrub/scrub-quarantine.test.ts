@@ -90,7 +90,7 @@ describe("a corrupt record, found when its node starts", () => {
     });
   }
 
-  test("a block that is still read after each copy ends the node, instead of being copied over for ever", async () => {
+  test("a corrupt block that is still read after each copy stops the node, instead of causing endless copies", async () => {
     const { world, cluster, nodes } = await threeNodes(1);
     const victim = nodes[2];
     victim.crash({ powerCut: false });
@@ -143,7 +143,7 @@ describe("a corrupt record, found when its node starts", () => {
   });
 });
 
-test("a corrupt entry that a peer asks for is not served, and costs its holder the vote until it was copied", async () => {
+test("a corrupt entry is not served to a peer, and its replica has no vote until it gets a new copy", async () => {
   const fixture = await threeNodes(4);
   const { world, cluster, nodes } = fixture;
   await flipBit(world, nodes[0], { family: 0, key: logKey(5), bit: 37 });
@@ -191,7 +191,7 @@ function flipped(bytes: Uint8Array, bit: number): Uint8Array {
   return copy;
 }
 
-test("a leader that lost its vote is not waited for: the partition serves, and the replica gets its data back", async () => {
+test("a partition does not wait for a leader that lost its vote, and that replica gets its data back", async () => {
   const fixture = await threeNodes(3);
   const { world, nodes } = fixture;
   const leader = nodes.find((node) => replicaOf(node).isLeading)!;
@@ -216,7 +216,7 @@ test("a replica that had accepted what nobody else has gets its data back althou
   expect(replicaOf(leader).lastIndex).toBeLessThan(lastIndex + 10);
 });
 
-test("a replica without its data, with a longer and older log than its peers, takes theirs", async () => {
+test("a replica that lost its data takes its peers' log, even if its own is longer but older", async () => {
   const { world, cluster, nodes } = await threeNodes(6);
   const leader = nodes.find((node) => replicaOf(node).isLeading)!;
   const others = nodes.filter((node) => node !== leader);
@@ -250,7 +250,7 @@ test("a replica without its data, with a longer and older log than its peers, ta
   expect(replicaOf(others[0]!).promised).toEqual(before);
 });
 
-test("a replica that loses its vote while it catches up goes on to a transfer", async () => {
+test("a replica that loses its vote while it catches up switches to a transfer", async () => {
   const fixture = await threeNodes(4, { chunkBytesMax: 200 });
   const { world, cluster, nodes } = fixture;
   const victim = nodes[2];

@@ -153,7 +153,7 @@ describe("a scrub of healthy replicas", () => {
   });
 });
 
-test("what was committed during a pause is applied after it, however soon the next one follows", async () => {
+test("entries committed while a scrub pauses a replica are applied afterward, even if another pause follows at once", async () => {
   const fixture = await threeNodes(5);
   const { world, nodes } = fixture;
   await fill(fixture, 3);
@@ -172,7 +172,7 @@ test("what was committed during a pause is applied after it, however soon the ne
   expect(replica.visibleIndex).toBe(appliedIndex + 1);
 });
 
-describe("a row that one replica holds wrong", () => {
+describe("a row that is wrong on one replica", () => {
   const damages: Record<string, (fixture: Fixture, node: ReplicaNode) => Promise<void>> = {
     "a flipped bit in its value": ({ world }, node) =>
       flipBit(world, node, { family: 0, key: keyOf("k7"), bit: 50 }),
@@ -236,7 +236,7 @@ describe("a row that one replica holds wrong", () => {
     expect(sum).toBe((30 * 29) / 2 + 100 * added);
   });
 
-  test("is left as it is when it was written again since it was compared", async () => {
+  test("is left alone if it was rewritten after the comparison", async () => {
     // Scrub slowly enough to leave time between the comparison and the repair.
     const fixture = await threeNodes(21, {}, 1);
     const { world, nodes } = fixture;
@@ -273,7 +273,7 @@ test("two replicas that differ, with the third away, are left alone until it is 
   expectSameStates(fixture);
 });
 
-test("when all three differ, one is quarantined and copied, after which a majority agrees and heals the third", async () => {
+test("when all three replicas differ, one is quarantined and copied, and the resulting majority heals the last", async () => {
   const fixture = await threeNodes(31);
   const { world, nodes } = fixture;
   await fill(fixture, 30);

@@ -34,7 +34,7 @@ test("callers share a refresh, but only one that began after they arrived", asyn
   expect([await isPending(second), await isPending(third), running.length]).toEqual([false, false, 0]);
 });
 
-test("a copy in use is renewed in the background, and an old one makes callers wait", async () => {
+test("a copy of the system group is refreshed in the background while in use, and an old one makes callers wait", async () => {
   expect(await isPending(freshness.recent())).toBe(true);
   await succeed();
   expect([freshness.recent(), running.length]).toEqual([undefined, 0]);
@@ -52,7 +52,7 @@ test("a node that stops refuses its callers, and does not let them use the old c
   expect(await isPending(freshness.recent())).toBe(true);
 });
 
-test("a suspended machine notices by its wall clock", async () => {
+test("the wall clock reveals that the copy is old after the machine was suspended", async () => {
   void freshness.current();
   await succeed();
   clock.wallMs = () => clock.nowMs + 60_000;

@@ -65,7 +65,7 @@ describe("a change of the system group", () => {
     ]);
   });
 
-  it("is refused whole when one record has another version than expected", async () => {
+  it("is refused entirely if one record has an unexpected version", async () => {
     const group = new SystemGroupByHand();
     await group.change(put("a", 0));
     await group.change(put("a", 1));
@@ -85,13 +85,13 @@ describe("a change of the system group", () => {
     expect(await group.change(put("a", 0))).toBe(3);
   });
 
-  it("can store nothing under a name: that is not a deletion", async () => {
+  it("can store an empty value, which is not a deletion", async () => {
     const group = new SystemGroupByHand();
     await group.change(put("a", 0, ""));
     expect(await readAll(group.view)).toMatchObject([{ key: "a", version: 1, value: new Uint8Array() }]);
   });
 
-  it("puts the next number of a counter in front of a value, whoever else takes numbers", async () => {
+  it("prefixes a value with a counter's next number, even while others draw numbers", async () => {
     const group = new SystemGroupByHand();
     const numbered = (key: string): SystemChange => ({ ...put(key, 0), numberedBy: "count" });
     await group.change(put("count", 0, "41"));
@@ -104,7 +104,7 @@ describe("a change of the system group", () => {
     expect(records.get("count")!.toString()).toBe("44");
   });
 
-  it("moves the index of the last change, which a read asks for", async () => {
+  it("advances the index of the last change, which a read returns", async () => {
     const group = new SystemGroupByHand();
     const read = async (): Promise<number | undefined> =>
       decodeOutcome(await group.machine.read(new Uint8Array(), group.view));
@@ -117,7 +117,7 @@ describe("a change of the system group", () => {
 });
 
 describe("a copy of the system group", () => {
-  it("takes changed and deleted records from an entry's effects, and passes over the bookkeeping", () => {
+  it("takes changed and deleted records from an entry's effects, and skips the bookkeeping rows", () => {
     const changes = [put("table/ä", 0), { key: "gone", expectedVersion: 0 }];
     const evaluation = new SystemMachine().decodeWrite(encodeChanges(changes)).evaluate({
       values: [],
