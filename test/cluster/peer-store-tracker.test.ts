@@ -9,7 +9,7 @@ import { admitStore } from "../../storage/directory/store-admission.js";
 import { MemoryStore } from "../support/memory-store.js";
 import { SimulatedIdentity } from "../simulator/log/identity.js";
 
-test("a copy that is older than what a peer remembers has no vote, and counts as a later start", async () => {
+test("a store that is older than a peer remembers loses its vote, and advances its boot count and generation", async () => {
   const [a, b] = [new Node("a"), new Node("b")];
   await a.start(b);
   await b.start(a);
@@ -26,7 +26,7 @@ test("a copy that is older than what a peer remembers has no vote, and counts as
   expect(b.memory.isOutdated(a.identity)).toBe(false);
 });
 
-test("one that learns it only while it runs is not heard, and ends", async () => {
+test("a running node that learns that its store is an older copy is ignored by its peers, and exits", async () => {
   const [a, b] = [new Node("a"), new Node("b")];
   await a.start(b);
   await b.start(a);
@@ -46,7 +46,7 @@ test("one that learns it only while it runs is not heard, and ends", async () =>
   expect(a.identity.distrusted).toMatch(/older copy/);
 });
 
-test("a store that was rebuilt keeps its vote when a node returns that remembers more of the lost one", async () => {
+test("a rebuilt store keeps its vote when a peer returns that remembers a later state of the lost store", async () => {
   const [a, b, c] = [new Node("a"), new Node("b"), new Node("c")];
   await a.start(b, c);
   await b.start(a, c);
@@ -74,7 +74,7 @@ test("a store that was rebuilt keeps its vote when a node returns that remembers
   expect([a.identity.distrusted, a.hasEnded]).toEqual([undefined, false]);
 });
 
-test("a loss that an operator accepted stays accepted when a node returns that remembers more", async () => {
+test("a loss that an operator accepted stays accepted when a peer returns that remembers a later state", async () => {
   for (const returns of ["before the start", "during the start"]) {
     const [a, b] = [new Node("a"), new Node("b")];
     await a.start(b);

@@ -69,7 +69,7 @@ function until(check: () => void): Promise<void> {
   return vi.waitFor(check, { timeout: 60_000, interval: 10 });
 }
 
-test("three nodes find each other by one seed, and see one stop and another one leave", async () => {
+test("three nodes find each other through one seed, and notice when one stops and another leaves", async () => {
   const first = await startNode(1);
   const second = await startNode(2, { seeds: seedsOf(first) });
   const third = await startNode(3, { seeds: [...seedsOf(first)] });
@@ -108,7 +108,7 @@ test("a node that restarts elsewhere with a higher boot count takes over its ide
   });
 });
 
-test("nodes of one keyring join, one with another key does not and is reported", async () => {
+test("nodes with the same keyring join, but one with another key does not and is reported", async () => {
   const key = randomBytes(32);
   const events: GossipEvent[] = [];
   const first = await startNode(1, { keyring: new Keyring(randomBytes, { keys: [key] }), events });
@@ -128,7 +128,7 @@ test("nodes of one keyring join, one with another key does not and is reported",
   expect(first.members().some(({ name }) => name === "node-2")).toBe(false);
 });
 
-test("nodes of two clusters refuse each other, and both say whom", async () => {
+test("nodes of two clusters refuse each other, and each reports the other's name and cluster", async () => {
   const events: GossipEvent[] = [];
   const outsiderEvents: GossipEvent[] = [];
   const first = await startNode(1, { self: recordOf(1, { status: { clusterId: "red" } }), events });
@@ -161,7 +161,7 @@ test("a node without a cluster learns of one from a member, and joins it by its 
   });
 });
 
-test("a second node of a name that is in use is not admitted, and is told", async () => {
+test("a second node with a name that is in use is refused, and is told why", async () => {
   const events: GossipEvent[] = [];
   const first = await startNode(1);
   await startNode(2, { seeds: seedsOf(first), self: recordOf(2, { name: "node-1" }), events });
@@ -173,7 +173,7 @@ test("a second node of a name that is in use is not admitted, and is told", asyn
   expect(first.members()).toHaveLength(1);
 });
 
-test("a name with several addresses is tried at each of them", async () => {
+test("a seed name that resolves to several addresses is tried at each of them", async () => {
   const first = await startNode(1);
   const resolve = (host: string): Promise<string[]> =>
     Promise.resolve(host === "seeds.example" ? ["127.0.0.9", "127.0.0.1"] : [host]);
@@ -216,7 +216,7 @@ test("a taken port fails the start with an error that names it", async () => {
   await new Promise((resolve) => server.close(resolve));
 });
 
-test("a copy of a running node's identity yields before its seeds are through, and the first goes on", async () => {
+test("a copy of a running node's identity gives way before it finishes joining, and the original keeps running", async () => {
   const seed = await startNode(1);
   const firstEvents: GossipEvent[] = [];
   const first = await startNode(2, { seeds: seedsOf(seed), events: firstEvents });
@@ -245,7 +245,7 @@ test("a copy of a running node's identity yields before its seeds are through, a
   );
 });
 
-test("an older copy of an identity yields to what its cluster remembers of the later run", async () => {
+test("an older copy of an identity gives way if the cluster remembers a later run", async () => {
   const seed = await startNode(1);
   const later = await startNode(2, { seeds: seedsOf(seed), self: recordOf(2, { bootCount: 7 }) });
   await until(() => expect(seed.members()).toHaveLength(2));

@@ -37,7 +37,7 @@ function open(inCluster = false, clock = new SystemClock()): Promise<BootstrapDr
 }
 
 it.each(["", "null", "{", "[]", "{}", '{"promised":{"round":1}}', '{"version":2}'])(
-  "a damaged record (%s) is a start error of one line that names the file, and is left as it was",
+  "a damaged bootstrap record (%s) is left as it is, and fails the start with one line that names the file",
   async (text) => {
     await writeFile(file, text);
     const error = await open().catch((caught: unknown) => caught);
@@ -51,12 +51,12 @@ it.each(["", "null", "{", "[]", "{}", '{"promised":{"round":1}}', '{"version":2}
   },
 );
 
-it("refuses a record without a version", async () => {
+it("refuses a bootstrap record without a version", async () => {
   await writeFile(file, JSON.stringify(BOOTSTRAP_RECORD_NONE));
   await expect(open()).rejects.toThrow(/is damaged \(version/);
 });
 
-it("stops its timer once the cluster is formed", async () => {
+it("the bootstrap driver stops its timer once the cluster is formed", async () => {
   const clock = new SystemClock();
   const cancel = vi.fn();
   const every = vi.spyOn(clock, "every").mockReturnValue(cancel);

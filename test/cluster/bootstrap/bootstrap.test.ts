@@ -22,7 +22,7 @@ function identities(...nodeIds: string[]): World["identities"] {
   return nodeIds.map((nodeId) => ({ nodeId, name: nodeId[0]! }));
 }
 
-describe("in every order of messages, crashes and restarts", () => {
+describe("bootstrap, in every order of messages, crashes and restarts", () => {
   const worlds: Record<string, World> = {
     "two nodes and two crashes": { expect: 2, identities: identities("a", "b"), roundMax: 3, faultsMax: 2 },
     "two of three nodes, whoever sees whom": {
@@ -225,8 +225,8 @@ class Nodes {
   }
 }
 
-describe("nodes that expect three", () => {
-  test("form one cluster as soon as the third is there, and say what they wait for until then", () => {
+describe("nodes that bootstrap with expect = 3", () => {
+  test("form one cluster as soon as the third node is up, and say what they wait for until then", () => {
     const nodes = new Nodes();
     nodes.seeds = [{ address: "10.0.0.1:7100", nodeId: "a" }, { address: "10.0.0.3:7100" }];
     nodes.start("a");
@@ -275,7 +275,7 @@ describe("nodes that expect three", () => {
     expect(new Set(nodes.formed.values()).size).toBe(1);
   });
 
-  test("do nothing while there are four, while names clash or while settings differ, and say so", () => {
+  test("form no cluster while there are four of them, names clash or settings differ, and say why", () => {
     const four = new Nodes();
     for (const nodeId of ["a", "b", "c", "d"]) four.start(nodeId);
     four.run(2_000);
@@ -306,7 +306,7 @@ describe("nodes that expect three", () => {
     expect([four, clash, foreign, expecting, sizes].flatMap(({ formed }) => [...formed])).toEqual([]);
   });
 
-  test("do not form if they differ in region", () => {
+  test("form no cluster if their regions differ", () => {
     const nodes = new Nodes();
     const accountId = "123456789012";
     for (const nodeId of ["a", "b"]) nodes.start(nodeId, { arnScope: { region: "eu-west-1", accountId } });
@@ -315,7 +315,7 @@ describe("nodes that expect three", () => {
     expect(nodes.status("a")).toBe("waiting: c has a different region");
   });
 
-  test("do not form without the node behind their first seed", () => {
+  test("form no cluster without the node at their first seed address", () => {
     const nodes = new Nodes();
     nodes.seeds = [{ address: "10.0.0.9:7100" }];
     for (const nodeId of ["a", "b", "c"]) nodes.start(nodeId);
@@ -324,7 +324,7 @@ describe("nodes that expect three", () => {
     expect(nodes.formed.size).toBe(0);
   });
 
-  test("leave a latecomer outside, who learns that there is a cluster", () => {
+  test("leave out a node that starts late, and tell it that the cluster exists", () => {
     const nodes = new Nodes();
     for (const nodeId of ["a", "b", "c"]) nodes.start(nodeId);
     nodes.run(500);
@@ -342,7 +342,7 @@ test("one node forms a cluster alone only when it expects one", () => {
   expect(nodes.status("a")).toMatch(/^formed: cluster cluster-of-a/);
 });
 
-test("a node that crashed between forming and formatting forms the same cluster again", () => {
+test("a node that restarts right after forming a cluster forms the same cluster again", () => {
   const nodes = new Nodes();
   nodes.start("a", { expect: 1 });
   nodes.run(200);
@@ -353,7 +353,7 @@ test("a node that crashed between forming and formatting forms the same cluster 
   expect(nodes.formed.get("a")).toBe(clusterId);
 });
 
-test("bytes that are no message or record are refused, whatever they are", () => {
+test("arbitrary bytes are refused as a bootstrap message or record", () => {
   const ballot = { round: 1, nodeId: "a", boot: 0 };
   const cluster = { clusterId: "x", members: [], partitionCount: 8, replicationFactor: 3 };
   const wrong = [

@@ -58,7 +58,7 @@ function request(topology: Topology, wanted: TopologyRequest, dead = ""): string
   return plan.changes.map((change) => ("nodeId" in change ? change.nodeId : "")).join(" ");
 }
 
-test("no machine holds a partition twice at any step of any changes, and none keeps two votes", () => {
+test("no machine holds two replicas of a partition at any step of a change, and none ends up with two votes", () => {
   const kinds = ["join", "join", "decommission", "recommission", "removeDead", "replace"] as const;
   const action = fc.record({
     kind: fc.constantFrom(...kinds),
@@ -93,7 +93,7 @@ test("no machine holds a partition twice at any step of any changes, and none ke
   );
 });
 
-test("a leaving voter's vote goes to a machine without one, and otherwise stays on its machine", () => {
+test("a leaving voter's vote goes to a machine without a voter, or else stays on its machine", () => {
   const votersAfter = (nodeIds: string) =>
     stepsFrom(planned(clusterOf(nodeIds), { kind: "decommission", nodeId: "b1" })).at(-1)!.voters;
   expect(votersAfter("a1 a2 b1 b2 c1 d1")).toEqual(["a1", "c1", "d1"]);
@@ -126,7 +126,7 @@ test("replicas and votes move apart when two nodes turn out to share a machine",
   expect(after.voters).toEqual(["a1", "c1", "d1"]);
 });
 
-test("a change that would cost a replica, or put two on one machine, is refused", () => {
+test("a change that would lose a replica, or put two replicas on one machine, is refused", () => {
   const topology = clusterOf("a1 a2 b1 b2 c1");
   expect(codeOf(topology, { kind: "decommission", nodeId: "a2" })).toBe("changed");
   expect(codeOf(topology, { kind: "decommission", nodeId: "c1" })).toBe("tooFewMembers");
@@ -143,7 +143,7 @@ test("the only machine cannot leave, and a lower replication factor is not offer
   );
 });
 
-test("the name of a machine stands for all its nodes", () => {
+test("a machine's name in a request selects all its nodes", () => {
   const topology = clusterOf("a1 a2 b1 c1 d1 d2");
   expect(request(topology, { change: "decommission", node: "d" })).toBe("d1 d2");
   expect(request(topology, { change: "decommission", node: "d2" })).toBe("d2");

@@ -10,7 +10,7 @@ function planOf(topology: Topology, ...changes: MembershipChange[]): MovePlan {
   return plan;
 }
 
-describe("a plan", () => {
+describe("a move plan", () => {
   const four = topologyOf(["a", "b", "c", "d"], { partitionCount: 64 });
 
   test("for a join moves the new node's share to it, and says how many bytes", () => {
@@ -32,7 +32,7 @@ describe("a plan", () => {
     expect(new Set(plan.moves.map(({ from, to }) => `${from} ${to}`))).toEqual(new Set(["d e"]));
   });
 
-  test("for a replacement that is itself replaced goes straight to the last one", () => {
+  test("for a replacement that is itself replaced moves the data straight to the newest node", () => {
     const replace = (nodeId: string, by: string): MembershipChange => ({
       kind: "replace",
       nodeId,
@@ -70,11 +70,11 @@ describe("a plan", () => {
       expect(target.map((nodeId) => memberOf(after, nodeId)!.zone).toSorted()).toEqual(["x", "y", "z"]);
   });
 
-  test("for nothing at all is empty where all is well", () => {
+  test("has no moves if nothing changes and the cluster is balanced", () => {
     expect(planOf(four)).toMatchObject({ moves: [], targets: [], bytes: 0 });
   });
 
-  test("is refused with its change, and when the document has changed since", () => {
+  test("is refused if its change is invalid, or if the topology has changed since it was made", () => {
     expect(planMoves(four, [{ kind: "decommission", nodeId: "z" }], () => 0)).toMatchObject({
       kind: "refused",
       code: "unknownMember",
@@ -84,7 +84,7 @@ describe("a plan", () => {
     expect(codeOf(meanwhile, ...commitChangesOf(plan))).toBe("stale");
   });
 
-  test("counts a move under way as done while it is wanted, and turns it round when it is not", () => {
+  test("treats a move in progress as done if it is still wanted, and reverses it otherwise", () => {
     const joined = changed(
       four,
       ...commitChangesOf(planOf(four, { kind: "join", member: describeMember("e") })),

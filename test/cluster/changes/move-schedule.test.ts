@@ -119,8 +119,8 @@ function quorumsOf(configuration: Configuration): string[][] {
   ).filter((nodes) => isQuorum(configuration, (nodeId) => nodes.includes(nodeId)));
 }
 
-describe("a committed plan", () => {
-  test("is carried through a join, a decommission, a replacement and the loss of a node, to the end", () => {
+describe("a committed move plan", () => {
+  test("runs to completion for a join, a decommission, a replacement and the loss of a node", () => {
     const cluster = new Cluster(topologyOf(["a", "b", "c"], { partitionCount: 16 }));
     for (const nodeId of ["d", "e"]) {
       cluster.reachable.add(nodeId);
@@ -157,7 +157,7 @@ describe("a committed plan", () => {
     }
   });
 
-  test("is carried on from any document by a scheduler that knows nothing else", () => {
+  test("can be resumed from any topology by a scheduler with no other state", () => {
     const cluster = new Cluster(topologyOf(["a", "b", "c"]));
     cluster.reachable.add("d");
     cluster.plan({ kind: "join", member: describeMember("d") });
@@ -169,7 +169,7 @@ describe("a committed plan", () => {
     expect(heir.topology).toEqual(cluster.topology);
   });
 
-  test("keeps within the limits in total, per source and per target", () => {
+  test("keeps to the limits on concurrent moves: in total, per source and per target", () => {
     const cluster = new Cluster(topologyOf(["a", "b", "c"], { partitionCount: 64 }));
     cluster.reachable.add("d");
     cluster.plan({ kind: "join", member: describeMember("d") });
@@ -182,7 +182,7 @@ describe("a committed plan", () => {
     expect(wide.changes.filter(({ kind }) => kind === "addLearners").length).toBe(3);
   });
 
-  test("waits in words for epochs on disk, for copies, for an OPEN and for nodes that are away", () => {
+  test("says what it waits for: an epoch on disk, a copy, an OPEN entry or an unavailable node", () => {
     const cluster = new Cluster(topologyOf(["a", "b", "c"], { partitionCount: 1 }));
     const reason = (): string => cluster.schedule().waiting[0]?.reason ?? "";
     cluster.plan({ kind: "join", member: describeMember("d") }, { kind: "decommission", nodeId: "a" });
@@ -205,7 +205,7 @@ describe("a committed plan", () => {
     expect(mayDropData(0, "b", cluster.topology, cluster)).toBe(false);
   });
 
-  test("is taken back by cancelling it, from every step", () => {
+  test("can be canceled at every step", () => {
     for (const steps of [0, 1, 2]) {
       const cluster = new Cluster(topologyOf(["a", "b", "c"]));
       const before = cluster.topology.partitions.map(({ replicas }) => replicas);
@@ -225,7 +225,7 @@ describe("a committed plan", () => {
   });
 });
 
-describe("no partition ever has two majorities", () => {
+describe("two separate majorities of one partition", () => {
   /** Commits and cancels plans at random, while stores learn of new epochs late and in any order. */
   function wander(seed: number, ignoresDisks: boolean): string | undefined {
     const random = new SeededRandom(seed);
@@ -264,7 +264,7 @@ describe("no partition ever has two majorities", () => {
     return undefined;
   }
 
-  test("while steps wait for the disks of the step before", () => {
+  test("never exist if each step waits until the previous one is on disk", () => {
     fc.assert(
       fc.property(fc.nat(), (seed) => {
         expect(wander(seed, false)).toBeUndefined();
@@ -273,7 +273,7 @@ describe("no partition ever has two majorities", () => {
     );
   });
 
-  test("which it soon has when they do not wait", () => {
+  test("soon appear if steps do not wait for the disks", () => {
     expect(
       Array.from({ length: 20 }, (_, seed) => wander(seed, true)).some((split) => split !== undefined),
     ).toBe(true);

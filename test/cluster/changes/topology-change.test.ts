@@ -17,7 +17,7 @@ describe("the first topology", () => {
   });
 });
 
-describe("membership", () => {
+describe("membership changes", () => {
   const topology = topologyOf(["a", "b", "c", "d"]);
 
   test("a new node joins, and is refused when its id, its name or a fenced store is known", () => {
@@ -34,7 +34,7 @@ describe("membership", () => {
     expect(codeOf(fenced, { kind: "join", member: describeMember("e") })).toBe("storeFenced");
   });
 
-  test("a decommission can be taken back, and is refused when too few would stay", () => {
+  test("a decommission can be undone, and is refused if too few members would remain", () => {
     const leaving = changed(topology, { kind: "decommission", nodeId: "d" });
     expect(memberOf(leaving, "d")?.state).toBe("leaving");
     expect(codeOf(leaving, { kind: "decommission", nodeId: "c" })).toBe("tooFewMembers");
@@ -59,7 +59,7 @@ describe("membership", () => {
     expect(codeOf(replaced, { kind: "replace", nodeId: "d", member: again, fence: true })).toBe("wrongState");
   });
 
-  test("a member that has joined and has nothing yet takes the place of another, one that has something does not", () => {
+  test("a joining member can replace another only while it has no partitions", () => {
     const joined = changed(topology, { kind: "join", member: describeMember("e") });
     const replace = { kind: "replace", nodeId: "a", member: describeMember("e"), fence: false } as const;
     const replaced = changed(joined, replace);
@@ -72,7 +72,7 @@ describe("membership", () => {
     expect(codeOf(topology, { ...replace, member: describeMember("d") })).toBe("wrongState");
   });
 
-  test("a replacement by a node of another name can be taken back, one by a namesake not", () => {
+  test("a replacement can be undone if the new node has a different name, but not if it has the same name", () => {
     const replace = { kind: "replace", nodeId: "a", member: describeMember("e"), fence: false } as const;
     const back = changed(changed(topology, replace), { kind: "recommission", nodeId: "a" });
     expect(memberOf(back, "a")?.state).toBe("active");
@@ -101,7 +101,7 @@ describe("membership", () => {
     expect(codeOf(topology, { kind: "drop", nodeId: "z" })).toBe("unknownMember");
   });
 
-  test("voters come and go one at a time, each with a new voters' epoch, and never the last", () => {
+  test("voters are added and removed one at a time, each with a new voters' epoch, and the last cannot be removed", () => {
     const four = changed(topology, { kind: "addVoter", nodeId: "d" });
     expect(four).toMatchObject({ votersEpoch: 2, voters: ["a", "b", "c", "d"] });
     const three = changed(four, { kind: "removeVoter", nodeId: "a" });
@@ -124,7 +124,7 @@ describe("a partition's move", () => {
   const learning = changed(planned, { kind: "addLearners", partition: 0, epoch: 1 });
   const joint = changed(learning, { kind: "enterJoint", partition: 0, epoch: 2 });
 
-  test("goes over learners and joint to the new replicas, with an epoch of its own for each", () => {
+  test("passes through the learners and joint phases to the new replicas, with a new epoch for each step", () => {
     expect(configurationOf(planned.partitions[0]!)).toEqual({ epoch: 1, voters: [before], learners: [] });
     expect(configurationOf(learning.partitions[0]!)).toEqual({
       epoch: 2,
@@ -161,7 +161,7 @@ describe("a partition's move", () => {
     expect(codeOf(topology, { kind: "addLearners", partition: 0, epoch: 1 })).toBe("wrongState");
   });
 
-  test("goes back to the old replicas when cancelled, and forgets where it was going", () => {
+  test("goes back to the old replicas when canceled, and drops its target", () => {
     for (const [phase, epoch] of [
       [learning, 2],
       [joint, 3],

@@ -15,14 +15,14 @@ function zones({ members }: Topology, letters: string): MembershipChange {
   return { kind: "updateMembers", updates: members.map((member, i) => ({ ...member, zone: letters[i]! })) };
 }
 
-test("three nodes need no warning, and one node has no second copy", () => {
+test("a cluster of three nodes gets no warning, and a single node is warned that it has no second copy", () => {
   expect(currentWarnings(topologyOf([..."abc"]))).toEqual([]);
   expect(currentWarnings(topologyOf(["a"]))).toEqual([
     "8 partitions have only 1 replica: if a node's disk is lost, so is its data. Add 2 nodes.",
   ]);
 });
 
-test("two nodes are both needed, and one of them decides for the system group", () => {
+test("a cluster of two nodes is warned that both are needed, and that one alone decides for the system group", () => {
   const both = expect.stringMatching(
     /^8 partitions have only 2 replicas, and both are needed.* Add 1 node\.$/,
   ) as string;
@@ -33,7 +33,7 @@ test("two nodes are both needed, and one of them decides for the system group", 
   ]);
 });
 
-test("missing replicas come with the step that adds them", () => {
+test("a warning about missing replicas says how to add them", () => {
   const growing = planned(topologyOf(["a"]), join("b"), join("c"));
   expect(currentWarnings(growing)[0]).toMatch(/only 1 replica.* Wait for the moves in progress\.$/);
   expect(remainingWarnings(growing)).toEqual([]);
@@ -45,7 +45,7 @@ test("missing replicas come with the step that adds them", () => {
   ]);
 });
 
-test("a zone that holds a majority is reported", () => {
+test("a warning reports a zone whose failure would cost partitions their majority", () => {
   const six = topologyOf([..."abcdef"], { partitionCount: 64 });
   expect(remainingWarnings(planned(six, zones(six, "xxxyyy")))).toEqual([
     "64 partitions would be without a majority if one zone failed. Spread the nodes over more zones.",
@@ -56,7 +56,7 @@ test("a zone that holds a majority is reported", () => {
   ]);
 });
 
-test("a member that gets no replica is reported", () => {
+test("a warning reports a member that gets no replica", () => {
   expect(remainingWarnings(planned(topologyOf([..."abc"], { partitionCount: 1 }), join("d")))).toEqual([
     "No replica is placed on name-d. The cluster's partition count is 1 and cannot be changed.",
   ]);

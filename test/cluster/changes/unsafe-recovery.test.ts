@@ -58,12 +58,12 @@ function recovered(topology: Topology, plan: RecoveryPlan): Topology {
   return outcome.topology;
 }
 
-describe("one of three survives", () => {
+describe("an unsafe recovery with one survivor of three", () => {
   const topology = topologyOf(["a", "b", "c"]);
   const plan = planned([survivor(topology, "c")], ["a", "b"]);
   const after = recovered(topology, plan);
 
-  it("goes on alone, in every group, with what it has", () => {
+  it("lets the survivor continue alone in every group, with the data that it has", () => {
     expect(plan.system).toEqual({ survivor: "c", lastIndex: 20, commitIndex: 19, lost: ["a", "b"] });
     expect(plan.partitions).toHaveLength(8);
     for (const { survivor: chosen, lost } of plan.partitions)
@@ -73,7 +73,7 @@ describe("one of three survives", () => {
       expect(partition).toEqual({ epoch: 2, replicas: ["c"], phase: "stable", recoveredAt: 2 });
   });
 
-  it("fences the others for ever, and begins a lineage of documents", () => {
+  it("fences the lost nodes permanently, and starts a new topology lineage", () => {
     expect(after.fenced.toSorted()).toEqual(["store-a", "store-b"]);
     expect(memberOf(after, "a")?.state).toBe("leaving");
     expect(after.lineage).toEqual({ id: "lineage-1", epoch: after.epoch, lost: ["a", "b"] });
@@ -82,7 +82,7 @@ describe("one of three survives", () => {
   });
 });
 
-it("is newer than any recovery before it, although other partitions may have lower epochs", () => {
+it("an unsafe recovery counts as newer than any earlier one, even if its partitions have lower epochs", () => {
   const { partitions, ...topology } = topologyOf(["a", "b", "c"]);
   // In the first recovery only partition 0 has lost its majority. In the second, only partition 1 has.
   const at = (places: readonly (readonly string[])[]): Topology => ({
@@ -102,7 +102,7 @@ it("is newer than any recovery before it, although other partitions may have low
   expect(twice.epoch).toBeGreaterThan(once.epoch);
 });
 
-it("gives its document an epoch above all that the logs of the survivors may hold", () => {
+it("an unsafe recovery gives its topology a higher epoch than any that the survivors' logs may hold", () => {
   const topology = topologyOf(["a", "b", "c", "d", "e"]);
   const states = [
     survivor(topology, "c", { epochBound: 4 }),
@@ -113,7 +113,7 @@ it("gives its document an epoch above all that the logs of the survivors may hol
   expect(recovered(topology, plan).epoch).toBe(10);
 });
 
-it("starts from the newest document that a survivor has", () => {
+it("an unsafe recovery starts from the newest topology that any survivor has", () => {
   const old = topologyOf(["a", "b", "c"]);
   const newer = changed(old, { kind: "join", member: describeMember("d") });
   const plan = planned([survivor(old, "c"), survivor(newer, "d")], ["a", "b"]);
@@ -121,7 +121,7 @@ it("starts from the newest document that a survivor has", () => {
   expect(plan.survivors.map(({ nodeId }) => nodeId)).toEqual(["c", "d"]);
 });
 
-describe("two of five are lost", () => {
+describe("an unsafe recovery after two of five nodes are lost", () => {
   const topology = topologyOf(["a", "b", "c", "d", "e"], { partitionCount: 32 });
   const states = ["c", "d", "e"].map((nodeId) => survivor(topology, nodeId));
   const plan = planned(states, ["a", "b"]);
@@ -146,7 +146,7 @@ describe("two of five are lost", () => {
   });
 });
 
-describe("the copy that a partition goes on with", () => {
+describe("choosing a partition's copy in an unsafe recovery", () => {
   const five = initialTopology({
     clusterId: "cluster",
     members: ["a", "b", "c", "d", "e"].map((nodeId) => describeMember(nodeId)),
@@ -160,19 +160,19 @@ describe("the copy that a partition goes on with", () => {
     return planned(states, lost).partitions[0]?.survivor;
   };
 
-  it("is the one of the newest ballot, however long another one is", () => {
+  it("picks the copy with the newest ballot, even if another is longer", () => {
     expect(chosen({ d: copy(3, 9), e: copy(2, 90) })).toBe("d");
   });
 
-  it("is the longest under one ballot", () => {
+  it("picks the longest copy among those with the same ballot", () => {
     expect(chosen({ d: copy(3, 9), e: copy(3, 10) })).toBe("e");
   });
 
-  it("is none that is incomplete, however new", () => {
+  it("never picks an incomplete copy", () => {
     expect(chosen({ d: copy(9, 99, { complete: false }), e: copy(2, 3) })).toBe("e");
   });
 
-  it("takes the others back as learners, on the way to where the placement wants the partition", () => {
+  it("adds the other survivors back as learners, and moves the partition toward its placement", () => {
     const states = [
       survivor(five, "d", { copies: { 0: copy(3, 9) } }),
       survivor(five, "e", { copies: { 0: copy(2, 90) } }),
@@ -183,7 +183,7 @@ describe("the copy that a partition goes on with", () => {
     expect(partition!.target).toEqual(partition!.next);
   });
 
-  it("may be of either side of a move, and a learner's only when no voter is left", () => {
+  it("may pick an old or a new replica of a move, but a learner only if no voter is left", () => {
     const before = topologyOf(["a", "b", "c", "d", "e", "f"], { partitionCount: 1 });
     const replicas = before.partitions[0]!.replicas;
     const others = ["a", "b", "c", "d", "e", "f"].filter((nodeId) => !replicas.includes(nodeId));
@@ -202,24 +202,24 @@ describe("the copy that a partition goes on with", () => {
   });
 });
 
-describe("a partition without a complete copy", () => {
+describe("an unsafe recovery of a partition without a complete copy", () => {
   const topology = topologyOf(["a", "b", "c", "d"], { partitionCount: 4 });
   const away = topology.partitions.findIndex(({ replicas }) => !replicas.includes("d"));
 
-  it("begins anew on a survivor that has no rows of it, and names itself", () => {
+  it("restarts it empty on a survivor that has none of its rows, and lists it in the plan", () => {
     const plan = planned([survivor(topology, "d")], ["a", "b", "c"]);
     expect(plan.emptied).toEqual([{ partition: away, survivor: "d" }]);
     expect(recovered(topology, plan).partitions[away]).toMatchObject({ replicas: ["d"], phase: "stable" });
   });
 
-  it("stays as it is when every survivor has remains of it", () => {
+  it("leaves it unchanged if every survivor has an incomplete copy", () => {
     const plan = planned([survivor(topology, "d", { leftovers: [away] })], ["a", "b", "c"]);
     expect(plan).toMatchObject({ emptied: [], stuck: [away] });
     expect(recovered(topology, plan).partitions[away]!.replicas).not.toContain("d");
   });
 });
 
-it("is an ordinary change while the system group has its majority", () => {
+it("an unsafe recovery is an ordinary topology change while the system group has its majority", () => {
   const topology = topologyOf(["a", "b", "c", "d", "e"], { partitionCount: 32 });
   expect(topology.voters).toEqual(["a", "b", "c"]);
   const states = ["a", "b", "c"].map((nodeId) => survivor(topology, nodeId));
@@ -229,7 +229,7 @@ it("is an ordinary change while the system group has its majority", () => {
   expect(after).toMatchObject({ epoch: 2, voters: ["a", "b", "c"], votersEpoch: 1 });
 });
 
-it("is refused while it is of no use, or a member is neither lost nor heard", () => {
+it("an unsafe recovery is refused if it would not help, or if a member is unreachable but not declared lost", () => {
   const topology = topologyOf(["a", "b", "c"]);
   const state = (nodeId: string): [string, SurvivorState] => survivor(topology, nodeId);
   expect(codeFor([state("b"), state("c")], ["a"])).toBe("wrongState");

@@ -24,14 +24,14 @@ function follow(topology: Topology): string[] {
   }
 }
 
-test("a voter that leaves is removed after its successor is added, and a lost one before", () => {
+test("a leaving voter is removed after its successor is added, and a lost voter before", () => {
   const stepsOf = (kind: "decommission" | "removeDead") =>
     follow(changed(topologyOf([..."abcd"]), { kind, nodeId: "b" }));
   expect(stepsOf("decommission")).toEqual(["addVoter d", "removeVoter b"]);
   expect(stepsOf("removeDead")).toEqual(["removeVoter b", "addVoter d"]);
 });
 
-test("voters become three with the third node and five with the seventh, in as many zones as there are", () => {
+test("the system group grows to three voters at three nodes and five at seven, in as many zones as possible", () => {
   const join = (nodeId: string): Parameters<typeof changed>[1] => ({
     kind: "join",
     member: describeMember(nodeId, { zone: nodeId === "g" ? "far" : "" }),
@@ -40,7 +40,7 @@ test("voters become three with the third node and five with the seventh, in as m
   expect(follow(changed(topologyOf([..."abcdef"]), join("g")))).toEqual(["addVoter g", "addVoter d"]);
 });
 
-test("no voter changes before the last change is on disk at a majority and an entry of the present ballot committed", () => {
+test("voters do not change until the last change is on disk at a majority and the current ballot has committed an entry", () => {
   const topology = changed(topologyOf(["a", "b", "c", "d"]), { kind: "removeDead", nodeId: "b" });
   expect(nextVoterChange(topology, observe(topology, { opened: false }))).toBeUndefined();
   expect(nextVoterChange(topology, observe(topology, { persisted: new Map([["a", 1]]) }))).toBeUndefined();
@@ -55,6 +55,6 @@ test("voters spread over new zones, but not while one of them is unreachable", (
   expect(nextVoterChange(zoned, observe(zoned, { reachable: new Set("bcde") }))).toBeUndefined();
 });
 
-test("where all is well nothing changes", () => {
+test("the voters of a healthy cluster do not change", () => {
   expect(follow(topologyOf(["a", "b", "c", "d", "e"]))).toEqual([]);
 });

@@ -20,7 +20,7 @@ function admission(member: Parameters<typeof admissionOf>[1], options: Parameter
 }
 
 describe("a node that wants to join", () => {
-  it("becomes a member and gets a share in one document", () => {
+  it("becomes a member and gets its share of the partitions in one topology change", () => {
     const changes = admission(describeMember("e"));
     if ("kind" in changes) throw new Error(changes.reason);
     expect(changes.map(({ kind }) => kind)).toEqual(["join", "commitPlan"]);
@@ -37,18 +37,18 @@ describe("a node that wants to join", () => {
     expect(admission(describeMember("e"), { runningAs })).toHaveLength(2);
   });
 
-  it("becomes a member without a share where an operator decides about those", () => {
+  it("becomes a member without partitions if rebalancing is manual", () => {
     const policy = { rebalance: "manual", replace: "automatic" } as const;
     expect(admission(describeMember("e"), { policy })).toEqual([
       { kind: "join", member: describeMember("e") },
     ]);
   });
 
-  it("is told that it is a member when it is one", () => {
+  it("is told so if it is already a member", () => {
     expect(admission(describeMember("a"))).toEqual([]);
   });
 
-  it("takes the place of the dead member of its name, whose store is fenced", () => {
+  it("replaces the dead member with the same name, whose store is fenced", () => {
     const changes = admission(describeMember("e", { name: "name-b" }), { dead: ["b"] });
     if ("kind" in changes) throw new Error(changes.reason);
     const after = changed(topology, ...changes);
@@ -78,11 +78,11 @@ describe("a node that wants to join", () => {
     ["the member of its name is alive", {}],
     ["an operator decides", { dead: ["b"], policy: { rebalance: "automatic", replace: "manual" } }],
     ["more than a third of the members are dead", { dead: ["b", "c"] }],
-  ] as const)("is refused the place of a member when %s", (_, options) => {
+  ] as const)("may not replace a member when %s", (_, options) => {
     expect(admission(describeMember("e", { name: "name-b" }), options)).toMatchObject({ kind: "refused" });
   });
 
-  it("is refused for ever with a fenced store", () => {
+  it("is refused permanently if its store is fenced", () => {
     const without = changed(topology, { kind: "removeDead", nodeId: "d" });
     const again = admissionOf(without, describeMember("e", { storeId: "store-d" }), context({}));
     expect(again).toMatchObject({ kind: "refused", code: "storeFenced" });

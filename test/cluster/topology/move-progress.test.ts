@@ -20,7 +20,7 @@ function moving(): Topology {
   );
 }
 
-it("tells of each move where it is, how much is copied and how long it will take", () => {
+it("move progress reports each move's phase, how much is copied and the time remaining", () => {
   const topology = moving();
   const progress = new MoveProgress();
   progress.observe(topology, sizes, 0);
@@ -53,7 +53,7 @@ it("tells of each move where it is, how much is copied and how long it will take
   });
 });
 
-it("counts what is done until nothing is left, and begins anew with the next plan", () => {
+it("move progress counts finished moves until none is left, and starts over with the next plan", () => {
   const learners = moving();
   const joint = changed(learners, { kind: "enterJoint", partition: 0, epoch: 2 });
   const done = changed(joint, { kind: "finishMove", partition: 0, epoch: 3 });
@@ -75,7 +75,7 @@ it("counts what is done until nothing is left, and begins anew with the next pla
   expect(progress.view(90, () => 0)).toMatchObject({ partitionsDone: 0, partitionsLeft: 2, bytesDone: 0 });
 });
 
-it("does not count what was cancelled", () => {
+it("move progress does not count canceled moves", () => {
   const progress = new MoveProgress();
   const topology = moving();
   progress.observe(topology, sizes, 0);

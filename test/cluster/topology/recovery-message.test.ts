@@ -33,11 +33,11 @@ const messages: RecoveryMessage[] = [
   { kind: "installed", id: "x", refusal: "it was restarted" },
 ];
 
-it.each(messages)("$kind comes back as it went", (message) => {
+it.each(messages)("the recovery message $kind survives encoding and decoding", (message) => {
   expect(decodeRecoveryMessage(encodeRecoveryMessage(message))).toEqual(message);
 });
 
-it("refuses whatever else arrives with FormatError and nothing else", () => {
+it("decoding a malformed recovery message throws only FormatError", () => {
   const bytes = encodeRecoveryMessage(messages[1]!);
   const arbitrary = fc.oneof(
     fc.uint8Array({ maxLength: 200 }),

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { memberOf } from "../../../ring/topology.js";
 import { startCluster } from "../../simulator/cluster.js";
 
-test("a node that has not heard of a decommission yet cancels it", async () => {
+test("a node can cancel a decommission that it has not heard of yet", async () => {
   const cluster = await startCluster({ nodeCount: 4, partitionCount: 8 });
   const { world, nodes } = cluster;
   const adminOf = (i: number) => nodes[i]!.services.admin;
@@ -24,7 +24,7 @@ test("a node that has not heard of a decommission yet cancels it", async () => {
   expect(memberOf(cluster.newest, "n4")?.state).toBe("active");
 });
 
-test("a changed zone is a warning until its plan is committed, and the plan says what it leaves open", async () => {
+test("a changed zone causes a warning until its plan is committed, and the plan lists the warnings that will remain", async () => {
   const cluster = await startCluster({ nodeCount: 3, partitionCount: 8 });
   const { world, nodes } = cluster;
   const { admin } = nodes[0]!.services;

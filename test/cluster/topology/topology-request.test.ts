@@ -18,7 +18,7 @@ function plan(
   });
 }
 
-describe("an operator's request", () => {
+describe("an operator's topology request", () => {
   it("shows what would move, and that nothing is left on a node that leaves", () => {
     const shown = plan({ change: "decommission", node: "name-b" });
     if (shown.kind !== "plan") throw new Error(shown.reason);
@@ -34,7 +34,7 @@ describe("an operator's request", () => {
     expect(plan({ change: "decommission", node: "nobody" })).toMatchObject({ code: "unknownMember" });
   });
 
-  it("removes, and fences, only what is dead, not what merely this node cannot reach", () => {
+  it("removes or fences a node only if it is dead, not if it is merely unreachable from this node", () => {
     const request = { change: "removeDead", node: "b" } as const;
     expect(plan(request)).toMatchObject({ kind: "refused", code: "wrongState" });
     expect(plan(request, ["b"], [])).toMatchObject({ kind: "refused", code: "wrongState" });
@@ -52,7 +52,7 @@ describe("an operator's request", () => {
     });
   });
 
-  it("replaces a member by a node that waits, and fences the old store only when it is gone", () => {
+  it("replaces a member with a waiting node, and fences the old store only if its node is dead", () => {
     const request = { change: "replace", node: "b", successor: "name-e" } as const;
     expect(plan(request)).toMatchObject({ changes: [{ kind: "replace", nodeId: "b", fence: false }] });
     expect(plan(request, ["b"])).toMatchObject({ changes: [{ kind: "replace", fence: true }] });

@@ -51,7 +51,7 @@ function writerOver(group: FakeSystemGroup, known: Topology): TopologyWriter {
   });
 }
 
-describe("the first document of a lineage", () => {
+describe("the first topology after an unsafe recovery", () => {
   const old = changed(topologyOf(["a", "b", "c"]), { kind: "fence", storeId: "store-x" });
   const recovered: Topology = { ...old, epoch: 9, lineage: { id: "x", epoch: 9, lost: ["b"] } };
 
@@ -61,7 +61,7 @@ describe("the first document of a lineage", () => {
     return group;
   }
 
-  it("is recorded, once, with what goes with it, whatever is asked for", async () => {
+  it("is written to the system group once, with its related records, even if no change is requested", async () => {
     const group = await groupWithOldRecord();
     const writer = writerOver(group, recovered);
     expect(await writer.change(() => [])).toEqual({ kind: "changed", topology: recovered });
@@ -71,7 +71,7 @@ describe("the first document of a lineage", () => {
     expect(group.get(TOPOLOGY_RECORD)?.version).toBe(2);
   });
 
-  it("is what the first change is made on, and never the older record", async () => {
+  it("is the base of the next change, instead of the older stored topology", async () => {
     const group = await groupWithOldRecord();
     const outcome = await writerOver(group, recovered).change((newest) => {
       expect(newest).toEqual(recovered);
@@ -84,7 +84,7 @@ describe("the first document of a lineage", () => {
     expect(group.recorded?.epoch).toBe(10);
   });
 
-  it("gives way to a record that is newer", async () => {
+  it("is superseded by a newer stored topology", async () => {
     const group = await groupWithOldRecord();
     const newer = changed(recovered, { kind: "fence", storeId: "store-y" });
     await group.compareAndSet([{ key: TOPOLOGY_RECORD, expectedVersion: 1, value: encodeTopology(newer) }]);
@@ -93,7 +93,7 @@ describe("the first document of a lineage", () => {
   });
 });
 
-it("does not write on a record that is behind what the node knows", async () => {
+it("the topology writer refuses to change a stored topology that is older than the one the node knows", async () => {
   const group = new FakeSystemGroup();
   const known = changed(topologyOf(["a", "b", "c"]), { kind: "fence", storeId: "store-z" });
   await expect(writerOver(group, known).change(() => [])).rejects.toMatchObject({

@@ -5,14 +5,14 @@ const LOAD = { recipient: "x", bytesMax: 100, overheadBytes: 2, limit: 3, others
 
 const claim = (...bytes: number[]): Uint8Array => Uint8Array.from(bytes);
 
-test("the limit grows with the logarithm of the cluster", () => {
+test("the retransmit limit grows with the logarithm of the cluster size", () => {
   expect(retransmitLimit(4, 1)).toBe(4);
   expect(retransmitLimit(4, 9)).toBe(4);
   expect(retransmitLimit(4, 10)).toBe(8);
   expect(retransmitLimit(4, 100)).toBe(12);
 });
 
-test("news is sent as often as the limit says, then forgotten", () => {
+test("an update is gossiped up to the retransmit limit, then dropped", () => {
   const news = new Dissemination();
   news.put("a", claim(1));
   for (let i = 0; i < 3; i++) expect(news.take({ ...LOAD, bytesMax: 100, limit: 3 })).toEqual([claim(1)]);
@@ -20,7 +20,7 @@ test("news is sent as often as the limit says, then forgotten", () => {
   expect(news.size).toBe(0);
 });
 
-test("newer news about a member replaces older news and is counted from zero", () => {
+test("a newer update about a member replaces the older one and resets its send count", () => {
   const news = new Dissemination();
   news.put("a", claim(1));
   news.take({ ...LOAD, bytesMax: 100, limit: 2 });
@@ -31,7 +31,7 @@ test("newer news about a member replaces older news and is counted from zero", (
   expect(news.has("a")).toBe(false);
 });
 
-test("the least often sent goes first, and what does not fit waits", () => {
+test("the least often sent update goes first, and updates that do not fit in the packet wait", () => {
   const news = new Dissemination();
   news.put("a", claim(1, 1));
   news.take({ ...LOAD, bytesMax: 100, limit: 5 });
@@ -40,7 +40,7 @@ test("the least often sent goes first, and what does not fit waits", () => {
   expect(news.take({ ...LOAD, bytesMax: 8, limit: 5 })).toEqual([claim(1, 1), claim(2, 2)]);
 });
 
-test("a smaller piece fills the room that a larger one cannot use", () => {
+test("a smaller update fills the room in a packet that a larger one cannot use", () => {
   const news = new Dissemination();
   news.put("large", new Uint8Array(50));
   news.put("small", claim(1));
@@ -48,7 +48,7 @@ test("a smaller piece fills the room that a larger one cannot use", () => {
   expect(news.size).toBe(2);
 });
 
-test("nobody is sent a piece twice while there is one who was not sent it", () => {
+test("no member is sent an update twice until every member has been sent it", () => {
   const news = new Dissemination();
   news.put("a", claim(1));
   const send = (recipient: string): number => news.take({ ...LOAD, recipient, limit: 4, others: 2 }).length;

@@ -5,7 +5,7 @@ import { claimOf, recordOf } from "./local-member.js";
 
 const own = recordOf(1, { bootCount: 3, incarnation: startIncarnation(3) });
 
-test("a change takes the next incarnation and leaves the rest of the status alone", () => {
+test("a status change increments the incarnation and leaves the rest of the status alone", () => {
   const identity = new Identity(own);
   identity.change({ zone: "z", status: { epoch: 4 } });
   identity.change({ status: { draining: true } });
@@ -13,14 +13,14 @@ test("a change takes the next incarnation and leaves the rest of the status alon
   expect(identity.record.status).toMatchObject({ epoch: 4, draining: true });
 });
 
-test("a change that cannot travel is refused and changes nothing", () => {
+test("a status change that cannot be encoded is refused and changes nothing", () => {
   const identity = new Identity(own);
   expect(() => identity.change({ name: "two words" })).toThrow(RangeError);
   expect(identity.record).toEqual(own);
 });
 
 test.each(["suspect", "dead", "left"] as const)(
-  "being called %s is refuted by a higher incarnation",
+  "a node refutes a claim that it is %s with a higher incarnation",
   (state) => {
     const identity = new Identity(own);
     expect(identity.defend(claimOf(own, { state }))).toEqual({ kind: "refuted", twin: false });
@@ -28,13 +28,13 @@ test.each(["suspect", "dead", "left"] as const)(
   },
 );
 
-test("an accusation of an earlier incarnation is past", () => {
+test("a node ignores an accusation against an earlier incarnation", () => {
   const identity = new Identity(own);
   const past = recordOf(1, { bootCount: 2, incarnation: startIncarnation(2) + 9 });
   expect(identity.defend(claimOf(past, { state: "dead" }))).toEqual({ kind: "content" });
 });
 
-test("an earlier life that ran ahead of this one is overtaken, and is no twin", () => {
+test("a node overtakes a higher incarnation from its own earlier run, and does not report a duplicate", () => {
   const identity = new Identity(own);
   const ahead = recordOf(1, { bootCount: 2, incarnation: own.incarnation + 100 });
   expect(identity.defend(claimOf(ahead))).toEqual({ kind: "refuted", twin: false });
@@ -60,7 +60,7 @@ test("a node yields as a copy when an earlier run of it at another address still
   expect(identity.record).toEqual(own);
 });
 
-test("an earlier life elsewhere that has not heard of this one is asked, if a member or a seed tells of it", () => {
+test("a node contacts an earlier run of itself at another address only if a member or a seed reports it", () => {
   const identity = new Identity(own);
   const before = claimOf(recordOf(1, { bootCount: 2, incarnation: startIncarnation(2) + 7, port: 9 }));
   expect(identity.evaluateClaim(before, member, false)).toBe("syncWithDuplicate");
@@ -79,7 +79,7 @@ test("when the same run exists at two addresses, the node that sees the other's 
   expect(identity.evaluateClaim(claimOf(own), member, true)).toBe("defend");
 });
 
-test("the same life somewhere else makes a node yield before it is known, though that one may be gone", () => {
+test("a node that has not joined yet yields to the same run at another address, even if that one is reported dead", () => {
   const gone = claimOf(recordOf(1, { bootCount: 3, incarnation: own.incarnation, port: 9 }), {
     state: "dead",
   });
@@ -87,7 +87,7 @@ test("the same life somewhere else makes a node yield before it is known, though
   expect(new Identity(own).evaluateClaim(gone, member, false)).toBe("yield");
 });
 
-test("once a node is known, another life that is dead is no reason to yield", () => {
+test("a node that has joined does not yield to another run of itself that is dead", () => {
   const gone = claimOf(recordOf(1, { bootCount: 3, incarnation: own.incarnation + 5, port: 9 }), {
     state: "dead",
   });
@@ -97,7 +97,7 @@ test("once a node is known, another life that is dead is no reason to yield", ()
   expect(identity.record.incarnation).toBe(own.incarnation + 6);
 });
 
-test("a later life than this one: a twin for a node that its cluster knows, else this one's data are older", () => {
+test("a node that hears of a later run of itself yields if it has not joined yet, and otherwise reports a duplicate", () => {
   const later = claimOf(recordOf(1, { bootCount: 4, incarnation: startIncarnation(4), port: 9 }));
   const identity = new Identity(own);
   expect(identity.evaluateClaim(later, unasked, false)).toBe("askTeller");

@@ -16,7 +16,7 @@ test("a failed probe does not affect local health if all its relays replied", ()
   expect(health.score).toBe(0);
 });
 
-test("a failed probe without relays, a refutation and a stall count one each", () => {
+test("a failed probe without relays, a refutation and a stall each add one to the local health score", () => {
   const health = new LocalHealth(8);
   health.probeFailed(0, 0);
   health.refuted();
@@ -24,7 +24,7 @@ test("a failed probe without relays, a refutation and a stall count one each", (
   expect(health.score).toBe(3);
 });
 
-test("the score stays between zero and its bound", () => {
+test("the local health score stays between zero and its maximum", () => {
   const health = new LocalHealth(2);
   health.probeSucceeded();
   expect(health.score).toBe(0);

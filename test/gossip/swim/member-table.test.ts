@@ -4,7 +4,7 @@ import { claimOf, recordOf } from "./local-member.js";
 
 const tableOf = (membersMax = 10) => new MemberTable({ membersMax, forgetMs: 1_000 });
 
-test("a newer claim is admitted, an older or equal one is known", () => {
+test("the member table admits a newer claim, and treats an older or equal one as already known", () => {
   const table = tableOf();
   expect(table.admit(claimOf(recordOf(1)), "", 0).kind).toBe("admitted");
   expect(table.admit(claimOf(recordOf(1)), "", 0).kind).toBe("known");
@@ -16,7 +16,7 @@ test("a newer claim is admitted, an older or equal one is known", () => {
   expect(table.admit(claimOf(recordOf(1)), "", 9).kind).toBe("known");
 });
 
-test("an address moves with a higher incarnation only", () => {
+test("a member's address changes only with a higher incarnation", () => {
   const table = tableOf();
   table.admit(claimOf(recordOf(1, { incarnation: 5 })), "", 0);
   table.admit(claimOf(recordOf(1, { incarnation: 4, port: 9 })), "", 0);
@@ -25,7 +25,7 @@ test("an address moves with a higher incarnation only", () => {
   expect(table.get(recordOf(1).nodeId)?.port).toBe(9);
 });
 
-test("a live bearer keeps its name, a dead one does not", () => {
+test("a live member keeps its name, but a dead member's name can be taken", () => {
   const table = tableOf();
   const second = recordOf(2, { name: recordOf(1).name, incarnation: 99 });
   table.admit(claimOf(recordOf(1)), "", 0);
@@ -38,7 +38,7 @@ test("a live bearer keeps its name, a dead one does not", () => {
   expect(table.admit(claimOf(recordOf(1, { incarnation: 2 })), "", 0).kind).toBe("nameConflict");
 });
 
-test("a member that changes its name sets the old one free", () => {
+test("a member that changes its name frees the old one", () => {
   const table = tableOf();
   table.admit(claimOf(recordOf(1)), "", 0);
   table.admit(claimOf(recordOf(1, { name: "other", incarnation: 2 })), "", 0);
@@ -47,21 +47,21 @@ test("a member that changes its name sets the old one free", () => {
   expect(table.liveCount).toBe(1);
 });
 
-test("members of another cluster are refused once this node has one", () => {
+test("members of another cluster are refused once this node belongs to a cluster", () => {
   const red = claimOf(recordOf(1, { status: { clusterId: "red" } }));
   expect(tableOf().admit(red, "blue", 0).kind).toBe("foreignCluster");
   expect(tableOf().admit(red, "red", 0).kind).toBe("admitted");
   expect(tableOf().admit(red, "", 0).kind).toBe("admitted");
 });
 
-test("a full table takes nobody new, but still hears about those it has", () => {
+test("a full member table admits no new members, but still updates those it has", () => {
   const table = tableOf(1);
   table.admit(claimOf(recordOf(1)), "", 0);
   expect(table.admit(claimOf(recordOf(2)), "", 0).kind).toBe("dropped");
   expect(table.admit(claimOf(recordOf(1), { state: "dead" }), "", 0).kind).toBe("admitted");
 });
 
-test("the dead are forgotten by their age, also when they are heard of late", () => {
+test("dead members are forgotten by the time since their death, even if the news arrives late", () => {
   const table = tableOf();
   table.admit(claimOf(recordOf(1), { state: "dead", ageMs: 600 }), "", 10_000);
   expect(table.forgettable(10_399)).toEqual([]);

@@ -7,7 +7,7 @@ function drawn(order: ProbeOrder, count: number): (string | undefined)[] {
   return Array.from({ length: count }, () => order.next());
 }
 
-test("every member comes once in each round, in another order each time", () => {
+test("every member is probed once per round, in a different order each time", () => {
   const order = new ProbeOrder(new SeededRandom(1));
   const ids = Array.from({ length: 20 }, (_, i) => `n${i}`);
   for (const id of ids) order.add(id);
@@ -18,7 +18,7 @@ test("every member comes once in each round, in another order each time", () => 
   expect(first).not.toEqual(second);
 });
 
-test("no member waits longer than 2n - 1 probes, whoever comes and goes", () => {
+test("no member waits longer than 2n - 1 probes, even as members join and leave", () => {
   fc.assert(
     fc.property(
       fc.integer(),
@@ -50,7 +50,7 @@ test("no member waits longer than 2n - 1 probes, whoever comes and goes", () => 
   );
 });
 
-test("a hastened member is next, and keeps its turn in the round", () => {
+test("a prioritized member is probed next", () => {
   const order = new ProbeOrder(new SeededRandom(2));
   for (const id of ["a", "b", "c"]) order.add(id);
   order.next();
@@ -59,7 +59,7 @@ test("a hastened member is next, and keeps its turn in the round", () => {
   expect(order.next()).toBe("b");
 });
 
-test("there is nobody to probe in an empty order", () => {
+test("an empty probe order returns no member", () => {
   const order = new ProbeOrder(new SeededRandom(3));
   expect(order.next()).toBeUndefined();
   order.add("a");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ReportLimit } from "../../../gossip/swim/report-limit.js";
 
-test("a key passes once in an interval, whatever others do", () => {
+test("the report limit allows each key once per interval, independently of other keys", () => {
   const limit = new ReportLimit(100, 10);
   expect(limit.allows("a", 0)).toBe(true);
   expect(limit.allows("b", 50)).toBe(true);
@@ -9,7 +9,7 @@ test("a key passes once in an interval, whatever others do", () => {
   expect(limit.allows("a", 100)).toBe(true);
 });
 
-test("of too many keys the oldest is forgotten", () => {
+test("the report limit forgets the oldest key when it has too many", () => {
   const limit = new ReportLimit(100, 2);
   for (const key of ["a", "b", "c"]) expect(limit.allows(key, 0)).toBe(true);
   expect(limit.allows("b", 1)).toBe(false);

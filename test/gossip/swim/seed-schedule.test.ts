@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { SeededRandom } from "../../../core/random.js";
 import { parseSeeds, SeedSchedule } from "../../../gossip/swim/seed-schedule.js";
 
-test("names, IPv4 and bracketed IPv6 addresses are read", () => {
+test("seeds may be host names, IPv4 addresses or bracketed IPv6 addresses", () => {
   expect(parseSeeds(["covey-0.covey:7946", " 10.0.0.1:1", "[::1]:65535"])).toEqual([
     { host: "covey-0.covey", port: 7946 },
     { host: "10.0.0.1", port: 1 },
@@ -11,7 +11,7 @@ test("names, IPv4 and bracketed IPv6 addresses are read", () => {
 });
 
 test.each(["host", "host:", ":1", "host:0", "host:65536", "::1:7946", "a b:1", ""])(
-  "%j is no seed",
+  "%j is refused as a seed",
   (seed) => {
     expect(() => parseSeeds([seed])).toThrow(RangeError);
   },
@@ -25,7 +25,7 @@ test("seeds are retried with backoff until one replies, and only occasionally af
   expect(schedule.nextDelayMs(false)).toBe(500);
 });
 
-test("the delays of two nodes differ", () => {
+test("two nodes retry their seeds after different delays", () => {
   const delayOf = (seed: number) => new SeedSchedule(new SeededRandom(seed)).nextDelayMs(false);
   expect(delayOf(1)).not.toBe(delayOf(2));
 });

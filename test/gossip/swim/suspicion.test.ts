@@ -39,7 +39,7 @@ describe("suspicionTimeoutMs", () => {
   });
 });
 
-test("the shortest suspicion grows with the logarithm of the cluster above ten members", () => {
+test("the minimum suspicion timeout grows with the logarithm of the cluster size above ten members", () => {
   expect(suspicionMinMs(4, 3, 1_000)).toBe(4_000);
   expect(suspicionMinMs(4, 10, 1_000)).toBe(4_000);
   expect(suspicionMinMs(4, 100, 1_000)).toBe(8_000);

@@ -88,7 +88,7 @@ function runUntil(swim: Swim, endMs: number): SwimEffect[] {
 describe("a node with a fenced store", () => {
   const fenced = new Set([PEER.storeId]);
 
-  test("is dropped, told so, and no member any more", () => {
+  test("is removed from the members, and is told so", () => {
     const swim = swimOf();
     meet(swim, PEER);
     const effects = swim.setFencedStores(fenced, 0);
@@ -100,7 +100,7 @@ describe("a node with a fenced store", () => {
     expect(sent(effects, "refusal")).toMatchObject([{ to: PEER.port }]);
   });
 
-  test("is refused by name when it comes back, and others' talk of it changes nothing", () => {
+  test("is refused when it comes back, and gossip about it changes nothing", () => {
     const swim = swimOf();
     swim.setFencedStores(fenced, 0);
     const returned = recordOf(2, { incarnation: 99 });
@@ -114,7 +114,7 @@ describe("a node with a fenced store", () => {
   });
 
   test.each(["datagram", "stream"] as const)(
-    "does not believe what is said unasked (%s): it asks that member where it is known to be",
+    "does not trust an unsolicited refusal (%s), but asks that member at its known address",
     (transport) => {
       const swim = swimOf();
       meet(swim, PEER);
@@ -129,14 +129,14 @@ describe("a node with a fenced store", () => {
     },
   );
 
-  test("says whether it was a seed that refused it, and hears no node but the one that it asked", () => {
+  test("reports whether a seed refused it, and accepts a refusal only from the node that it asked", () => {
     const refusal = { kind: "refusal", reason: "storeFenced", holder: PEER } as const;
     const bySeed = swimOf().receive(packetFrom(PEER, refusal), responseOf(PEER, "seed"), 0);
     expect(events(bySeed)).toMatchObject([{ kind: "storeFenced", refusedSelf: true, bySeed: true }]);
     expect(events(swimOf().receive(packetFrom(recordOf(3), refusal), responseOf(PEER), 0))).toEqual([]);
   });
 
-  test("is never this node itself in its own eyes", () => {
+  test("never removes itself from its own member list", () => {
     const swim = swimOf();
     swim.setFencedStores(new Set([SELF.storeId]), 0);
     expect(swim.members().map(({ name }) => name)).toEqual(["node-1"]);
@@ -172,7 +172,7 @@ describe("a ping", () => {
 });
 
 describe("a member that does not reply", () => {
-  test("is pinged, then sought by relays and TCP, then suspected, then dead", () => {
+  test("is pinged, then probed through relays and TCP, then suspected, then declared dead", () => {
     const swim = swimOf();
     meet(swim, PEER, recordOf(3), recordOf(4), recordOf(5));
     const effects = runUntil(swim, 2_500);
@@ -206,7 +206,7 @@ describe("a member that does not reply", () => {
     expect(swim.members().every(({ state }) => state === "alive")).toBe(true);
   });
 
-  test("does not stay alive by an ack from a node that was not asked", () => {
+  test("is not kept alive by an ack from a node that was not asked", () => {
     const swim = swimOf();
     meet(swim, PEER);
     const [ping] = sent(runUntil(swim, 1_000), "ping");
@@ -216,7 +216,7 @@ describe("a member that does not reply", () => {
     expect(swim.get(PEER.nodeId)?.state).toBe("suspect");
   });
 
-  test("is told first that it is suspected", () => {
+  test("is told first, in the next ping, that it is suspected", () => {
     const swim = swimOf();
     meet(swim, PEER);
     runUntil(swim, 2_100);
@@ -248,7 +248,7 @@ describe("suspicion", () => {
     expect(events(effects)).toMatchObject([{ kind: "recovered" }]);
   });
 
-  test("waits on while this process did not run", () => {
+  test("does not expire because this process was paused", () => {
     const swim = swimOf();
     meet(swim, PEER);
     runUntil(swim, 2_100);
@@ -260,7 +260,7 @@ describe("suspicion", () => {
   });
 });
 
-describe("a request to ping in another's place", () => {
+describe("an indirect ping request", () => {
   test("is carried out, and the ack is relayed with the requester's sequence number", () => {
     const swim = swimOf();
     meet(swim, PEER, recordOf(3));
@@ -272,7 +272,7 @@ describe("a request to ping in another's place", () => {
     expect(ack).toMatchObject({ to: recordOf(3).port, packet: { message: { sequence: 99 } } });
   });
 
-  test("is followed by a nack when the target says nothing", () => {
+  test("is followed by a nack if the target does not reply", () => {
     const swim = swimOf();
     meet(swim, PEER, recordOf(3));
     hear(swim, recordOf(3), { kind: "pingRequest", sequence: 99, target: PEER.nodeId });
@@ -293,7 +293,7 @@ describe("clusters and names", () => {
   const red = recordOf(1, { status: { clusterId: "red" } });
   const blue = recordOf(2, { status: { clusterId: "blue" } });
 
-  test("a foreign packet is reported and refused, and teaches nothing", () => {
+  test("a packet from another cluster is reported and refused, and its contents are ignored", () => {
     const swim = swimOf(red);
     const effects = hear(swim, blue, { kind: "gossip" }, [claimOf(recordOf(3))]);
     expect(events(effects)).toMatchObject([{ kind: "foreignCluster", clusterId: "blue", name: "node-2" }]);
@@ -309,7 +309,7 @@ describe("clusters and names", () => {
     expect(packets(effects)).toEqual([]);
   });
 
-  test("a node without a cluster cannot carry members of one into another", () => {
+  test("a node without a cluster cannot spread one cluster's members into another", () => {
     const swim = swimOf(red);
     const bridge = recordOf(3);
     const effects = hear(swim, bridge, { kind: "gossip" }, [claimOf(bridge), claimOf(blue)]);
@@ -317,7 +317,7 @@ describe("clusters and names", () => {
     expect(swim.get(blue.nodeId)).toBeUndefined();
   });
 
-  test("choosing a cluster drops the members of others", () => {
+  test("joining a cluster drops the members of other clusters", () => {
     const swim = swimOf();
     meet(swim, blue, recordOf(3, { status: { clusterId: "green" } }));
     const dropped = events(swim.setClusterId("green", 0));
@@ -325,7 +325,7 @@ describe("clusters and names", () => {
     expect(swim.members().map(({ name }) => name)).toEqual(["node-1", "node-3"]);
   });
 
-  test("a second bearer of a name is reported, told, and not admitted", () => {
+  test("a second node with the same name is reported, notified and not admitted", () => {
     const swim = swimOf();
     const twin = recordOf(2, { name: SELF.name });
     const effects = hear(swim, PEER, { kind: "gossip" }, [claimOf(twin)]);
@@ -374,7 +374,7 @@ describe("a node with a key", () => {
     recordBytes: encodeRecord(record, by),
   });
 
-  test.each(["no key", "another key"])("is not impressed by records of itself written with %s", (how) => {
+  test.each(["no key", "another key"])("ignores forged records of itself signed with %s", (how) => {
     const elsewhere = recordOf(1, { nodeId: key.nodeId, bootCount: 9, incarnation: 2 ** 40, port: 9 });
     const forged = how === "no key" ? claimOf(elsewhere) : signed(elsewhere, NodeKey.create());
     const swim = keyedSwim();
@@ -401,7 +401,7 @@ describe("a node with a key", () => {
 });
 
 describe("a full exchange of state", () => {
-  test("gives everything, the dead included, and makes both know each other", () => {
+  test("sends all members, including dead ones, and introduces the two nodes to each other", () => {
     const swim = swimOf();
     hear(swim, PEER, { kind: "gossip" }, [claimOf(PEER, { state: "dead" })]);
     const asker = recordOf(3);
@@ -441,7 +441,7 @@ test("a leaving node announces it, keeps replying, and does not refute its own d
   expect(sent(hear(swim, PEER, { kind: "ping", sequence: 1, target: SELF.nodeId }), "ack")).toHaveLength(1);
 });
 
-test("no datagram is larger than the path carries, whatever there is to tell", () => {
+test("no datagram exceeds the packet size limit, however much there is to gossip", () => {
   const swim = swimOf();
   const many = Array.from({ length: 200 }, (_, i) => recordOf(i + 2, { name: `n${i}-${"x".repeat(50)}` }));
   meet(swim, ...many);
@@ -451,7 +451,7 @@ test("no datagram is larger than the path carries, whatever there is to tell", (
   expect(Math.max(...sizes)).toBeLessThanOrEqual(DATAGRAM_BYTES_MAX - SEAL_BYTES);
 });
 
-test("the core survives any mixture of good packets, damaged packets and time", () => {
+test("the SWIM core survives any mix of valid packets, damaged packets and clock ticks", () => {
   const good = [
     packetFrom(PEER, { kind: "gossip" }, [claimOf(PEER)]),
     packetFrom(PEER, { kind: "gossip" }, [

@@ -6,7 +6,7 @@ const oldKey = Buffer.alloc(32, 1);
 const newKey = Buffer.alloc(32, 2);
 const packet = Buffer.from("a packet");
 
-test("what is sealed under a shared key is opened, and differs each time", () => {
+test("a packet sealed with a shared key can be opened, and its ciphertext differs each time", () => {
   const ring = new Keyring(randomBytes, { keys: [oldKey] });
   const sealed = ring.seal(packet);
   expect(sealed.length).toBe(packet.length + SEAL_BYTES);
@@ -14,7 +14,7 @@ test("what is sealed under a shared key is opened, and differs each time", () =>
   expect(ring.seal(packet)).not.toEqual(sealed);
 });
 
-test("keys are rotated without a gap", () => {
+test("gossip keys can be rotated without interrupting communication", () => {
   const before = new Keyring(randomBytes, { keys: [oldKey] });
   const during = new Keyring(randomBytes, { keys: [oldKey, newKey] });
   const switched = new Keyring(randomBytes, { keys: [newKey, oldKey] });
@@ -30,7 +30,7 @@ test("keys are rotated without a gap", () => {
   expect(after.open(before.seal(packet))).toEqual({ kind: "refused", reason: "unknownKey" });
 });
 
-test("no bit of a sealed packet can be changed, and none can be cut off", () => {
+test("no bit of a sealed packet can be changed or cut off without detection", () => {
   const ring = new Keyring(randomBytes, { keys: [oldKey] });
   const sealed = ring.seal(packet);
   for (let place = 0; place < sealed.length; place++) {
@@ -41,12 +41,12 @@ test("no bit of a sealed packet can be changed, and none can be cut off", () => 
   }
 });
 
-test("plain packets are refused", () => {
+test("the keyring refuses unsealed packets", () => {
   const ring = new Keyring(randomBytes, { keys: [oldKey] });
   expect(ring.open(packet)).toEqual({ kind: "refused", reason: "plain" });
 });
 
-test("nonces do not repeat within a life", () => {
+test("nonces do not repeat within one run of a node", () => {
   const ring = new Keyring((length) => new Uint8Array(length), { keys: [oldKey] });
   const nonces = new Set<string>();
   for (let i = 0; i < 1_000; i++) nonces.add(Buffer.from(ring.seal(packet).subarray(5, 29)).toString("hex"));
@@ -75,7 +75,7 @@ test.each([
   expect(() => new Keyring(randomBytes, { keys })).toThrow(RangeError);
 });
 
-test("a packet is opened once, in any order, unless it is very old", () => {
+test("a packet can be opened once only, in any order, unless it is very old", () => {
   const start = () => new Keyring(randomBytes, { keys: [oldKey] });
   const [sender, receiver] = [start(), start()];
   const sent = Array.from({ length: 1_100 }, () => sender.seal(packet));

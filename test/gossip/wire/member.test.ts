@@ -31,18 +31,18 @@ test("nodes that hear the same claims in any order agree", () => {
   );
 });
 
-test("a refutation beats a death of the incarnation before, and a death beats a suspicion of its own", () => {
+test("a refutation overrides a death at the previous incarnation, and a death overrides a suspicion at the same one", () => {
   expect(overrides({ state: "alive", incarnation: 2 }, { state: "dead", incarnation: 1 })).toBe(true);
   expect(overrides({ state: "alive", incarnation: 1 }, { state: "suspect", incarnation: 1 })).toBe(false);
   expect(overrides({ state: "dead", incarnation: 1 }, { state: "suspect", incarnation: 1 })).toBe(true);
   expect(overrides({ state: "dead", incarnation: 1 }, { state: "left", incarnation: 1 })).toBe(false);
 });
 
-test("a later life begins above every change of an earlier one", () => {
+test("a restarted node begins at a higher incarnation than any of its earlier run", () => {
   expect(startIncarnation(2)).toBeGreaterThan(startIncarnation(1) + 1_000_000);
 });
 
-test("a node without a cluster may talk to anyone, others only to their own", () => {
+test("a node without a cluster may talk to any node, but nodes of different clusters may not talk", () => {
   expect(sameCluster("", "red")).toBe(true);
   expect(sameCluster("red", "red")).toBe(true);
   expect(sameCluster("red", "blue")).toBe(false);

@@ -86,7 +86,7 @@ const usual = encode({
   claims: [claimOf(recordOf(1)), claimOf(recordOf(2), { state: "suspect", accusers: ["x"] })],
 });
 
-test("what is encoded is decoded again", () => {
+test("a gossip packet survives encoding and decoding", () => {
   fc.assert(
     fc.property(packet, (one) => {
       const decoded = decodePacket(encode(one));
@@ -121,8 +121,8 @@ test("fields that a later version appends to a record are kept and passed on", (
   expect(Buffer.from(decoded.packet.claims[0]!.recordBytes)).toEqual(extended);
 });
 
-describe("untrusted bytes", () => {
-  test("garbage is refused, never thrown on", () => {
+describe("decoding untrusted gossip packets", () => {
+  test("garbage is refused without throwing", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 2_000 }), (bytes) => {
         expect(decodePacket(bytes).kind).toBe("refused");
@@ -131,7 +131,7 @@ describe("untrusted bytes", () => {
     );
   });
 
-  test("garbage behind a good header is refused, or is a packet by chance, but never throws", () => {
+  test("garbage after a valid header is refused or decodes by chance, but never throws", () => {
     const header = encodeHeader({ nodeId: "a", name: "a", clusterId: "" });
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
@@ -151,7 +151,7 @@ describe("untrusted bytes", () => {
     });
   });
 
-  test("mutations never throw, and what passes stays within the bounds", () => {
+  test("mutated packets never throw, and those that decode stay within the limits", () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(usual.length - 1), fc.nat(255)), { minLength: 1, maxLength: 8 }),
@@ -171,7 +171,7 @@ describe("untrusted bytes", () => {
     );
   });
 
-  test("another version's packet is told from garbage", () => {
+  test("a packet of an incompatible version is refused for its version, not as garbage", () => {
     const later = Uint8Array.from(usual);
     later[1] = 9;
     later[2] = 9;
@@ -182,7 +182,7 @@ describe("untrusted bytes", () => {
   });
 });
 
-describe("a record that cannot travel", () => {
+describe("a member record that cannot be encoded", () => {
   test.each([
     ["a name with a space", recordOf(1, { name: "two words" })],
     ["a name that is too long", recordOf(1, { name: "n".repeat(64) })],
@@ -192,7 +192,7 @@ describe("a record that cannot travel", () => {
     expect(() => encodeRecord(bad)).toThrow(RangeError);
   });
 
-  test("is refused when its texts are too long together", () => {
+  test("is refused if its strings are too long in total", () => {
     const long = "h".repeat(253);
     const bad = recordOf(1, { host: long, grpcAddress: long, httpAddress: long, adminAddress: long });
     expect(() => encodeRecord(bad)).toThrow(`more than ${RECORD_BYTES_MAX}`);

@@ -27,7 +27,7 @@ test("a packet is read whole, however the stream is cut into chunks", () => {
   );
 });
 
-test("an announced length beyond the bound is refused before anything is kept for it", () => {
+test("a declared frame length above the limit is refused before anything is buffered", () => {
   expect(new FrameReader().push(Buffer.from([0xff, 0xff, 0xff, 0xff])).kind).toBe("oversized");
   expect(new FrameReader().push(Buffer.from([0, 0x20, 0, 0])).kind).toBe("oversized");
 });
