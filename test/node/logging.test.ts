@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { createLogger, LINE_LENGTH_MAX } from "../../node/logging.js";
 
-it("shortens a long log line, and keeps it JSON", () => {
+it("shortens a long log line, and keeps it valid JSON", () => {
   const lines: string[] = [];
   const logger = createLogger({ level: "info", node: "n1" }, { write: (line) => void lines.push(line) });
   logger.error({ table: "things", err: new Error("x".repeat(1e6)) }, "long texts");

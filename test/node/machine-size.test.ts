@@ -8,13 +8,13 @@ function sizeWith(groups: string, files: Readonly<Record<string, string>>): numb
   return [coresAllowed(read), memoryBytesAllowed(read)];
 }
 
-it("is the whole machine if nothing limits the process", () => {
+it("the machine size is that of the whole machine if no cgroup limits the process", () => {
   const machine = [availableParallelism(), totalmem()];
   expect(sizeWith("", {})).toEqual(machine);
   expect(sizeWith("0::/\n", { "cpu.max": "max 100000\n", "memory.max": "max\n" })).toEqual(machine);
 });
 
-it("is the lowest limit of the process's group and those above it", () => {
+it("the machine size is the lowest limit of the process's cgroup and its ancestors", () => {
   const files = {
     "system.slice/cpu.max": "50000 100000\n",
     "system.slice/memory.max": "3000000\n",

@@ -102,7 +102,7 @@ function nodeThatStops(): RunningNode & { stops: number } {
   };
 }
 
-describe("a node that cannot go on", () => {
+describe("a node that cannot continue", () => {
   it.each([
     ["store-fenced", 1],
     ["removed", 0],
@@ -116,7 +116,7 @@ describe("a node that cannot go on", () => {
   });
 });
 
-describe("a signal", () => {
+describe("a signal to the node's process", () => {
   it.each(["SIGINT", "SIGTERM", "SIGHUP"])("%s stops the node once and exits with 0", async (signal) => {
     const node = nodeThatStops();
     const { host, done } = launch(() => Promise.resolve(node));
@@ -141,7 +141,7 @@ describe("a signal", () => {
     expect(host.exitCodes).toEqual([130]);
   });
 
-  it("during the start stops the node when it has started", async () => {
+  it("during startup stops the node once it has started", async () => {
     const node = nodeThatStops();
     let finishStart: (node: RunningNode) => void = () => undefined;
     const { host } = launch(() => new Promise((resolve) => (finishStart = resolve)));
@@ -151,7 +151,7 @@ describe("a signal", () => {
     expect(node.stops).toBe(1);
   });
 
-  it("does not wait for ever for a node that cannot stop", async () => {
+  it("does not wait forever for a node that cannot stop", async () => {
     const { host, clock, done } = launch(() =>
       Promise.resolve({ refused: never, whenReady: () => never, stop: () => never }),
     );
@@ -162,8 +162,8 @@ describe("a signal", () => {
   });
 });
 
-describe("a parent that is gone", () => {
-  it("stops the node when that was asked for", async () => {
+describe("the exit of the parent process", () => {
+  it("stops the node if it was told to follow its parent", async () => {
     const { host, done } = launch(() => Promise.resolve(nodeThatStops()), true);
     await done;
     (host.stdin as EventEmitter).emit("close");
@@ -171,8 +171,8 @@ describe("a parent that is gone", () => {
   });
 });
 
-describe("what goes wrong", () => {
-  it("for a reason that the operator can put right is one line and exit code 1", async () => {
+describe("a failure in the node's process", () => {
+  it("that the operator can fix prints one line and exits with code 1", async () => {
     const { host, lines, done } = launch(() =>
       Promise.reject(new StartError("port-taken", "the port is in use")),
     );
@@ -182,14 +182,14 @@ describe("what goes wrong", () => {
     expect(lines).toEqual([]);
   });
 
-  it("by a bug while starting is logged with its stack and exit code 70", async () => {
+  it("caused by a bug during startup is logged with its stack and exits with code 70", async () => {
     const { host, lines, done } = launch(() => Promise.reject(new TypeError("broken")));
     await done;
     expect(host.exitCodes).toEqual([70]);
     expect(lines[0]).toMatchObject({ level: "fatal", err: { type: "TypeError", message: "broken" } });
   });
 
-  it.each(["uncaughtException", "unhandledRejection"])("as %s ends the process with 70", async (event) => {
+  it.each(["uncaughtException", "unhandledRejection"])("reported as %s exits with code 70", async (event) => {
     const { host, lines, done } = launch(() => Promise.resolve(nodeThatStops()));
     await done;
     host.emit(event, new Error("lost"));
@@ -197,7 +197,7 @@ describe("what goes wrong", () => {
     expect(lines[0]).toMatchObject({ level: "fatal", err: { message: "lost" } });
   });
 
-  it("of an assertion names the broken rule, and ends the process with 70", async () => {
+  it("caused by an assertion names the broken rule and exits with code 70", async () => {
     const { host, lines, done } = launch(() => Promise.resolve(nodeThatStops()));
     await done;
     host.emit("uncaughtException", new FailedAssertion("R4", "entry 7 is missing", 3));
@@ -207,7 +207,7 @@ describe("what goes wrong", () => {
     );
   });
 
-  it("on the disk is one line, in the log and for people, and exit code 74", async () => {
+  it("caused by the disk is logged and printed in one line, and exits with code 74", async () => {
     const { host, lines, done } = launch(() => Promise.resolve(nodeThatStops()));
     await done;
     host.emit("uncaughtException", new StoreFailedError(new Error("EIO: i/o error, fdatasync")));
@@ -219,7 +219,7 @@ describe("what goes wrong", () => {
     expect(lines[0]).toMatchObject({ level: "fatal", code: "StoreFailed" });
   });
 
-  it("while stopping is a bug as well", async () => {
+  it("during shutdown is treated as a bug", async () => {
     const { host, done } = launch(() =>
       Promise.resolve({
         refused: never,

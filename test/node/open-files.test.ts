@@ -5,7 +5,7 @@ const CONNECTIONS = { httpConnectionsMax: 10_000, grpcConnectionsMax: 4_000 };
 const ADMIN_AND_GOSSIP = 100 + 96;
 const WANTED = { ...CONNECTIONS, partitions: 128 };
 
-it("gives connections what they are configured to, and the store the rest", () => {
+it("gives connections their configured share of file descriptors, and the store the rest", () => {
   expect(shareOpenFiles(1_048_576, WANTED)).toEqual({
     ...CONNECTIONS,
     storeFilesMax: 1_048_576 - 256 - ADMIN_AND_GOSSIP - 14_000,
@@ -13,15 +13,15 @@ it("gives connections what they are configured to, and the store the rest", () =
   expect(shareOpenFiles(Infinity, WANTED)).toEqual({ ...CONNECTIONS, storeFilesMax: Infinity });
 });
 
-it("leaves a third to the store when there are too few", () => {
+it("leaves a third of the file descriptors to the store if there are too few", () => {
   const { httpConnectionsMax, grpcConnectionsMax, storeFilesMax } = shareOpenFiles(1_024, WANTED);
   expect([httpConnectionsMax, grpcConnectionsMax, storeFilesMax]).toEqual([272, 109, 191]);
 });
 
-it("refuses to start with fewer than any node needs, and says what to do", () => {
+it("refuses to start with too few file descriptors, and says what to do", () => {
   expect(() => shareOpenFiles(256, WANTED)).toThrow(/can open 256 files but needs at least 708: raise/);
 });
 
-it("reads the limit that holds for this process", () => {
+it("reads this process's limit on open files", () => {
   expect(openFilesLimit()).toBeGreaterThan(0);
 });

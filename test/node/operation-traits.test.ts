@@ -43,7 +43,7 @@ describe("lists of operation names", () => {
   });
 });
 
-it("traits can be read from any input", () => {
+it("operation traits can be read from any input, even a malformed one", () => {
   for (const value of [undefined, null, 5, "x", {}, [null, 5, [], { Statement: 5 }], { a: null }]) {
     const members = ["RequestItems", "TransactItems", "Statement", "Statements", "TransactStatements"];
     const input = Object.fromEntries(members.map((member) => [member, value]));
@@ -92,7 +92,7 @@ describe("when the memory for responses is full", () => {
     expect((await endpoint.call(operation, inputOf(UPDATE))).status).toBe(200);
   });
 
-  it("an error that returns an item is sent, and counts", async () => {
+  it("an error that returns an item is still sent, and counts against memory", async () => {
     const endpoint = await fullEndpoint();
     endpoint.database.respond = () => {
       throw new CoveyError("ConditionalCheckFailedException", "failed", { details: { Item } });

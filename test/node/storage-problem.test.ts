@@ -20,7 +20,7 @@ it.each([
   ["{}", "format: "],
   [`{"format":${DATA_FORMAT},"nodeId":7}`, "nodeId: "],
 ])(
-  "an identity file of %j is told in one line, with what to do and without losing data",
+  "an identity file that holds %j is reported in one line, with advice and without losing data",
   async (text, why) => {
     await writeFile(join(path, "covey.json"), text);
     const open = DataDirectory.open({ path, durability: "fsync", newId });

@@ -7,7 +7,7 @@ import { sharedScrape } from "../../../node/metrics/shared-scrape.js";
 import { ADMIN_CONNECTIONS_MAX } from "../../../node/open-files.js";
 import { startAdminServer } from "./admin-fixture.js";
 
-it("is live unless a restart would help", async () => {
+it("/livez fails only if a restart would help", async () => {
   let error = "";
   const { base } = await startAdminServer({ livenessError: () => error });
   expect((await fetch(`${base}/livez`)).status).toBe(200);
@@ -16,7 +16,7 @@ it("is live unless a restart would help", async () => {
   expect([response.status, await response.text()]).toEqual([503, `${error}\n`]);
 });
 
-it("is ready, or says why not", async () => {
+it("/readyz succeeds, or says why the node is not ready", async () => {
   let reason = "";
   const { base } = await startAdminServer({ notReadyReason: () => reason });
   expect((await fetch(`${base}/readyz`)).status).toBe(200);
@@ -78,20 +78,23 @@ it.each([
   expect(begin).not.toHaveBeenCalled();
 });
 
-it.each([Error, RangeError, SyntaxError])("logs a handler's %o and does not reveal it", async (Failure) => {
-  const fail = (): never => {
-    throw new Failure("secret detail");
-  };
-  const { base, post, logLines } = await startAdminServer({
-    status: fail,
-    drain: { begin: fail, end: fail },
-  });
-  const error = { code: "InternalServerError", message: "internal error, see the log of this node" };
-  const response = await fetch(`${base}/status`);
-  expect([response.status, await response.json()]).toEqual([500, { error }]);
-  expect(await post("/drain", {})).toEqual({ status: 500, body: { error } });
-  expect(logLines).toEqual(Array(2).fill(expect.stringContaining("secret detail")));
-});
+it.each([Error, RangeError, SyntaxError])(
+  "logs a handler's error %o and does not reveal it to the client",
+  async (Failure) => {
+    const fail = (): never => {
+      throw new Failure("secret detail");
+    };
+    const { base, post, logLines } = await startAdminServer({
+      status: fail,
+      drain: { begin: fail, end: fail },
+    });
+    const error = { code: "InternalServerError", message: "internal error, see the log of this node" };
+    const response = await fetch(`${base}/status`);
+    expect([response.status, await response.json()]).toEqual([500, { error }]);
+    expect(await post("/drain", {})).toEqual({ status: 500, body: { error } });
+    expect(logLines).toEqual(Array(2).fill(expect.stringContaining("secret detail")));
+  },
+);
 
 it("neither runs nor logs a request whose client disconnects before the end of the body", async () => {
   const end = vi.fn(() => ({ draining: false, handedOver: false, leading: 0 }));
@@ -124,7 +127,7 @@ it("builds no response for a pipelined request while the client reads nothing", 
   await expect.poll(() => status).toHaveBeenCalledTimes(2);
 });
 
-it("answers probes however many clients keep a connection open without a signature (W5)", async () => {
+it("responds to probes however many clients keep a connection open without a signature (W5)", async () => {
   const { port, base } = await startAdminServer();
   for (let i = 0; i < ADMIN_CONNECTIONS_MAX; i++) {
     const socket = connect(port, "127.0.0.1");

@@ -18,12 +18,15 @@ it.each([
   ["a secured node that exposes only its admin port", { ...SECURED, COVEY_ADMIN_HOST: "10.0.0.1" }, false],
   ["a secured node that exposes all ports", { ...SECURED, COVEY_HOST: "10.0.0.1" }, true],
   ["an open node that is told to", { ...OPEN, COVEY_HOST: "10.0.0.1", COVEY_CONSOLE_DATA: "all" }, true],
-])("whether another machine gets data from the admin port of %s", (_, environment, isServed) => {
-  const { config } = resolveConfig({ flags: {}, environment: { COVEY_DATA: "data", ...environment } });
-  expect(consoleDataRefusal(config.consoleData, "10.0.0.2") === undefined).toBe(isServed);
-  for (const local of ["127.0.0.1", "::1", "::ffff:127.0.0.1"])
-    expect(consoleDataRefusal(config.consoleData, local)).toBeUndefined();
-});
+])(
+  "decides whether to serve data to another machine from the admin port of %s",
+  (_, environment, isServed) => {
+    const { config } = resolveConfig({ flags: {}, environment: { COVEY_DATA: "data", ...environment } });
+    expect(consoleDataRefusal(config.consoleData, "10.0.0.2") === undefined).toBe(isServed);
+    for (const local of ["127.0.0.1", "::1", "::ffff:127.0.0.1"])
+      expect(consoleDataRefusal(config.consoleData, local)).toBeUndefined();
+  },
+);
 
 it("serves no data with consoleData = none, or to a client whose address is unknown", () => {
   expect(consoleDataRefusal("none", "127.0.0.1")).toContain("consoleData");
@@ -34,7 +37,7 @@ it.each([
   ["0.0.0.0", "db.example:8000", "https://db.example:8080/"],
   ["10.0.0.1", "[fd00::1]:8000", "https://[fd00::1]:8080/"],
   ["::1", "db.example", "https://[::1]:8080/"],
-])("the console of a node with adminHost %s, for a browser that asked for %s", (adminHost, host, url) => {
+])("builds the console's URL for adminHost %s and a browser that asked for %s", (adminHost, host, url) => {
   expect(consoleUrl({ tls: true, adminHost, httpHost: "10.0.0.1" }, 8080, host)).toBe(url);
 });
 
@@ -54,7 +57,7 @@ it.each([
   ["Node.js's fetch with such a name", { host: "covey:8080", acceptLanguage: "*", fetchMode: "cors" }, true],
   ["a rebound page's GET", { host: "evil:8080", acceptLanguage: "en" }, false],
   ["one that has emptied its languages", { host: "evil:8080", acceptLanguage: "" }, false],
-])("whether the admin port accepts %s", (_, source, isAccepted) => {
+])("the admin port decides whether to accept %s", (_, source, isAccepted) => {
   const guard = new PageGuard({
     hosts: ["*", "db.example"],
     browserHosts: ["*", "db.example"],
@@ -81,7 +84,7 @@ it("accepts the names of containers and nodes from tools and allowed origins, bu
   }
 });
 
-it("unpacks a file once for all clients that accept no gzip (W7)", async () => {
+it("decompresses a console file once for all clients that do not accept gzip (W7)", async () => {
   const directory = new TemporaryDirectory("covey-console-");
   onTestFinished(() => directory.remove());
   mkdirSync(join(directory.path, "assets"));

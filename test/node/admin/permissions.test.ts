@@ -103,7 +103,7 @@ async function start() {
   return { world, ran, send, changes };
 }
 
-describe.each(Object.entries(EXPECTED))("%s", (name, { action, input, audit }) => {
+describe.each(Object.entries(EXPECTED))("the admin route %s", (name, { action, input, audit }) => {
   const { method, path } = ADMIN_ROUTES[name as RouteName];
 
   it(action === undefined ? "is public" : `needs covey:${action}`, async () => {
@@ -155,7 +155,7 @@ it("audits a failed change with its status", async () => {
   ]);
 });
 
-it("audits the value that counts if a member is given twice", async () => {
+it("audits the value that takes effect if a JSON field is given twice", async () => {
   const { world, send, changes } = await start();
   await send("POST", "/keys/rotate", world.alice, `{"table":"${"x".repeat(60_000)}","table":"real"}`);
   expect(changes()).toMatchObject([{ requestParameters: { body: '{"table":"real"}' } }]);

@@ -95,7 +95,7 @@ it("plans and commits an unsafe recovery", async () => {
 });
 
 it.each(Object.entries(REQUESTS))(
-  "%s tells a conflict, an outage and an unknown outcome apart",
+  "%s distinguishes a conflict, an outage and an unknown outcome",
   async (path, input) => {
     const { result, post } = await start();
     result.mockResolvedValueOnce(refused("stale", "plan again"));
@@ -110,7 +110,7 @@ it.each(Object.entries(REQUESTS))(
   },
 );
 
-it("is unavailable until the node belongs to a cluster", async () => {
+it("the topology routes are unavailable until the node belongs to a cluster", async () => {
   const { base, post } = await startAdminServer();
   expect((await fetch(`${base}/topology`)).status).toBe(503);
   for (const [path, input] of Object.entries(REQUESTS)) expect((await post(path, input)).status).toBe(503);
@@ -138,7 +138,7 @@ it.each([
   expect(calls).toEqual([]);
 });
 
-it("answers the next request on a connection that sent too large a body", async () => {
+it("responds to the next request on a connection that sent too large a body", async () => {
   const { port } = await start();
   const socket = connect(port, "127.0.0.1");
   const body = "x".repeat(500_000);
@@ -149,12 +149,15 @@ it("answers the next request on a connection that sent too large a body", async 
   expect((await text(socket)).match(/^HTTP\S+ \d+/gm)).toEqual(["HTTP/1.1 413", "HTTP/1.1 404"]);
 });
 
-it.each([0, 8, 1.5, 1e30])("says in one line why %d is no replication factor", async (replicationFactor) => {
-  const { calls, post } = await start();
-  const message = "replicationFactor: must be a whole number from 1 to 7";
-  expect(await post("/topology/plan", { change: "setReplicationFactor", replicationFactor })).toEqual({
-    status: 400,
-    body: { error: { code: "ValidationException", message } },
-  });
-  expect(calls).toEqual([]);
-});
+it.each([0, 8, 1.5, 1e30])(
+  "says in one line why %d is not a valid replication factor",
+  async (replicationFactor) => {
+    const { calls, post } = await start();
+    const message = "replicationFactor: must be a whole number from 1 to 7";
+    expect(await post("/topology/plan", { change: "setReplicationFactor", replicationFactor })).toEqual({
+      status: 400,
+      body: { error: { code: "ValidationException", message } },
+    });
+    expect(calls).toEqual([]);
+  },
+);

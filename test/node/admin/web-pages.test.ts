@@ -34,7 +34,7 @@ it.each([
   ["another origin", { origin: "http://localhost:3000" }, /origin/],
   ["another site", { "sec-fetch-site": "cross-site", "sec-fetch-mode": "navigate" }, /origins/],
   ["a host name pointed at this node", { host: "evil.example:8080" }, /allowedHosts/],
-])("a page of %s changes no topology and reads none", async (_, headers, message) => {
+])("a web page from %s can neither change nor read the topology", async (_, headers, message) => {
   const [method, path, type] = CANCEL;
   const response = await ask(method, path, { ...type, ...headers });
   expect(response.statusCode).toBe(403);
@@ -50,7 +50,7 @@ it.each([
 });
 
 it.each(["10.1.2.3:8080", "[fd00::1]:8080", "node-1:8080", "covey-0.covey.svc"])(
-  "operators and scrapers that ask for %s are served",
+  "operators and scrapers that use the host name %s are served",
   async (host) => {
     const [method, path, type] = CANCEL;
     for (const response of [
@@ -63,7 +63,7 @@ it.each(["10.1.2.3:8080", "[fd00::1]:8080", "node-1:8080", "covey-0.covey.svc"])
   },
 );
 
-it("a link on another site leads its reader to a page", async () => {
+it("a link from another site can open an admin page", async () => {
   const headers = { "sec-fetch-site": "cross-site", "sec-fetch-mode": "navigate" };
   const response = await ask("GET", "/topology", headers);
   response.resume();

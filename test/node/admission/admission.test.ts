@@ -95,8 +95,8 @@ const slowestMs = (outcomes: readonly Outcome[]) =>
   Math.max(...outcomes.map(({ arrivedMs, endedMs = Infinity }) => endedMs - arrivedMs));
 const SCAN = { operation: "Scan", isRead: true, resultBytesMax: () => 2 * MEGABYTE };
 
-describe("a lone client", () => {
-  it("has a burst served in order, without a refusal", async () => {
+describe("admission of a single client", () => {
+  it("serves a burst in order, without refusing any request", async () => {
     const server = new Server();
     const burst = server.sendMany(3_000);
     expect(started(burst)).toBe(256);
@@ -104,23 +104,26 @@ describe("a lone client", () => {
     expect(burst.map(({ endedMs }) => endedMs! - burst[0]!.endedMs!)).toEqual(burst.map((_, i) => i));
   });
 
-  it.each([2, 4])("at %i times the peak rate is served at the peak rate, within a second", async (times) => {
-    const server = new Server();
-    await server.run(2_000, () => server.sendMany(times));
-    const steady: Outcome[] = [];
-    await server.run(2_000, () => steady.push(...server.sendMany(times)));
-    await server.run(1_000);
-    expect(server.admission.stats.waiting).toBe(0);
-    expect(slowestMs(served(steady))).toBeLessThan(1_000);
-    expect(served(steady).length).toBeGreaterThan(1_900);
-    await server.run(50);
-    expect(served(steady).length + throttled(steady).length).toBe(steady.length);
-    const { error } = throttled(steady)[0]!;
-    expect(error).toBeInstanceOf(CoveyError);
-    expect(error).toMatchObject({ code: "ThrottlingException", outcome: "none" });
-  });
+  it.each([2, 4])(
+    "serves the peak rate, within a second, when the client sends %i times as much",
+    async (times) => {
+      const server = new Server();
+      await server.run(2_000, () => server.sendMany(times));
+      const steady: Outcome[] = [];
+      await server.run(2_000, () => steady.push(...server.sendMany(times)));
+      await server.run(1_000);
+      expect(server.admission.stats.waiting).toBe(0);
+      expect(slowestMs(served(steady))).toBeLessThan(1_000);
+      expect(served(steady).length).toBeGreaterThan(1_900);
+      await server.run(50);
+      expect(served(steady).length + throttled(steady).length).toBe(steady.length);
+      const { error } = throttled(steady)[0]!;
+      expect(error).toBeInstanceOf(CoveyError);
+      expect(error).toMatchObject({ code: "ThrottlingException", outcome: "none" });
+    },
+  );
 
-  it("is refused at once at twice the peak rate, but cannot fill the node with refusals by retrying", async () => {
+  it("refuses excess requests at once at twice the peak rate, and keeps retries from flooding the node with refusals", async () => {
     const server = new Server();
     await server.run(2_000, () => server.sendMany(2));
     const lastTurn = server.sendMany(10);
@@ -136,7 +139,7 @@ describe("a lone client", () => {
     expect(server.admission.stats.throttled - before).toBeLessThan(2_000);
   });
 
-  it("with a few connections has all its large requests served, one at a time", async () => {
+  it("serves all large requests from a few connections, one at a time", async () => {
     const server = new Server();
     const batches = server.sendMany(8, { requestBytes: 10 * MEGABYTE, workMs: 500, isUnparsed: true });
     await server.run(499);
@@ -145,7 +148,7 @@ describe("a lone client", () => {
     expect(served(batches)).toHaveLength(8);
   });
 
-  it("with an SDK's 50 connections is never throttled, although its requests are slow", async () => {
+  it("never throttles an SDK's 50 connections, even if their requests are slow", async () => {
     const server = new Server();
     const scan = { ...SCAN, resultBytes: MEGABYTE, workMs: 40 };
     const connections = server.sendMany(50, scan);
@@ -156,7 +159,7 @@ describe("a lone client", () => {
     expect(server.admission.stats.throttled).toBe(0);
   });
 
-  it("has only so many requests started in one turn, even if they finish at once", async () => {
+  it("starts a limited number of requests per turn, even if they finish at once", async () => {
     const server = new Server();
     const reads = server.sendMany(1_000, { isRead: true, workMs: 0 });
     await server.run(1);
@@ -164,8 +167,8 @@ describe("a lone client", () => {
   });
 });
 
-describe("the cost of a request", () => {
-  it("is that of its largest result until one of its kind has finished", async () => {
+describe("the estimated cost of a request", () => {
+  it("assumes the largest possible result until a request of its kind has finished", async () => {
     const server = new Server();
     const queries = server.sendMany(100, { ...SCAN, resultBytes: 1_000, workMs: 10 });
     expect(started(queries)).toBe(1);
@@ -202,7 +205,7 @@ describe("the cost of a request", () => {
   });
 });
 
-describe("beside a flood", () => {
+describe("admission during a flood of requests", () => {
   it.each([
     ["another principal", { owner: "quiet" }],
     ["another table of the same principal", { table: "b" }],
@@ -221,7 +224,7 @@ describe("beside a flood", () => {
     expect(server.admission.bound).toBe(256);
   });
 
-  it("a principal gains nothing by spreading it over many tables", async () => {
+  it("a principal gains nothing by spreading its flood over many tables", async () => {
     const server = new Server();
     const ofQuiet: Outcome[] = [];
     await server.run(1_000, (ms) => {
@@ -254,7 +257,7 @@ describe("beside a flood", () => {
     expect(served(scans)).toHaveLength(count);
   });
 
-  it("a large request is followed by a rest even if it took longer than a second", async () => {
+  it("a large request is followed by a pause even if it took longer than a second", async () => {
     const server = new Server();
     server.contention = 2;
     const scans = server.sendMany(2, {
@@ -268,7 +271,7 @@ describe("beside a flood", () => {
     expect(started(scans)).toBe(1);
   });
 
-  it("large requests on two tables do not rest, because no small ones would gain from it", async () => {
+  it("large requests on two tables do not pause, because no small request would benefit", async () => {
     const server = new Server();
     server.contention = 2;
     const scan = (table: string) =>
@@ -278,14 +281,14 @@ describe("beside a flood", () => {
     expect(served(scans)).toHaveLength(10);
   });
 
-  it("the bound stays high if the node has spare time, as with a slow disk", async () => {
+  it("the admission limit stays high if the node has spare CPU time, as with a slow disk", async () => {
     const server = new Server();
     await server.run(200, () => server.send({ table: String(server.clock.nowMs % 2), workMs: Infinity }));
     expect(server.admission.bound).toBe(256);
   });
 });
 
-describe("a waiting request", () => {
+describe("a request that waits for admission", () => {
   it("starts although those in flight are stuck behind a frozen node", async () => {
     const server = new Server();
     server.sendMany(256, { workMs: Infinity });
@@ -304,14 +307,14 @@ describe("a waiting request", () => {
     expect(started(slow)).toBeLessThan(2 * 256);
   });
 
-  it("is throttled if those before it already take much memory", async () => {
+  it("is throttled if the requests ahead of it already use too much memory", async () => {
     const server = new Server();
     const puts = Array.from({ length: 200 }, (_, i) => server.send({ table: `t${i}`, requestBytes: 50_000 }));
     await server.run(200);
     expect(throttled(puts)).toHaveLength(12);
   });
 
-  it("is dropped if its client has gone", async () => {
+  it("is dropped if its client has disconnected", async () => {
     const server = new Server();
     let isGone = false;
     server.sendMany(256);

@@ -54,7 +54,7 @@ it("names the user or role as the tenant, but not the administrator (B23)", asyn
   expect(tenants).toEqual([ALICE, "role", undefined]);
 });
 
-describe("admission is told", () => {
+describe("the runner tells admission", () => {
   const three = [{}, {}, {}];
   it.each([
     ["GetItem", { TableName, Statements: three }, { itemCount: 1, table: TableName }],

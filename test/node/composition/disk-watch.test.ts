@@ -12,14 +12,14 @@ it.each([
   },
   { silentMs: 60_000, stalled: true, hung: true, notReadyReason: "the disk has not responded for 60000 ms" },
 ])(
-  "a disk silent for $silentMs ms: stalled $stalled, hung $hung",
+  "a disk that is silent for $silentMs ms counts as stalled: $stalled, and as hung: $hung",
   ({ silentMs, stalled, hung, notReadyReason }) => {
     const watch = new DiskWatch(() => silentMs, { diskStallMs: 3_000, diskHangMs: 60_000 });
     expect(watch).toMatchObject({ stalled, hung, notReadyReason });
   },
 );
 
-it("never calls a disk hung when that is switched off", () => {
+it("never reports a disk as hung if that check is turned off", () => {
   const watch = new DiskWatch(() => 1e9, { diskStallMs: 3_000, diskHangMs: 0 });
   expect(watch).toMatchObject({ stalled: true, hung: false });
 });

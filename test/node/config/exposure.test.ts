@@ -22,7 +22,7 @@ describe("a node (D1)", () => {
   });
 
   it.each([{ tls: "false" }, { auth: "none" }, { auth: "any" }])(
-    "beyond loopback takes %o only if it is insecure",
+    "that listens beyond loopback accepts %o only with insecure = true",
     (weaker) => {
       const flags = { httpHost: "0.0.0.0", clusterSecretFile: "secret", ...weaker };
       expect(() => resolve(flags)).toThrow("needs insecure = true");

@@ -23,7 +23,7 @@ it.each([
   ["30d", 2_592_000_000],
 ])("the duration %s is %i ms", (text, ms) => expect(parseQuantity(DURATION, text)).toBe(ms));
 
-it("refuses what is no size", () => {
+it("refuses text that is not a size", () => {
   const texts = [
     ...MALFORMED,
     "MiB",
@@ -39,7 +39,7 @@ it("refuses what is no size", () => {
   expect(texts.filter((text) => parseQuantity(SIZE, text) !== undefined)).toEqual([]);
 });
 
-it("refuses what is no duration", () => {
+it("refuses text that is not a duration", () => {
   const texts = [
     ...MALFORMED,
     "s",
@@ -55,7 +55,7 @@ it("refuses what is no duration", () => {
   expect(texts.filter((text) => parseQuantity(DURATION, text) !== undefined)).toEqual([]);
 });
 
-it("writes values exactly, in the largest unit that fits", () => {
+it("formats sizes and durations exactly, in the largest unit that fits", () => {
   const sizes = [0, 1_025, 4_096, 2 ** 27, 5e6].map((bytes) => formatQuantity(SIZE, bytes));
   expect(sizes).toEqual(["0", "1025B", "4KiB", "128MiB", "5MB"]);
   const durations = [1_500, 90_000, 60_000].map((ms) => formatQuantity(DURATION, ms));

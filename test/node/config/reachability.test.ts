@@ -64,11 +64,11 @@ it.each<[string, Flags]>([
   ["a single node that exposes only some ports", { host: "192.0.2.1", grpcHost: "127.0.0.1" }],
   ["a local admin port", { seeds: "db2:7946", host: "192.0.2.1", adminHost: "127.0.0.1" }],
   ["a name that only peers resolve", { seeds: "db2:7946", host: "192.0.2.1", advertiseHost: "db1" }],
-])("accepts %s", async (_, flags) => {
+])("the reachability check accepts %s", async (_, flags) => {
   expect(await check(flags)).toEqual([]);
 });
 
-it("accepts the example in the reference", async () => {
+it("the reachability check accepts the example in the reference", async () => {
   const example = JSON.parse(blocksOf("docs/configuration.md")[0]!.text) as object;
   const flags = Object.fromEntries(Object.entries(example).map(([name, value]) => [name, String(value)]));
   expect(flags).toHaveProperty("clusterSecretFile");

@@ -29,7 +29,7 @@ function resolve(
   return resolveConfig({ flags: { dataDirectory: "data", ...flags }, environment, file: path });
 }
 
-describe("precedence", () => {
+describe("the precedence of settings", () => {
   it("is flag, then variable, then file, then default", () => {
     const path = file({ httpPort: 1, grpcPort: 2, adminPort: 3 });
     const { config } = resolve({ httpPort: "11" }, { COVEY_HTTP_PORT: "21", COVEY_GRPC_PORT: "22" }, path);
@@ -39,7 +39,7 @@ describe("precedence", () => {
     expect(config.gossipPort).toBe(7946);
   });
 
-  it("passes over a variable that is set to nothing", () => {
+  it("ignores an empty environment variable", () => {
     const environment = { COVEY_DATA: "/var/lib/covey", COVEY_ZONE: "" };
     expect(resolveConfig({ flags: {}, environment }).config.zone).toBe("default");
   });
@@ -49,7 +49,7 @@ describe("precedence", () => {
   });
 });
 
-describe("defaults that follow from others", () => {
+describe("defaults that depend on other settings", () => {
   it("a node alone forms a cluster of one that gets three replicas when it grows", () => {
     const { config } = resolve({});
     expect(config.expect).toBe(1);
@@ -69,7 +69,7 @@ describe("defaults that follow from others", () => {
     });
   });
 
-  it("a node with seeds joins and forms nothing", () => {
+  it("a node with seeds joins a cluster instead of forming one", () => {
     expect(resolve({ seeds: "a:7946" }).config).toMatchObject({ expect: 0 });
   });
 
@@ -81,7 +81,7 @@ describe("defaults that follow from others", () => {
     },
   );
 
-  it("as many partitions as were asked for, of however many nodes", () => {
+  it("an explicit number of partitions is used, whatever the number of nodes", () => {
     expect(resolve({ partitions: "32" }).config.partitions).toBe(32);
     expect(resolve({ expect: "30", partitions: "32" }).config.partitions).toBe(32);
   });
@@ -100,8 +100,8 @@ describe("defaults that follow from others", () => {
   });
 });
 
-describe("values", () => {
-  it("are read from text by their kind", () => {
+describe("setting values", () => {
+  it("are parsed according to the setting's type", () => {
     const { config } = resolve({
       seeds: "10.0.0.1:7946, [::1]:7947 ,node-3.covey:65535",
       allowedHosts: "covey,*.shop.svc.cluster.local",
@@ -118,7 +118,7 @@ describe("values", () => {
     expect(config.requestTimeoutMs).toBe(500);
   });
 
-  it("an empty list is a list", () => {
+  it("may be an empty list", () => {
     expect(resolve({ seeds: "" }).config.seeds).toEqual([]);
   });
 });
@@ -141,7 +141,7 @@ describe("sizes and durations", () => {
   });
 
   it.each(["10x", "-1s", "10000", "1MiB", "99ms", "6m", "99999999999999999999d"])(
-    "%s is no request timeout",
+    "%s is refused as a request timeout",
     (text) => {
       expect(() => resolve({}, { COVEY_REQUEST_TIMEOUT: text })).toThrow(
         `requestTimeout = "${text}" (from COVEY_REQUEST_TIMEOUT) must be a duration from 100ms to 5m, with a unit: ms, s, m, h or d`,
@@ -149,7 +149,7 @@ describe("sizes and durations", () => {
     },
   );
 
-  it.each(["1.5", "10s", "5GiB"])("%s is no cache size", (text) => {
+  it.each(["1.5", "10s", "5GiB"])("%s is refused as a cache size", (text) => {
     expect(() => resolve({ cacheBytes: text })).toThrow(
       `cacheSize = "${text}" (from --cache-size) must be a size from 0 to 4GiB, in whole bytes, or with a unit`,
     );
@@ -172,7 +172,7 @@ describe("sizes and durations", () => {
   });
 });
 
-describe("what is wrong is said in one line", () => {
+describe("a configuration error is reported in one line", () => {
   it.each<[ConfigSources["flags"], string]>([
     [{ httpPort: "abc" }, 'httpPort = "abc" (from --http-port) must be a whole number from 0 to 65535'],
     [{ httpPort: "65536" }, "httpPort = 65536 (from --http-port) must be a whole number from 0 to 65535"],
@@ -207,7 +207,7 @@ describe("what is wrong is said in one line", () => {
       ],
     ),
     [{ dataDirectory: "" }, 'dataDirectory = "" (from --data) must be the path of a directory'],
-  ])("%j", (flags, message) => {
+  ])("for the invalid value %j", (flags, message) => {
     expect(() => resolve(flags)).toThrow(new StartError("configuration", message));
   });
 
@@ -217,18 +217,18 @@ describe("what is wrong is said in one line", () => {
     [{ httpHeadersTimeoutMs: "40s" }, /^httpHeadersTimeout = 40s must not exceed httpReceiveTimeout = 30s$/],
     [{ memoryBytesMax: "20480" }, /^memorySizeMax = 20KiB must be at least 10 times requestSizeMax = 16MiB$/],
     [{ httpPort: "7000" }, /^httpPort and grpcPort must differ, but both are 7000$/],
-  ])("%j breaks a rule between settings", (flags, message) => {
+  ])("for %j, which breaks a rule between settings", (flags, message) => {
     expect(() => resolve(flags)).toThrow(message);
   });
 
-  it("several errors together, each with its source", () => {
+  it("for several errors together, each with its source", () => {
     const path = file({ zone: "", logLevel: 3 });
     expect(() => resolve({ grpcPort: "-1" }, { COVEY_EXPECT: "many" }, path)).toThrow(
       /^zone = "" \(from .*covey\.json\) must be .*; expect = "many" \(from COVEY_EXPECT\) .*; grpcPort = -1 \(from --grpc-port\) .*; logLevel = 3 \(from .*covey\.json\) must be "trace" or/,
     );
   });
 
-  it("a setting that is missing", () => {
+  it("for a missing setting", () => {
     expect(() => resolveConfig({ flags: {}, environment: {} })).toThrow(
       "dataDirectory is required: set --data or COVEY_DATA",
     );
@@ -238,16 +238,16 @@ describe("what is wrong is said in one line", () => {
     ["{", /covey\.json cannot be read as JSON: /],
     ["[]", /covey\.json must contain a JSON object of settings$/],
     ['{"httpprt":1}', /^httpprt \(from .*covey\.json\) is not a setting$/],
-  ])("a file that holds %s", (content, message) => {
+  ])("for a file that holds %s", (content, message) => {
     expect(() => resolve({}, {}, file(content))).toThrow(message);
   });
 
-  it("a file that is not there", () => {
+  it("for a file that does not exist", () => {
     expect(() => resolve({}, {}, join(directory, "absent.json"))).toThrow(/cannot be read as JSON: ENOENT/);
   });
 });
 
-describe("variables that are no setting", () => {
+describe("environment variables that match no setting", () => {
   it("are ignored with a warning, unless Kubernetes set them", () => {
     const { warnings } = resolve(
       {},
@@ -264,12 +264,12 @@ describe("variables that are no setting", () => {
   });
 });
 
-describe("names", () => {
-  it("are each in one group", () => {
+describe("the names of settings", () => {
+  it("each belong to one group", () => {
     expect(Object.values(settingGroups).flat().sort()).toEqual([...settingNames].sort());
   });
 
-  it("of flags and variables are distinct and well-formed", () => {
+  it("give distinct, well-formed flags and variables", () => {
     const flags = settingNames.map(flagOf);
     expect(new Set(flags).size).toBe(flags.length);
     for (const name of settingNames) {

@@ -13,7 +13,7 @@ describe("covey.v1.Cluster", () => {
   });
   afterEach(() => fixture.stop());
 
-  it("tells the topology with nodes, replicas and leaders", async () => {
+  it("returns the topology with nodes, replicas and leaders", async () => {
     fixture.cluster.topologyView = {
       clusterId: "c1",
       epoch: 7,
@@ -43,7 +43,7 @@ describe("covey.v1.Cluster", () => {
     await expect(call).rejects.toMatchObject({ code: status.UNAVAILABLE });
   });
 
-  it("tells the node's status", async () => {
+  it("returns the node's status", async () => {
     expect(await callUnary(fixture.client, clusterService.GetStatus, {})).toMatchObject({
       node: { nodeId: "node-a" },
       clusterId: "c1",

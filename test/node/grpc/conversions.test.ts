@@ -75,14 +75,14 @@ function overTheWire(type: protobuf.Type, message: object): unknown {
   return type.toObject(type.decode(type.encode(message).finish()), { longs: Number });
 }
 
-describe.each(Object.keys(databaseMethods) as UnaryOperation[])("%s", (operation) => {
+describe.each(Object.keys(databaseMethods) as UnaryOperation[])("gRPC conversion of %s", (operation) => {
   const declared = root.lookupService("covey.v1.Database").get(operation) as protobuf.Method;
   const { request, response } = conversionOf(operation);
 
   it.each([
     ["request", declared.resolvedRequestType!, request],
     ["response", declared.resolvedResponseType!, response],
-  ] as const)("%s comes back from DynamoDB JSON as it went", (_name, type, field) => {
+  ] as const)("%s survives a round trip through DynamoDB JSON", (_name, type, field) => {
     fc.assert(
       fc.property(messageOf(type), (message) => {
         const json: unknown = JSON.parse(JSON.stringify(field.toJson(message)));

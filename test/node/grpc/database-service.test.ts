@@ -16,7 +16,7 @@ describe("covey.v1.Database", () => {
 
   const key = { attributes: { id: { stringValue: "x" }, at: { numberValue: "1.5" } } };
 
-  it("turns a typed request into DynamoDB JSON, without what was not set", async () => {
+  it("converts a typed request to DynamoDB JSON, leaving out unset fields", async () => {
     await callUnary(fixture.client, databaseMethods.UpdateItem, {
       tableName: "t",
       key,
@@ -39,7 +39,7 @@ describe("covey.v1.Database", () => {
     expect(Object.keys(fixture.database.executions[0]!.input)).toHaveLength(5);
   });
 
-  it("carries global indexes both ways", async () => {
+  it("converts global indexes in both directions", async () => {
     const keySchema = [
       { attributeName: "a", keyType: v1.KeyType.KEY_TYPE_HASH },
       { attributeName: "b", keyType: v1.KeyType.KEY_TYPE_HASH },
@@ -93,7 +93,7 @@ describe("covey.v1.Database", () => {
     ]);
   });
 
-  it("turns stream records into typed ones, whose names begin with small letters in JSON", async () => {
+  it("converts stream records, whose JSON field names start in lowercase, to typed ones", async () => {
     fixture.database.respond = () => ({
       Records: [
         {
@@ -163,7 +163,7 @@ describe("covey.v1.Database", () => {
     });
   });
 
-  it("tells an item without attributes from no item", async () => {
+  it("distinguishes an item without attributes from a missing item", async () => {
     fixture.database.respond = ({ input }) => (input["ConsistentRead"] === true ? { Item: {} } : {});
     const get = (consistentRead: boolean) =>
       callUnary(fixture.client, databaseMethods.GetItem, { tableName: "t", key, consistentRead });
@@ -207,7 +207,7 @@ describe("covey.v1.Database", () => {
     expect(JSON.parse(Buffer.from(error.details).toString())).toEqual({ Item: { a: { S: "ü" } } });
   });
 
-  it("gives an unknown outcome a status that no client repeats by itself", async () => {
+  it("gives an unknown outcome a status that clients do not retry automatically", async () => {
     fixture.database.respond = () => {
       throw new CoveyError("ServiceUnavailable", "lost", { outcome: "unknown" });
     };
@@ -242,7 +242,7 @@ describe("covey.v1.Database", () => {
     await expect(call).rejects.toMatchObject({ code: status.UNIMPLEMENTED });
   });
 
-  it("refuses a request beyond the bound of the node", async () => {
+  it("refuses a request above the node's size limit", async () => {
     await fixture.stop();
     fixture = await startFixture({ runner: { requestsInFlightMax: 1 } });
     let release = () => {};

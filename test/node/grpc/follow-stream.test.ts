@@ -37,7 +37,7 @@ it("polls idle shards less often while a principal follows very many", async () 
   expect(await follow()).toBe(20);
 });
 
-it("reads an idle shard only when its partition has changed, or after long", async () => {
+it("reads an idle shard only when its partition has changed, or after a long interval", async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const clock = new SystemClock();

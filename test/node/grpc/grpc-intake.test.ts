@@ -62,8 +62,8 @@ function begun(lengthBytes: number, sentBytes: number): Buffer {
   return bytes;
 }
 
-describe.each([PUT_ITEM, PIPELINE])("an unfinished message of %s", (path) => {
-  it("counts as held from its first byte until its client is gone", async () => {
+describe.each([PUT_ITEM, PIPELINE])("an unfinished gRPC message of %s", (path) => {
+  it("counts against memory from its first byte until its client disconnects", async () => {
     fixture = await startFixture();
     const { stream } = open(path);
     stream.write(begun(1_000_000, 300_000));
@@ -72,7 +72,7 @@ describe.each([PUT_ITEM, PIPELINE])("an unfinished message of %s", (path) => {
     await expect.poll(() => fixture.memory.messages.bytes).toBe(0);
   });
 
-  it("is refused when it does not fit any more", async () => {
+  it("is refused when it no longer fits in memory", async () => {
     fixture = await startFixture({ memoryBytesMax: 8 * 100_000 });
     const { stream, ended } = open(path);
     stream.write(begun(1_000_000, 300_000));
@@ -80,7 +80,7 @@ describe.each([PUT_ITEM, PIPELINE])("an unfinished message of %s", (path) => {
     expect(fixture.memory.messages.refused).toBeGreaterThan(0);
   });
 
-  it("is refused when its end does not come in time", async () => {
+  it("is refused if the rest does not arrive in time", async () => {
     fixture = await startFixture({ intake: { receiveTimeoutMs: 50 } });
     const { stream, ended } = open(path);
     stream.write(begun(1_000, 10));
@@ -95,14 +95,14 @@ it("the outcome of a write that may be a retry is unknown when its message is re
   expect(await open("/covey.v1.Database/GetItem", named).ended).toBe(RESOURCE_EXHAUSTED);
 });
 
-it("a call that says nothing is refused in time, a pipeline that says nothing is not", async () => {
+it("a unary call that sends nothing is refused after a timeout, but an idle pipeline stays open", async () => {
   fixture = await startFixture({ intake: { receiveTimeoutMs: 50 } });
   const quiet = open(PIPELINE);
   expect(await open(PUT_ITEM).ended).toBe(RESOURCE_EXHAUSTED);
   expect(quiet.stream.closed).toBe(false);
 });
 
-it("a pipeline whose messages arrive in time goes on, wherever their bytes are cut", async () => {
+it("a pipeline whose messages arrive in time stays open, however their bytes are split", async () => {
   const clock = new SteppedClock();
   const receiveTimeoutMs = 60_000;
   fixture = await startFixture({ intake: { clock, receiveTimeoutMs } });
@@ -151,7 +151,7 @@ it("connections without a call make room for newcomers, oldest first", async () 
   expect(busy.closed).toBe(false);
 });
 
-it("calls that clients leave open keep no other node out", async () => {
+it("calls that clients leave open do not lock out other nodes", async () => {
   fixture = await startFixture({ intake: { connectionsMax: 10 } });
   for (let i = 1; i <= 8; i++) await leaveOpen(i);
   expect(await open(PIPELINE).ended).toBe(RESOURCE_EXHAUSTED);

@@ -25,7 +25,7 @@ describe("the gRPC server", () => {
     });
   });
 
-  it("refuses a message beyond the bound and lives on", async () => {
+  it("refuses a message above the size limit and keeps running", async () => {
     fixture = await startFixture();
     const send = (length: number) =>
       callUnary(fixture.client, databaseMethods.DescribeTable, { tableName: "x".repeat(length) });
@@ -46,7 +46,7 @@ describe("the gRPC server", () => {
     await stopped;
   });
 
-  it("cuts what does not finish within its grace", async () => {
+  it("cancels calls that do not finish within the shutdown grace period", async () => {
     fixture = await startFixture({ shutdownGraceMs: 50 });
     fixture.database.respond = () => new Promise(() => {});
     const call = callUnary(fixture.client, databaseMethods.ListTables, {}).catch((error: unknown) => error);

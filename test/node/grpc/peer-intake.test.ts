@@ -84,7 +84,7 @@ function greet(node: PeerNode, nodeId: string): ClientHttp2Stream {
   return stream;
 }
 
-it("unfinished frames of a newcomer count as held, and are refused when they do not fit", async () => {
+it("unfinished frames from a non-member count against memory, and are refused when they do not fit", async () => {
   const node = await startNode("b", new Set());
   node.transport.setPeers(new Map([["a", { address: "127.0.0.1:1" }]]));
   const stream = greet(node, "a");
@@ -97,7 +97,7 @@ it("unfinished frames of a newcomer count as held, and are refused when they do 
   expect(memory.refused).toBe(1);
 });
 
-it("frames of a member are taken however full the memory is", async () => {
+it("frames from a member are accepted however full the memory is", async () => {
   const node = await startNode("b", new Set(["a"]));
   const member = await PeerNode.start("a");
   cleanups.push(() => member.stop());
@@ -111,7 +111,7 @@ it("frames of a member are taken however full the memory is", async () => {
   memory.release(SHARE_BYTES);
 });
 
-it("a newcomer's connection makes room where there is no other, a member's never", async () => {
+it("a non-member's connection is closed to make room if necessary, but a member's never is", async () => {
   const node = await startNode("z", new Set(["a"]), 2);
   const member = await PeerNode.start("a");
   cleanups.push(() => member.stop());
@@ -131,7 +131,7 @@ it("a newcomer's connection makes room where there is no other, a member's never
   expect(member.linkChanges).toEqual([{ peer: "z", up: true }]);
 });
 
-it("bytes that are no hello are refused early", async () => {
+it("a peer stream that does not start with a hello is refused early", async () => {
   const node = await startNode("b", new Set());
   const stream = openExchange(node);
   const closed = new Promise((resolve) => stream.once("close", resolve));

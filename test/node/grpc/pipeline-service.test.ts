@@ -53,7 +53,7 @@ describe("Database.Pipeline", () => {
     expect(fixture.database.executions).toEqual([]);
   });
 
-  it("keeps no more of a frame than it charges for the calls that still run", async () => {
+  it("retains no more of a frame than it has charged to the calls that are still running", async () => {
     fixture = await startFixture();
     const decode = vi.spyOn(covey.v1.PipelineRequest, "decode");
     onTestFinished(() => decode.mockRestore());
@@ -198,7 +198,7 @@ describe("Database.Pipeline", () => {
     }
   });
 
-  it("names the leader to a client that took this node for it", async () => {
+  it("tells a client who the leader is if the client mistook this node for it", async () => {
     fixture = await startFixture();
     const stream = openPipeline(fixture.client);
     const ask = async (more: covey.v1.Call.$Properties) => {
@@ -276,7 +276,7 @@ describe("Database.Pipeline", () => {
     await stopped;
   });
 
-  it("fails the stream on a malformed frame, and the server lives on", async () => {
+  it("fails the stream on a malformed frame, and the server keeps running", async () => {
     fixture = await startFixture();
     const broken = fixture.client.makeBidiStreamRequest(
       "/covey.v1.Database/Pipeline",

@@ -15,9 +15,9 @@ const codes: ErrorCode[] = [
   "InternalServerError",
 ];
 
-describe("an error on the wire", () => {
+describe("an error sent as a gRPC status", () => {
   it.each(codes.flatMap((code) => (["none", "unknown"] as const).map((outcome) => [code, outcome] as const)))(
-    "%s with the outcome %s comes back as it went",
+    "%s with the outcome %s survives a round trip",
     (code: ErrorCode, outcome: Outcome) => {
       const details = { Item: { a: { S: "ü" } } };
       const sent = serviceError(new CoveyError(code, "what", { outcome, details }));
@@ -29,7 +29,7 @@ describe("an error on the wire", () => {
     },
   );
 
-  it("without our message has an unknown outcome once it was sent", () => {
+  it("without Covey's metadata has an unknown outcome if the request was sent", () => {
     const { metadata } = serviceError(new CoveyError("ServiceUnavailable", ""));
     metadata.remove("covey-error-bin");
     const error = { code: status.UNAVAILABLE, details: "x", metadata, name: "Error", message: "x" };

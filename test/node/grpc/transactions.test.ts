@@ -47,7 +47,7 @@ describe("transactions as typed calls", () => {
       transactStatements: statements.map((statement) => ({ statement })),
     });
 
-  it("write and read, and keep the place of a missing item", async () => {
+  it("write and read items, and keep the position of a missing item in the result", async () => {
     await write([create("a")]);
     await execute("INSERT INTO accounts VALUE {'id': 'b', 'Message': 'n'}");
     const ids = ["b", "nobody", "a"];
@@ -72,7 +72,7 @@ describe("transactions as typed calls", () => {
     });
   });
 
-  it("refuse the token of another request", async () => {
+  it("refuse a token that was used for a different request", async () => {
     const token = { clientRequestToken: "t" };
     await write([create("a")], token);
     await write([create("a")], token);
@@ -93,7 +93,7 @@ describe("transactions as typed calls", () => {
     });
   });
 
-  it("give up messages before items, and never the code of a reason", async () => {
+  it("drop messages first and then items from oversized cancellation reasons, but never their codes", async () => {
     const ids = Array.from({ length: 100 }, (_, i) => String(i));
     const createAll = (some: string[]) => write(some.map((id) => create(id)));
     await createAll(ids);

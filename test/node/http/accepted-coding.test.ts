@@ -33,6 +33,6 @@ it.each<[string, string | undefined]>([
   ["gzip; q=0;q=1", undefined],
   ["identity;q=0", undefined],
   ["br;q=0.8, identity;q=0.5, *;q=0", undefined],
-])("%j gets %s", (acceptEncoding, coding) => {
+])("Accept-Encoding %j selects %s", (acceptEncoding, coding) => {
   expect(acceptedCoding(acceptEncoding)).toBe(coding);
 });

@@ -45,7 +45,7 @@ it("a stock SDK throws its own class for an error, with its message and members"
   });
 });
 
-it("a stock SDK repeats what it may, as the same operation", async () => {
+it("a stock SDK retries a retryable error with the same operation id", async () => {
   endpoint.database.respond = () => {
     if (endpoint.database.calls.length === 1) throw new CoveyError("ServiceUnavailable", "no majority");
     return {};

@@ -10,7 +10,7 @@ import { Endpoint, LIMITS, WAYS, signedRequest } from "./endpoint.js";
 import { expectError } from "./expect-error.js";
 import { rawRequest } from "./raw-client.js";
 
-describe.each(WAYS)("by %s", (way) => {
+describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
   let endpoint: Endpoint;
 
   beforeEach(async () => {
@@ -19,7 +19,7 @@ describe.each(WAYS)("by %s", (way) => {
 
   afterEach(() => endpoint.stop());
 
-  describe("bounds", () => {
+  describe("limits", () => {
     it.each(["with its length declared", "in chunks"])("a body over the limit %s gets 413", async (how) => {
       const body = Buffer.alloc(LIMITS.requestBytesMax + 1, " ");
       const headers = { ...signedRequest("PutItem") };
@@ -44,7 +44,7 @@ describe.each(WAYS)("by %s", (way) => {
       await once(socket, "close");
     });
 
-    it("a body that goes on for ever is cut off", async () => {
+    it("an endless body is cut off", async () => {
       const socket = connect(endpoint.port, "127.0.0.1");
       socket.on("error", () => undefined); // The test expects a reset.
       socket.write("POST / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n");
@@ -112,7 +112,7 @@ describe.each(WAYS)("by %s", (way) => {
       await strict.stop();
     });
 
-    it("packed bodies are unpacked only when there is room for what they become", async () => {
+    it("compressed bodies are decompressed only if there is memory for the result", async () => {
       // Unpacked requests may use one eighth of this, or 60 KB.
       const strict = await new Endpoint({ way, memoryBytesMax: 480_000 }).start();
       const send = (body: Buffer): ReturnType<Endpoint["send"]> =>
@@ -126,7 +126,7 @@ describe.each(WAYS)("by %s", (way) => {
       await strict.stop();
     });
 
-    it("a body packed in several parts is unpacked as a whole, though its end names the last one's length", async () => {
+    it("a body of several gzip members is decompressed whole, although its trailer gives only the last one's length", async () => {
       const headers = { ...signedRequest("GetItem"), "content-encoding": "gzip" };
       const body = Buffer.concat([gzipSync(`{"text":"${"x".repeat(1_000)}`), gzipSync('"}')]);
       expect((await endpoint.send({ headers, body })).status).toBe(200);
@@ -158,7 +158,7 @@ describe.each(WAYS)("by %s", (way) => {
       await strict.stop();
     });
 
-    it("a client that goes away in the middle of its request leaves nothing behind", async () => {
+    it("a client that disconnects in the middle of its request leaks nothing", async () => {
       const socket = connect(endpoint.port, "127.0.0.1");
       socket.write(
         "POST / HTTP/1.1\r\nHost: a\r\nX-Amz-Target: DynamoDB_20120810.GetItem\r\nContent-Length: 100\r\n\r\n{",

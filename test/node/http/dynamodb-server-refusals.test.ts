@@ -4,7 +4,7 @@ import { CoveyError, type ErrorCode } from "../../../core/errors.js";
 import { Endpoint, SIGNED, WAYS, signedRequest } from "./endpoint.js";
 import { expectError } from "./expect-error.js";
 
-describe.each(WAYS)("by %s", (way) => {
+describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
   let endpoint: Endpoint;
 
   beforeEach(async () => {
@@ -13,7 +13,7 @@ describe.each(WAYS)("by %s", (way) => {
 
   afterEach(() => endpoint.stop());
 
-  describe("what is no request of the protocol", () => {
+  describe("requests that do not follow the protocol", () => {
     it.each([
       ["PUT", "/", {}, undefined],
       ["DELETE", "/", {}, undefined],
@@ -23,7 +23,7 @@ describe.each(WAYS)("by %s", (way) => {
       ["POST", "/", { "content-type": "text/plain" }, "hi"],
       ["POST", "/", { "content-type": "application/x-amz-json-1.1" }, "hi"],
       ["POST", "/", { "content-type": "application/x-amz-json-1.1; charset=utf-8" }, "[]"],
-    ])("%s %s %j gets the service's page", async (method, path, headers, body) => {
+    ])("%s %s %j gets DynamoDB's 404 page", async (method, path, headers, body) => {
       const reply = await endpoint.send({ method, path, headers, ...(body === undefined ? {} : { body }) });
       expect(reply.status).toBe(404);
       expect(reply.text).toBe("<UnknownOperationException/>\n");
@@ -32,7 +32,7 @@ describe.each(WAYS)("by %s", (way) => {
     });
 
     it.each(["hi", "{", '{"a":1}}', "\u0000", "[]", "null", '"text"', "1"])(
-      "body %j is no JSON object, and gets no message (as of mid-2026)",
+      "body %j is not a JSON object, and gets an error without a message (as of mid-2026)",
       async (body) => {
         const reply = await endpoint.call("GetItem", body);
         expectError(reply, 400, "com.amazon.coral.service#SerializationException", undefined);
@@ -46,20 +46,20 @@ describe.each(WAYS)("by %s", (way) => {
       expectError(reply, 400, "com.amazon.coral.service#SerializationException", undefined);
     });
 
-    it("a signed request without a body is refused after its target", async () => {
+    it("a signed request with a valid target but no body gets SerializationException", async () => {
       const reply = await endpoint.send({ headers: signedRequest("GetItem") });
       expectError(reply, 400, "com.amazon.coral.service#SerializationException", undefined);
       expect(reply.headers["content-type"]).toBe("application/x-amz-json-1.0");
     });
 
-    it("says so of an operation that is not built yet", async () => {
+    it("an operation that is not implemented yet gets an error that says so", async () => {
       const reply = await endpoint.send({ headers: signedRequest("CreateGlobalTable"), body: "{}" });
       const message = "CreateGlobalTable is not supported by this version of Covey";
       expectError(reply, 400, "com.amazon.coral.service#UnknownOperationException", message);
     });
 
     it.each([undefined, "whatever", "DynamoDB_20120810.ListTable", "DynamoDB_20120810.", "Other.GetItem"])(
-      "target %s is unknown, and gets no message (as of mid-2026)",
+      "target %s is unknown, and gets an error without a message (as of mid-2026)",
       async (target) => {
         const headers: Record<string, string> = { ...signedRequest("GetItem") };
         delete headers["x-amz-target"];
@@ -70,7 +70,7 @@ describe.each(WAYS)("by %s", (way) => {
       },
     );
 
-    it("a head over 16 KiB gets status 400 (as of mid-2026)", async () => {
+    it("headers over 16 KiB get status 400 (as of mid-2026)", async () => {
       const before = await endpoint.handedOver();
       const long = { one: "x".repeat(8_192), two: "y".repeat(8_192) };
       expect((await endpoint.call("GetItem", {}, long)).status).toBe(400);
@@ -84,7 +84,7 @@ describe.each(WAYS)("by %s", (way) => {
     const unsigned = { "content-type": "application/json", "x-amz-target": "DynamoDB_20120810.GetItem" };
 
     it.each([{}, { authorization: "AWS4" }, { authorization: "Bearer token" }])(
-      "headers %j carry no token",
+      "headers %j get MissingAuthenticationTokenException",
       async (headers) => {
         const reply = await endpoint.send({ headers: { ...unsigned, ...headers }, body: "{}" });
         expectError(
@@ -96,13 +96,13 @@ describe.each(WAYS)("by %s", (way) => {
       },
     );
 
-    it("an empty signature is told everything it lacks", async () => {
+    it("an empty signature gets IncompleteSignatureException", async () => {
       const reply = await endpoint.send({ headers: { ...unsigned, authorization: "AWS4-" }, body: "{}" });
       expectError(reply, 400, "com.amazon.coral.service#IncompleteSignatureException", /^/);
       expect(reply.headers["x-amz-crc32"]).toBe("1828866742");
     });
 
-    it("a signature in the query string is one too", async () => {
+    it("a signature in the query string also counts", async () => {
       const query =
         "X-Amz-Algorithm=a&X-Amz-Credential=b&X-Amz-Signature=c&X-Amz-SignedHeaders=d&X-Amz-Date=e";
       expect((await endpoint.send({ path: `/?${query}`, headers: unsigned, body: "{}" })).status).toBe(200);
@@ -121,7 +121,7 @@ describe.each(WAYS)("by %s", (way) => {
       expectError(both, 400, "com.amazon.coral.service#InvalidSignatureException", /Found both/);
     });
 
-    it("are not asked for where the configuration says so", async () => {
+    it("are not required if authentication is turned off", async () => {
       const open = await new Endpoint({ way, authentication: "none" }).start();
       expect((await open.send({ headers: unsigned, body: "{}" })).status).toBe(200);
       await open.stop();
@@ -152,7 +152,7 @@ describe.each(WAYS)("by %s", (way) => {
       expectError(await endpoint.call("GetItem", {}), status, prefix + code, "what went wrong", member);
     });
 
-    it("carry their further members", async () => {
+    it("include their extra fields", async () => {
       const Item = { id: { S: "1" } };
       endpoint.database.respond = () => {
         throw new CoveyError("ConditionalCheckFailedException", "no", { details: { Item } });
@@ -160,7 +160,7 @@ describe.each(WAYS)("by %s", (way) => {
       expect(JSON.parse((await endpoint.call("PutItem", {})).text).Item).toEqual(Item);
     });
 
-    it("that are bugs stay in the log, and the client gets the request id", async () => {
+    it("that are bugs are only logged, and the client gets the request id", async () => {
       endpoint.database.respond = () => {
         throw new Error("secret detail");
       };

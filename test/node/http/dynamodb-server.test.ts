@@ -8,7 +8,7 @@ import { Endpoint, LIMITS, WAYS, signedRequest } from "./endpoint.js";
 import { expectError } from "./expect-error.js";
 import { RawClient, rawRequest } from "./raw-client.js";
 
-describe.each(WAYS)("by %s", (way) => {
+describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
   let endpoint: Endpoint;
 
   beforeEach(async () => {
@@ -17,8 +17,8 @@ describe.each(WAYS)("by %s", (way) => {
 
   afterEach(() => endpoint.stop());
 
-  describe("a request that is understood", () => {
-    it("is served by the way meant", async () => {
+  describe("a valid request", () => {
+    it("is served by the intended HTTP implementation", async () => {
       await endpoint.call("GetItem", {});
       expect(await endpoint.handedOver()).toBe(way === "fast path" ? 0 : 1);
     });
@@ -84,13 +84,13 @@ describe.each(WAYS)("by %s", (way) => {
       expect(reply.headers["content-type"]).toBe(responded);
     });
 
-    it("finds the operations of streams under their own prefix", async () => {
+    it("reaches stream operations under their own target prefix", async () => {
       const headers = { ...signedRequest("GetItem"), "x-amz-target": "DynamoDBStreams_20120810.ListStreams" };
       expect((await endpoint.send({ headers, body: "{}" })).status).toBe(200);
       expect((await endpoint.call("ListStreams", {})).status).toBe(400);
     });
 
-    it("forgets an invocation id that no SDK would send", async () => {
+    it("has its invocation id ignored if that is empty or too long", async () => {
       await endpoint.call("PutItem", {}, { "amz-sdk-invocation-id": "x".repeat(65) });
       await endpoint.call("PutItem", {}, { "amz-sdk-invocation-id": "" });
       await endpoint.call("PutItem", {}, { "amz-sdk-invocation-id": "x".repeat(64) });
@@ -99,7 +99,7 @@ describe.each(WAYS)("by %s", (way) => {
     });
   });
 
-  it("sends a response of several slices whole, and then serves the connection's next request", async () => {
+  it("gets a response of several slices in full, and the connection then serves the next request", async () => {
     const text = randomBytes(1_000_000).toString("hex");
     endpoint.database.respond = () => ({ text });
     const client = await RawClient.connect(endpoint.port);
@@ -129,7 +129,7 @@ describe.each(WAYS)("by %s", (way) => {
       },
     );
 
-    it("takes several Accept-Encoding headers for one list", async () => {
+    it("treats several Accept-Encoding headers as one list", async () => {
       endpoint.database.respond = () => long;
       const headers = {
         ...signedRequest("GetItem"),
@@ -154,7 +154,7 @@ describe.each(WAYS)("by %s", (way) => {
     it.each([
       ["gzip", gzipSync],
       ["deflate", deflateSync],
-    ])("unpacks a request by %s", async (coding, pack) => {
+    ])("decompresses a request with the encoding %s", async (coding, pack) => {
       const headers = { ...signedRequest("PutItem"), "content-encoding": coding };
       for (const input of [{}, long, { text: "x".repeat(50_000) }]) {
         expect((await endpoint.send({ headers, body: pack(JSON.stringify(input)) })).status).toBe(200);
@@ -166,7 +166,7 @@ describe.each(WAYS)("by %s", (way) => {
     it.each([
       ["gzip", gzipSync],
       ["deflate", deflateSync],
-    ])("refuses a small request that %s would unpack to one over the bound", async (coding, pack) => {
+    ])("refuses a small %s request that would exceed the limit once decompressed", async (coding, pack) => {
       const body = pack(Buffer.alloc(LIMITS.requestBytesMax + 1, " "));
       const headers = { ...signedRequest("PutItem"), "content-encoding": coding };
       expect((await endpoint.send({ headers, body })).status).toBe(413);
@@ -192,8 +192,8 @@ describe.each(WAYS)("by %s", (way) => {
     });
   });
 
-  describe("beside the protocol", () => {
-    it("GET / says that the node is healthy, under the name it was asked by", async () => {
+  describe("other HTTP requests", () => {
+    it("GET / says that the node is healthy, and echoes the requested host name", async () => {
       const reply = await endpoint.send({ method: "GET", headers: { host: "db.example:8000" } });
       expect(reply.status).toBe(200);
       expect(reply.text).toBe("healthy: db.example:8000 ");
@@ -250,7 +250,7 @@ describe.each(WAYS)("by %s", (way) => {
   });
 
   describe("starting and stopping", () => {
-    it("a taken port is one clear line", async () => {
+    it("a port in use is reported in one clear line", async () => {
       const other = createTcpServer().listen(0, "127.0.0.1");
       await once(other, "listening");
       const { port } = other.address() as AddressInfo;
@@ -288,7 +288,7 @@ describe.each(WAYS)("by %s", (way) => {
       await expect(stopping.call("GetItem", {})).rejects.toThrow(/ECONNREFUSED/);
     });
 
-    it("a stop does not wait for ever for a request that never ends", async () => {
+    it("a stop does not wait forever for a request that never ends", async () => {
       const stopping = await new Endpoint({ way, limits: { shutdownGraceMs: 20 } }).start();
       const asked = new Promise<void>((resolve) => {
         stopping.database.respond = () => {

@@ -103,7 +103,7 @@ describe("fuzzing the DynamoDB endpoint", () => {
     expect(sent - handedOver).toBeGreaterThan(sent / 10);
   });
 
-  it("survives whatever comes over a connection", async () => {
+  it("survives arbitrary bytes on a connection", async () => {
     const head = "POST / HTTP/1.1\r\nHost: a\r\nX-Amz-Target: DynamoDB_20120810.Scan\r\n";
     const line = fc.oneof(
       fc.string({ unit: "binary", maxLength: 60 }),
@@ -140,7 +140,7 @@ describe("fuzzing the DynamoDB endpoint", () => {
     await isAlive();
   });
 
-  it("refuses what is too large, packed or not", async () => {
+  it("refuses oversized requests, compressed or not", async () => {
     const large = Buffer.alloc(LIMITS.requestBytesMax * 8, " ");
     expect((await endpoint.call("Scan", large.toString("latin1"))).status).toBe(413);
     const packed = await endpoint.send({

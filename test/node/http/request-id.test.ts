@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { RequestIds } from "../../../node/http/request-id.js";
 
-it("request ids count up in base 32 and keep their form", () => {
+it("request ids count up in base 32 and keep their format", () => {
   const ids = new RequestIds();
   for (let count = 1; count <= 1_100; count++) {
     const id = ids.next();

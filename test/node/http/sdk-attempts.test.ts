@@ -30,7 +30,7 @@ describe("an SDK's attempt at a write", () => {
     expect(await begin(new SdkAttempts(), sdkRequest)).toMatchObject({ retry });
   });
 
-  it("is as good as the first after this node has refused all before it", async () => {
+  it("counts as a first attempt if this node refused all earlier ones", async () => {
     const attempts = new SdkAttempts();
     for (const number of [1, 2, 3]) {
       const attempt = await begin(attempts, `attempt=${number}; max=9`);
@@ -48,14 +48,14 @@ describe("an SDK's attempt at a write", () => {
     ["is still under way", undefined],
     ["may have taken effect", new CoveyError("InternalServerError", "lost", { outcome: "unknown" })],
     ["got a response", new CoveyError("ConditionalCheckFailedException", "no")],
-  ])("is a retry when the one before %s", async (_, error) => {
+  ])("is a retry if the previous attempt %s", async (_, error) => {
     const attempts = new SdkAttempts();
     const first = await begin(attempts, "attempt=1");
     if (error !== undefined) expect(await attempts.failed(first, error)).toBe(error);
     expect(await begin(attempts, "attempt=2")).toMatchObject({ retry: true });
   });
 
-  it("is taken for a retry when too many others were refused meanwhile", async () => {
+  it("counts as a retry if too many other requests were refused in between", async () => {
     const attempts = new SdkAttempts(new RefusedAttempts(undefined, 2));
     for (const id of ["a", "b", "a", "c"])
       await attempts.failed(await begin(attempts, "attempt=1", id), throttled("writes"));
@@ -64,14 +64,14 @@ describe("an SDK's attempt at a write", () => {
   });
 });
 
-describe("a keeper that does not reply", () => {
+describe("an unresponsive node that tracks an SDK call's attempts", () => {
   function withSilentKeeper() {
     const send = vi.fn();
     const peers = { clock: new SystemClock(), transport: { send }, keeperOf: () => "keeper" };
     return { attempts: new SdkAttempts(new RefusedAttempts(peers)), send };
   }
 
-  it("only delays a refusal, and leaves a later attempt a retry", async () => {
+  it("only delays a refusal, and a later attempt counts as a retry", async () => {
     const { attempts, send } = withSilentKeeper();
     const first = await begin(attempts, "attempt=1; max=3");
     expect(await attempts.failed(first, throttled("writes"))).toMatchObject(THROTTLED);
@@ -79,7 +79,7 @@ describe("a keeper that does not reply", () => {
     expect(send).toHaveBeenCalledTimes(2);
   });
 
-  it("hears nothing of reads, last attempts and requests without a valid signature", async () => {
+  it("is not contacted for reads, last attempts or requests without a valid signature", async () => {
     const { attempts, send } = withSilentKeeper();
     for (const attempt of [
       await attempts.begin("GetItem", { invocationId: "call", sdkRequest: "attempt=2; max=3" }),
@@ -92,7 +92,7 @@ describe("a keeper that does not reply", () => {
   });
 });
 
-describe("a request beyond the limit of those in flight", () => {
+describe("a request beyond the in-flight limit", () => {
   const CALL = { "amz-sdk-invocation-id": "call" };
 
   async function refused(operation: string, headers: Record<string, string>, times = 1): Promise<string[]> {
@@ -106,7 +106,7 @@ describe("a request beyond the limit of those in flight", () => {
     return types;
   }
 
-  it("is throttled at every attempt while no other node had any", async () => {
+  it("is throttled at every attempt as long as no attempt went to another node", async () => {
     expect(await refused("PutItem", CALL, 3)).toEqual(new Array(3).fill("ThrottlingException"));
   });
 

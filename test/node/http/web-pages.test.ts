@@ -12,7 +12,7 @@ const FOREIGN = "https://evil.example";
 let endpoint: Endpoint;
 afterEach(() => endpoint.stop());
 
-describe.each(WAYS)("by %s", (way) => {
+describe.each(WAYS)("requests from web pages, served by %s", (way) => {
   beforeEach(async () => {
     endpoint = await new Endpoint({ way }).start();
   });
@@ -49,24 +49,24 @@ describe.each(WAYS)("by %s", (way) => {
     "dynamodb:8000",
     "a.example",
     "A.example.:80",
-  ])("a client that asks for %s is served", async (host) => {
+  ])("a client that uses the host name %s is served", async (host) => {
     expect((await endpoint.call("GetItem", {}, { host })).status).toBe(200);
   });
 });
 
-describe("beside POST", () => {
+describe("web page requests other than POST", () => {
   beforeEach(async () => {
     endpoint = await new Endpoint().start();
   });
 
-  it("a preflight of a foreign origin gets no permission", async () => {
+  it("a preflight from a foreign origin gets no permission", async () => {
     const headers = { origin: FOREIGN, "access-control-request-method": "POST" };
     const reply = await endpoint.send({ method: "OPTIONS", headers });
     expect(reply.status).toBe(400);
     expect(Object.keys(reply.headers).filter((name) => name.startsWith("access-control-"))).toEqual([]);
   });
 
-  it("the nodes are listed to no page, but health is told under any name", async () => {
+  it("an unknown host name is refused for /localnodes, but accepted for the health check", async () => {
     const host = "balancer.example";
     expect((await endpoint.send({ method: "GET", path: "/localnodes", headers: { host } })).status).toBe(400);
     const health = await endpoint.send({ method: "GET", headers: { host } });
@@ -74,14 +74,14 @@ describe("beside POST", () => {
   });
 });
 
-it("* allows every origin, but no unknown host", async () => {
+it("the allowed origin * allows every origin, but no unknown host name", async () => {
   endpoint = await new Endpoint({ pageGuard: new PageGuard({ hosts: [], origins: ["*"] }) }).start();
   const reply = await endpoint.call("GetItem", {}, { origin: "null" });
   expect([reply.status, reply.headers["access-control-allow-origin"]]).toEqual([200, "*"]);
   expect((await endpoint.call("GetItem", {}, { host: "evil.example" })).status).toBe(400);
 });
 
-it("an SDK puts neither account nor table before the host name of its endpoint", async () => {
+it("an SDK does not prefix the endpoint's host name with the account or the table", async () => {
   endpoint = await new Endpoint().start();
   const hosts: (string | undefined)[] = [];
   const client = new DynamoDBClient({

@@ -30,7 +30,7 @@ async function settle(): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve));
 }
 
-it("reads as many pages concurrently as fit, and queues the others in order", async () => {
+it("reads as many pages concurrently as fit in memory, and queues the others in order", async () => {
   const operations = ["Query", "Scan", "Query", "Scan"];
   const responses = operations.map((operation) => reads.execute(operation, {}, {}));
   expect(begun.map(({ operation }) => operation)).toEqual(["Query", "Scan"]);
@@ -53,7 +53,7 @@ it("lets principals take turns, so that nobody waits behind another's whole back
   expect(begun.map(({ operation }) => operation)).toEqual(["Scan", "Scan", "Scan", "Query"]);
 });
 
-it("never makes operations of one item wait", () => {
+it("never queues single-item operations", () => {
   for (let i = 0; i < 10; i++) void reads.execute("GetItem", {}, {});
   void reads.execute("Query", {}, {});
   expect(begun).toHaveLength(11);
@@ -68,7 +68,7 @@ it("counts the keys of a batch, whatever else its request holds", () => {
   expect(begun).toHaveLength(5);
 });
 
-it("throttles what has waited until its deadline", async () => {
+it("throttles a read that has waited until its deadline", async () => {
   void reads.execute("Query", {}, {});
   void reads.execute("Query", {}, {});
   const late = reads.execute("Query", {}, { deadlineMs: clock.monotonicMs() + 100 });

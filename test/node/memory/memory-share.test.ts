@@ -3,7 +3,7 @@ import { Registry } from "prom-client";
 import { MemoryAccount } from "../../../node/memory/memory-account.js";
 import { MemoryShare } from "../../../node/memory/memory-share.js";
 
-it("refuses what does not fit, and keeps an eighth for small pieces", () => {
+it("a memory share refuses what does not fit, and reserves an eighth for small allocations", () => {
   const share = new MemoryShare("things", 800_000);
   share.take(600_000);
   expect(() => share.take(150_000)).toThrow("too many requests in flight (limit: memory for things)");
@@ -16,7 +16,7 @@ it("refuses what does not fit, and keeps an eighth for small pieces", () => {
   expect(share).toMatchObject({ bytes: 0, refused: 4 });
 });
 
-it("an account has a metric for each share, and the shares are the whole", async () => {
+it("a memory account has a metric for each share, and the shares add up to the total", async () => {
   const registry = new Registry();
   const account = new MemoryAccount(8_000);
   account.register(registry);
@@ -26,7 +26,7 @@ it("an account has a metric for each share, and the shares are the whole", async
   expect(await registry.metrics()).toMatch(/^covey_memory_held_bytes\{share="responses"\} 100$/m);
 });
 
-it("takes large pieces if it has no limit", () => {
+it("a memory share without a limit accepts large allocations", () => {
   const share = new MemoryShare("things", Infinity);
   expect([share.fits(1e9), share.of("alice").fits(1e9), share.freeBytes]).toEqual([true, true, Infinity]);
 });

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { PHASE_MS } from "../../../core/system.js";
 import { createMetrics } from "../../../node/metrics/metrics.js";
 
-it("tells how long the event loop was blocked, once", async () => {
+it("reports how long the event loop was blocked, and lists each lag metric once", async () => {
   const { registry } = createMetrics({ processMetrics: true });
   const maxSeconds = async (): Promise<number> => {
     const text = await registry.metrics();

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { LatencyHistogram } from "../../../node/metrics/latency-histogram.js";
 import { registerStorageMetrics } from "../../../node/metrics/storage-metrics.js";
 
-it("tells that the disk is silent without waiting for it", async () => {
+it("storage metrics report an unresponsive disk without waiting for it", async () => {
   const registry = new Registry();
   let silentMs = 5_000;
   registerStorageMetrics(registry, {

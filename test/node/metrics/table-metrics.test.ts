@@ -52,7 +52,7 @@ describe("metrics by table", () => {
     expect(await stats("covey_consumed_read_units_total")).toEqual({ '{table="chat"}': 1.5 });
   });
 
-  it("add up the tables beyond a bound, until others were idle for an hour", async () => {
+  it("combine the tables beyond a limit into one series, until other tables have been idle for an hour", async () => {
     for (let i = 0; i < 150; i++) metrics.consumed(`table-${i}`, "write", 1);
     const before = await stats("covey_consumed_write_units_total");
     expect(Object.keys(before)).toHaveLength(101);

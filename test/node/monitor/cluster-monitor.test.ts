@@ -105,7 +105,7 @@ it("computes percentiles from all nodes' requests, and takes the leader with the
   ]);
 });
 
-it("waits one second for a frozen node, with one poll for all who ask", async () => {
+it("waits one second for a frozen node, and shares one poll among all callers", async () => {
   const { at, pass, world } = await start();
   await pass(3);
   world.frozen.add("b");
@@ -200,7 +200,7 @@ it("says whether a member that did not confirm a drain may have begun it", async
   await Promise.all([expect(draining).rejects.toThrow("may have got the request"), pass(9)]);
 });
 
-it("answers no node outside the cluster", async () => {
+it("does not reply to a node outside the cluster", async () => {
   const { at, world } = await start();
   const ask = Buffer.from(JSON.stringify({ kind: "ask", id: 1, question: "hot" }));
   for (const from of ["stranger", "b"]) at("a").receive(from, ask);

@@ -59,7 +59,7 @@ it.each<[string, object[], string]>([
   },
 );
 
-it("adds up the nodes' rates", async () => {
+it("adds up the hot key rates of all nodes", async () => {
   const { hot } = await start();
   expect(hot([], 3)).toMatchObject({
     perSecond: 3.6,

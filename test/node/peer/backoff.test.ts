@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { backoffMs } from "../../../node/peer/backoff.js";
 
-it("the pause between attempts doubles up to its bound and is between a half and the whole of that", () => {
+it("the reconnect delay doubles up to its limit, with jitter between half and all of it", () => {
   const bounds = { backoffMinMs: 50, backoffMaxMs: 2_000 };
   const ceilings = [50, 100, 200, 400, 800, 1_600, 2_000, 2_000];
   ceilings.forEach((ceiling, i) => {

@@ -52,9 +52,9 @@ function read(bytes: Uint8Array): Frame {
   return frame;
 }
 
-describe("frames", () => {
+describe("peer frames", () => {
   for (const [kind, arbitrary] of Object.entries(messagesByKind)) {
-    it(`carry ${kind} as it was`, () => {
+    it(`carry ${kind} unchanged`, () => {
       fc.assert(
         fc.property(arbitrary as fc.Arbitrary<PeerMessage>, (message) => {
           expect(read(write([message])).messages).toEqual([message]);
@@ -64,7 +64,7 @@ describe("frames", () => {
     });
   }
 
-  it("keep the order of their messages and say the same after protobufjs read and wrote them", () => {
+  it("keep their messages and order after a round trip through protobufjs", () => {
     fc.assert(
       fc.property(fc.array(anyMessage, { maxLength: 8 }), (messages) => {
         const bytes = write(messages);
@@ -76,7 +76,7 @@ describe("frames", () => {
     );
   });
 
-  it("use the contract's names and numbers", () => {
+  it("use the names and numbers of the .proto file", () => {
     expect(numbersOf("Frame")).toEqual(fields.FRAME);
     const kinds = Object.entries(RECORDS).map(([kind, { number }]) => [kind, number]);
     expect(numbersOf("Record")).toEqual(Object.fromEntries(kinds));
@@ -87,7 +87,7 @@ describe("frames", () => {
   });
 
   for (const [kind, schema] of Object.entries(SCHEMAS)) {
-    it(`have the contract's fields in ${kind}, in ascending order`, () => {
+    it(`have the .proto file's fields in ${kind}, in ascending order`, () => {
       const type = contract.lookupType("covey.peer.v1.Record").fields[kind]!.type;
       const compare = (name: string, schema: Schema<object>): void => {
         const nested: [string, Schema<object>][] = [];
@@ -104,7 +104,7 @@ describe("frames", () => {
     });
   }
 
-  it("name an accept's ballot once for the message and all its entries", () => {
+  it("encode an accept's ballot once for the message and all its entries", () => {
     const ballot = { round: 7, nodeId: "00112233445566aa", boot: 2 };
     const entry = (index: number) => ({ index, ballot: { ...ballot }, bytes: Uint8Array.of(index) });
     const accept: Accept = {
@@ -164,7 +164,7 @@ describe("frames", () => {
     expect(Buffer.isBuffer(message.bytes)).toBe(false);
   });
 
-  it("pass over kinds and fields of a newer version", () => {
+  it("skip message kinds and fields from a newer version", () => {
     const newer = protobuf
       .parse(
         `syntax = "proto3";
@@ -196,7 +196,7 @@ describe("frames", () => {
     ]);
   });
 
-  it("with a field out of order are refused: its value would be missed", () => {
+  it("are refused if a field is out of order, because its value would be missed", () => {
     // A Digest whose position has the epoch field before the partition field.
     const bytes = Buffer.from([(6 << 3) | 2, 8, (8 << 3) | 2, 6, (1 << 3) | 2, 4, 2 << 3, 1, 1 << 3, 1]);
     expect(readFrame(bytes, new StringCache())).toEqual({
@@ -205,7 +205,7 @@ describe("frames", () => {
     });
   });
 
-  it("that are garbage are refused, never thrown upon", () => {
+  it("never cause a throw if they are garbage", () => {
     const strings = new StringCache();
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
@@ -215,7 +215,7 @@ describe("frames", () => {
     );
   });
 
-  it("that were damaged on the way are refused or read as something else, never thrown upon", () => {
+  it("never cause a throw if they were damaged in transit", () => {
     const strings = new StringCache();
     const damage = fc.record({ at: fc.nat(), to: fc.nat(255), cut: fc.nat() });
     fc.assert(
@@ -233,7 +233,7 @@ describe("frames", () => {
     );
   });
 
-  it("whose lengths promise more than there is are refused", () => {
+  it("are refused if a declared length exceeds the data", () => {
     const bytes = Buffer.from([(6 << 3) | 2, 0xff, 0xff, 0xff, 0xff, 0x07, 0]);
     expect(readFrame(bytes, new StringCache())).toEqual({ kind: "refused", why: "truncated" });
   });

@@ -34,7 +34,7 @@ async function serve(exchange: (call: ServerDuplexStream<Buffer, Buffer>) => voi
   return `127.0.0.1:${port}`;
 }
 
-it("links two nodes through a server and a client of grpc-js, and ends the call with OK", async () => {
+it("links two nodes through a grpc-js server and client, and ends the call with OK", async () => {
   const [a, b] = [await peers.node("a"), await peers.node("b")];
   const client = new Client(b.address, credentials.createInsecure());
   onTestFinished(() => client.close());
@@ -79,11 +79,11 @@ it("reports the status with which a server refuses the call", async () => {
   expect(await failureAt(address)).toContain("gRPC status 14: not now");
 });
 
-it("reports why it cannot connect", async () => {
+it("reports why it cannot connect to a peer", async () => {
   expect(await failureAt("127.0.0.1:1")).toContain("ECONNREFUSED");
 });
 
-it.each(["", "host", "host:70000", "a\n\0b:1"])("survives the address %j", async (address) => {
+it.each(["", "host", "host:70000", "a\n\0b:1"])("survives dialing the peer address %j", async (address) => {
   expect(await failureAt(address)).toContain("is not host:port");
 });
 

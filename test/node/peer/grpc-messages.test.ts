@@ -24,6 +24,6 @@ it.each([
   ["compressed", [1, 0, 0, 0, 0]],
   ["too large", [0, 0, 0, 1, 45]],
   ["too large", [0, 255, 255, 255, 255]],
-])("refuses a message that is %s by its prefix %j", (why, prefix) => {
+])("refuses a message that is %s, based on its prefix %j", (why, prefix) => {
   expect(new MessageReader(300, () => expect.unreachable()).read(Buffer.from(prefix))).toContain(why);
 });

@@ -33,7 +33,7 @@ const EXPECTATION: Expectation = {
   isOutdated: ({ startGeneration }) => startGeneration < 5,
 };
 
-describe("a hello", () => {
+describe("a peer's hello", () => {
   it.each([
     ["of the expected peer", {}, undefined],
     ["of a node without a cluster", { clusterId: "" }, undefined],
@@ -69,11 +69,11 @@ describe("a hello", () => {
     ["of another node", { nodeId: "c" }, "wrongNode"],
     ["of another store", { storeId: "other" }, "wrongStore"],
     ["with the id of this node", { nodeId: "b" }, "wrongNode"],
-  ])("%s is judged right", (_name, change, reason) => {
+  ])("%s is correctly accepted or refused", (_name, change, reason) => {
     expect(validateHello({ ...HELLO, ...change }, EXPECTATION)?.reason).toBe(reason);
   });
 
-  it("of somebody unknown is refused, for the most telling reason", () => {
+  it("from an unknown node is refused with the most informative reason", () => {
     const outsider = { ...EXPECTATION, peer: undefined };
     expect(validateHello(HELLO, outsider)?.reason).toBe("unknownNode");
     expect(validateHello({ ...HELLO, clusterId: "c2" }, outsider)?.reason).toBe("foreignCluster");
@@ -85,7 +85,7 @@ describe("a hello", () => {
     expect(validateHello({ ...HELLO, storeId: "fenced" }, anyStore)?.reason).toBe("fencedStore");
   });
 
-  it("in the name of a node with a key is accepted from that node only", () => {
+  it("that names a node with a key is accepted only from that node", () => {
     const key = NodeKey.create();
     const { nodeId } = key;
     const expectation = { ...EXPECTATION, peer: { nodeId, storeId: "store-a" } };
@@ -99,7 +99,7 @@ describe("a hello", () => {
     for (const hello of forged) expect(validateHello(hello, expectation)?.reason).toBe("unknownNode");
   });
 
-  it("that was meant for another node is of no use to whoever received it", () => {
+  it("that was meant for another node cannot be replayed by its receiver", () => {
     const key = NodeKey.create();
     const { nodeId } = key;
     const expectation = { ...EXPECTATION, peer: { nodeId, storeId: "store-a" } };
@@ -107,7 +107,7 @@ describe("a hello", () => {
     expect(validateHello({ ...received, targetNodeId: "b" }, expectation)?.reason).toBe("unknownNode");
   });
 
-  it("of a later boot is newer than any of an earlier one", () => {
+  it("from a later boot is newer than any from an earlier boot", () => {
     expect(compareStreams({ bootCount: 2, attempt: 1 }, { bootCount: 1, attempt: 9 })).toBeGreaterThan(0);
     expect(compareStreams({ bootCount: 2, attempt: 1 }, { bootCount: 2, attempt: 2 })).toBeLessThan(0);
   });

@@ -15,8 +15,8 @@ function topicsOf(bytes: Buffer): string[] {
   return frame.messages.map((message) => (message.kind === "control" ? message.topic : message.kind));
 }
 
-describe("an outbox", () => {
-  it("gives back in order exactly what it took, whatever is offered and taken in between", () => {
+describe("a peer link's outbox", () => {
+  it("returns exactly the messages that it accepted, in order, under any mix of offers and takes", () => {
     const step = fc.oneof(
       fc.record({ offer: fc.integer({ min: 0, max: 6_000 }) }),
       fc.constant("take" as const),
@@ -45,7 +45,7 @@ describe("an outbox", () => {
     );
   });
 
-  it("closes a frame that is large enough, and tells what it did not take", () => {
+  it("starts a new frame when one is large enough, and says why it refused a message", () => {
     const outbox = new Outbox(LIMITS, MEMORY);
     expect(outbox.offer(numbered(1, new Uint8Array(990)))).toBe("taken");
     expect(outbox.offer(numbered(2))).toBe("taken");
@@ -58,7 +58,7 @@ describe("an outbox", () => {
     expect(outbox.take()).toBeUndefined();
   });
 
-  it("lets signals pass though it is full", () => {
+  it("accepts signals such as pings even when it is full", () => {
     const outbox = new Outbox({ ...LIMITS, queueBytesMax: 0 }, MEMORY);
     expect(outbox.offer(numbered(1))).toBe("full");
     outbox.signal((frame) => frame.ping(7));

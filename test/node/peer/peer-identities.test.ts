@@ -16,7 +16,7 @@ const CATCH_UP: PeerMessage = { kind: "catchUp", partition: 1, epoch: 1, fromInd
 const peers = new PeerGroup();
 afterEach(() => peers.stop());
 
-describe("identities", () => {
+describe("peers", () => {
   /** Waits for `a` to receive a goodbye message from `b`, and returns the reason given. */
   async function refusal(a: PeerNode, b: PeerNode): Promise<string> {
     a.setPeers([b]);
@@ -28,13 +28,13 @@ describe("identities", () => {
     return a.linkTo(b).exchange.lastGoodbye!;
   }
 
-  it("of another cluster are refused", async () => {
+  it("from another cluster are refused", async () => {
     expect(await refusal(await peers.node("a"), await peers.node("b", { clusterId: "c2" }))).toBe(
       "foreignCluster",
     );
   });
 
-  it("with another store than expected are refused by the opener", async () => {
+  it("with an unexpected store are refused by the dialing node", async () => {
     const [a, b] = [await peers.node("a"), await peers.node("b")];
     a.transport.setPeers(new Map([["b", { storeId: "another", address: b.address }]]));
     b.setPeers([a]);
@@ -42,7 +42,7 @@ describe("identities", () => {
     expect(b.linkChanges).toEqual([]);
   });
 
-  it("with another store than expected are refused by the acceptor", async () => {
+  it("with an unexpected store are refused by the accepting node", async () => {
     const [a, b] = [await peers.node("a"), await peers.node("b")];
     a.setPeers([b]);
     b.transport.setPeers(new Map([["a", { storeId: "another", address: a.address }]]));
@@ -51,7 +51,7 @@ describe("identities", () => {
     expect(b.linkChanges).toEqual([]);
   });
 
-  it("with a store not known yet are accepted", async () => {
+  it("whose store is not known yet are accepted", async () => {
     const [a, b] = [await peers.node("a"), await peers.node("b")];
     a.transport.setPeers(new Map([["b", { address: b.address }]]));
     b.transport.setPeers(new Map([["a", { address: a.address }]]));
@@ -63,7 +63,7 @@ describe("identities", () => {
     expect(a.isLinked(b)).toBe(false);
   });
 
-  it("with a fenced store lose their link and get no other", async () => {
+  it("with a fenced store lose their link and cannot reconnect", async () => {
     const [a, b] = await peers.pair();
     b.transport.setFencedStores(new Set([a.storeId]));
     expect(b.isLinked(a)).toBe(false);
@@ -72,7 +72,7 @@ describe("identities", () => {
     expect(a.isLinked(b)).toBe(false);
   });
 
-  it("of another node at the same address are refused", async () => {
+  it("that turn out to be another node at the same address are refused", async () => {
     const [a, b] = [await peers.node("a"), await peers.node("b")];
     const c = await peers.node("c");
     a.setPeers([c], new Map([[c, b.address]]));
@@ -80,7 +80,7 @@ describe("identities", () => {
     await until(() => a.linkTo(c).exchange.lastGoodbye === "wrongNode");
   });
 
-  it("that are no longer peers lose their link", async () => {
+  it("that are removed from the peer list lose their link", async () => {
     const [a, b] = await peers.pair();
     b.setPeers([]);
     expect(b.linkChanges.at(-1)).toEqual({ peer: "a", up: false });
@@ -112,7 +112,7 @@ describe("nodes without a cluster", () => {
     expect(a.linkTo(b).exchange.reconnects).toBe(0);
   });
 
-  it("part when they join different clusters", async () => {
+  it("disconnect when they join different clusters", async () => {
     const [a, b] = [await peers.node("a", { clusterId: "" }), await peers.node("b", { clusterId: "" })];
     a.setPeers([b]);
     b.setPeers([a]);
@@ -181,7 +181,7 @@ describe("an unknown peer", () => {
     expect(await goodbyeTo(b, [hello(1)])).toMatchObject({ reason: "protocolVersion" });
   });
 
-  it("that is a peer of a newer version is heard, and its messages of unknown kinds are counted and reported once", async () => {
+  it("that runs a newer version is accepted, and its messages of unknown kinds are counted and reported once", async () => {
     const b = await peers.node("b");
     b.transport.setPeers(new Map([["a", { address: "127.0.0.1:1" }]]));
     const frame = new FrameWriter();
@@ -206,7 +206,7 @@ describe("an unknown peer", () => {
     ]);
   });
 
-  it("that says nothing is let go after some heartbeats", async () => {
+  it("that sends nothing is disconnected after a few heartbeats", async () => {
     const b = await peers.node("b");
     const silent = goodbyeTo(b, []);
     const reply = await Promise.race([silent, beatUntil(b, silent)]);

@@ -27,7 +27,7 @@ async function beatAndHear(a: PeerNode, b: PeerNode): Promise<void> {
   );
 }
 
-describe("a link", () => {
+describe("a peer link", () => {
   it("comes up at both ends and keeps the order of messages both ways", async () => {
     const [a, b] = await peers.pair();
     const numbers = Array.from({ length: 500 }, (_, i) => i);
@@ -44,7 +44,7 @@ describe("a link", () => {
     expect(b.linkChanges).toEqual([{ peer: "a", up: true }]);
   });
 
-  it("sends what was sent within one turn as one frame", async () => {
+  it("sends all messages of one turn in one frame", async () => {
     const [a, b] = await peers.pair();
     const before = a.linkTo(b).exchange;
     for (let i = 0; i < 100; i++) a.sendNumber(b, i);
@@ -65,7 +65,7 @@ describe("a link", () => {
     expect(a.linkTo(b).exchange.framesSent - before).toBe(4);
   });
 
-  it("carries messages larger than a frame and a window, and drops what no frame may carry", async () => {
+  it("carries messages larger than a frame or a flow control window, and drops those above the hard limit", async () => {
     const [a, b] = await peers.pair({ limits: { messageBytesMax: 9_000_000 } });
     a.transport.send("b", numbered(0, new Uint8Array(9_000_001)));
     a.transport.send("b", numbered(1, new Uint8Array(8_000_000).fill(7)));
@@ -124,8 +124,8 @@ describe("a link", () => {
   });
 });
 
-describe("a link that breaks", () => {
-  it("is seen down at both ends when its connection closes, and is made anew", async () => {
+describe("a peer link that breaks", () => {
+  it("goes down at both ends when its connection closes, and reconnects", async () => {
     const [a, b, proxy] = await peers.pairThroughProxy();
     proxy.drop();
     await until(() => a.linkChanges.length >= 2 && b.linkChanges.length >= 2);
@@ -134,7 +134,7 @@ describe("a link that breaks", () => {
     expect(b.linkChanges.map(({ up }) => up)).toEqual([true, false, true]);
   });
 
-  it("is seen down when the peer's server is destroyed, and comes back at the new address", async () => {
+  it("goes down when the peer's server is destroyed, and reconnects at the new address", async () => {
     const [a, b] = await peers.pair();
     b.breakServer();
     await until(() => !a.isLinked(b) && !b.isLinked(a));
@@ -147,7 +147,7 @@ describe("a link that breaks", () => {
     expect(a.linkTo(b).exchange.reconnects).toBe(1);
   });
 
-  it("is seen down at both ends when connections hang, and is made anew", async () => {
+  it("goes down at both ends when its connections hang, and reconnects", async () => {
     const [a, b, proxy] = await peers.pairThroughProxy();
     proxy.hang();
     for (let i = 0; i <= DEFAULT_PEER_LIMITS.silentHeartbeatsMax; i++) beat(a, b);
@@ -168,7 +168,7 @@ describe("a link that breaks", () => {
     expect(a.linkChanges).toHaveLength(1);
   });
 
-  it("is replaced at an acceptor that has not noticed that the opener lost it", async () => {
+  it("is replaced even if the accepting node has not noticed that the dialing node lost it", async () => {
     const [a, b, proxy] = await peers.pairThroughProxy();
     proxy.dropClients();
     await until(() => b.linkTo(a).exchange.reconnects === 1 && a.linkTo(b).exchange.reconnects === 1);
@@ -190,7 +190,7 @@ describe("a link that breaks", () => {
     await linked(a, b);
   });
 
-  it("is reset, and its queue lost and counted, when the queue reaches its bound", async () => {
+  it("is reset when its queue reaches the limit, and the lost messages are counted", async () => {
     const limits = { queueBytesMax: 300_000, inFlightBytesMax: 100_000, frameBytes: 50_000 };
     const [a, b, proxy] = await peers.pairThroughProxy({ limits });
     proxy.hang();
@@ -213,7 +213,7 @@ describe("a link that breaks", () => {
 });
 
 describe("the bulk stream", () => {
-  it("is opened when the opener first sends bulk, on a connection of its own", async () => {
+  it("is opened on its own connection when the dialing node first sends bulk data", async () => {
     const [a, b, proxy] = await peers.pairThroughProxy();
     expect(proxy.connections).toBe(1);
     expect(a.linkTo(b).bulk.open).toBe(false);
@@ -224,7 +224,7 @@ describe("the bulk stream", () => {
     expect(proxy.connections).toBe(2);
   });
 
-  it("that hangs is given up later than an exchange would be, and alone", async () => {
+  it("times out later than the exchange stream would if it hangs, and leaves the link up", async () => {
     const [a, b, proxy] = await peers.pairThroughProxy();
     a.transport.sendBulk("b", CATCH_UP);
     await until(() => b.received.length === 1);
@@ -238,7 +238,7 @@ describe("the bulk stream", () => {
     expect([...a.linkChanges, ...b.linkChanges]).toHaveLength(2);
   });
 
-  it("is asked for when the acceptor first sends bulk", async () => {
+  it("is requested when the accepting node first sends bulk data", async () => {
     const [a, b] = await peers.pair();
     b.transport.sendBulk("a", CATCH_UP);
     b.transport.sendBulk("a", { ...CATCH_UP, fromIndex: 2 });
@@ -247,7 +247,7 @@ describe("the bulk stream", () => {
     expect(b.linkTo(a).bulk).toMatchObject({ open: true, dropped: 0 });
   });
 
-  it("falls with the exchange, and comes back when it is wanted again", async () => {
+  it("closes with the exchange stream, and reopens when it is needed again", async () => {
     const [a, b] = await peers.pair();
     a.transport.sendBulk("b", CATCH_UP);
     await until(() => b.received.length === 1);
@@ -262,7 +262,7 @@ describe("the bulk stream", () => {
   });
 });
 
-describe("stopping", () => {
+describe("stopping the peer transport", () => {
   it("says goodbye and leaves no socket and no timer", async () => {
     const handles = () =>
       process
@@ -280,7 +280,7 @@ describe("stopping", () => {
     await until(() => handles().length <= before.length);
   });
 
-  it("does not wait for a peer that hangs longer than its bound", async () => {
+  it("waits for a hung peer no longer than the stop timeout", async () => {
     const [a, , proxy] = await peers.pairThroughProxy({ limits: { stopTimeoutMs: 10 } });
     proxy.hang();
     await a.transport.stop();

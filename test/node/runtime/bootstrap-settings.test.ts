@@ -29,7 +29,7 @@ it("treats the region and account id as bootstrap settings", () => {
   ]);
 });
 
-it("warns when a node that would found a cluster by itself has others beside it", () => {
+it("warns if a node is configured to bootstrap alone although its cluster has other nodes", () => {
   expect(refoundingWarnings(configOf({}), topologyOf(["a"]))).toEqual([]);
   expect(refoundingWarnings(configOf({ seeds: "b:7946" }), topology)).toEqual([]);
   expect(refoundingWarnings(configOf({}), topology)).toEqual([expect.stringContaining("expect = 1")]);

@@ -113,7 +113,7 @@ describe("a learner of the system group", () => {
   it.each([
     ["starts without a needed secret", [NEW]],
     ["drops a needed secret while its copy is empty", [OLD, NEW]],
-  ])("that %s is ready only once it is put back", async (_what, secrets) => {
+  ])("that %s is ready only once the secret is put back", async (_what, secrets) => {
     expect(topology.voters).toEqual(["a"]);
     const { services, give } = await start("b", secrets);
     await give(NEW);

@@ -30,7 +30,7 @@ function control(topic: string, text: string) {
   return { kind: "control", topic, bytes: Buffer.from(text, "latin1") } as const;
 }
 
-it("are refused when they cannot be read, with one line for each sender, topic and interval", () => {
+it("unreadable control messages are refused, with one log line per sender, topic and interval", () => {
   const lines: string[] = [];
   const clock = new SteppedClock();
   const logger = pino({ level: "warn" }, { write: (line) => lines.push(line) });
@@ -66,7 +66,7 @@ it("are refused when they cannot be read, with one line for each sender, topic a
   expect(lines).toHaveLength(9);
 });
 
-it("of unknown topics are reported, in one line for each sender and interval", () => {
+it("control messages with unknown topics are reported, with one log line per sender and interval", () => {
   const lines: string[] = [];
   const logger = pino({ level: "warn" }, { write: (line) => lines.push(line) });
   const messages = new ControlMessages({ clock: new SteppedClock(), logger, isMember: () => true }, {});
@@ -76,7 +76,7 @@ it("of unknown topics are reported, in one line for each sender and interval", (
   ]);
 });
 
-it("do not hide a receiver's own fault", () => {
+it("an error thrown by the receiver of a control message is not swallowed", () => {
   const fault = new Error("a bug");
   const messages = new ControlMessages(
     { clock: new SystemClock(), logger: pino({ level: "silent" }), isMember: () => true },
@@ -89,7 +89,7 @@ it("do not hide a receiver's own fault", () => {
   expect(() => messages.receive("a", control("topology", "null"))).toThrow(fault);
 });
 
-it("are read only up to 1 MiB when they come from outside the cluster", () => {
+it("control messages from outside the cluster are read only up to 1 MiB", () => {
   const read: string[] = [];
   const messages = new ControlMessages(
     {

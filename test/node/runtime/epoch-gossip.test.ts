@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { EpochGossip } from "../../../node/runtime/epoch-gossip.js";
 import { ManualClock } from "../../support/single-node.js";
 
-test("of a burst of epochs, the first and the last are gossiped, and none after the stop", () => {
+test("only the first and last epochs of a burst are gossiped, and none after a stop", () => {
   const clock = new ManualClock();
   const sent: number[] = [];
   const epochs = new EpochGossip(clock, (epoch) => sent.push(epoch));

@@ -44,7 +44,7 @@ async function lose(groups: number[], forMs: number): Promise<void> {
   await world.run(world.nowMs + forMs);
 }
 
-it("logs each loss once, with its effects and the missing nodes, and again when it ends", async () => {
+it("logs each loss of a majority once, with its effects and the missing nodes, and again when it ends", async () => {
   for (const groups of [ALL, [], [2], [], [SYSTEM_GROUP]]) await lose(groups, MINUTE_MS);
   const line = (effects: string) =>
     `majority lost: this node cannot reach db-b, db-c; ${effects}; see docs/runbooks/CoveyMajorityLost.md`;
@@ -58,7 +58,7 @@ it("logs each loss once, with its effects and the missing nodes, and again when 
   ]);
 });
 
-it("logs nothing while the other nodes start, or reconnect", async () => {
+it("logs no lost majority while the other nodes start or reconnect", async () => {
   await lose(ALL, 12_000);
   for (let i = 0; i < 10; i++) {
     await lose([], 2_000);
@@ -67,7 +67,7 @@ it("logs nothing while the other nodes start, or reconnect", async () => {
   expect(logged).toEqual([]);
 });
 
-it("logs nothing while the node drains, or after it has stopped", async () => {
+it("logs no lost majority while the node drains, or after it has stopped", async () => {
   isDraining = true;
   await lose(ALL, MINUTE_MS);
   watch.stop();

@@ -17,7 +17,7 @@ let parent: string;
 beforeEach(async () => (parent = await makeDirectory()));
 afterEach(() => removeDirectory(parent));
 
-it("another node's store is set aside, with all that is in it, and the node has no vote", async () => {
+it("a store that belongs to another node is set aside intact, and the node has no vote", async () => {
   const theirs = await start("theirs", 4);
   await theirs.store.write([{ family: 0, key: KEY, value: KEY }], { sync: "always" });
   await theirs.stop();
@@ -48,7 +48,7 @@ it("a store with more partitions than the cluster is refused, and is left as it 
 });
 
 it.each([false, true])(
-  "a lost journal costs the vote unless the loss is accepted (%s)",
+  "a node that lost its journal has no vote unless the loss is accepted (%s)",
   async (isAccepted) => {
     const running = await start("running", 4);
     await cp(join(parent, "running"), join(parent, "crashed"), { recursive: true });

@@ -35,7 +35,7 @@ class World {
   });
 }
 
-it("holds a node back until it has what every other replica had, and never again", () => {
+it("a starting node is not ready until it has caught up with every other replica, and then stays ready", () => {
   const world = new World();
   expect(world.catchUp.notReadyReason).toBe("catching up with 1 partitions");
   world.hasCaughtUpWith.add("b");
@@ -46,7 +46,7 @@ it("holds a node back until it has what every other replica had, and never again
   expect(world.catchUp.notReadyReason).toBe("");
 });
 
-it("waits a while for links to nodes that are alive, and not for dead ones", () => {
+it("a starting node waits a while for links to live nodes, but not to dead ones", () => {
   const world = new World();
   world.linked.clear();
   expect(world.catchUp.notReadyReason).not.toBe("");
@@ -59,7 +59,7 @@ it("waits a while for links to nodes that are alive, and not for dead ones", () 
   expect(alone.catchUp.notReadyReason).toBe("");
 });
 
-it("holds a node back until it has taken the place of the one that it replaces", () => {
+it("a replacement node is not ready until it has taken over from the old node", () => {
   const world = new World();
   world.hasCaughtUpWith.add("b").add("c");
   const replacing = bootstrapped.members.map((member) =>

@@ -26,7 +26,7 @@ function shapeAt(shape: Shape | undefined, path: string[]): Shape | undefined {
     : undefined;
 }
 
-it("every change of a table declares audited members, which its request has", () => {
+it("every operation that changes a table declares audited fields that exist in its request", () => {
   for (const { name, effect, audit, shape } of OPERATIONS) {
     expect(audit !== undefined, name).toBe(effect === "definition");
     for (const path of Object.values(audit?.request ?? {}))
@@ -64,7 +64,7 @@ it.each([
     { resourceArn: "t", tagKeys: ["k"] },
   ],
 ])(
-  "says what %s touched, and ignores members that it does not have",
+  "the audit record says what %s touched, and ignores fields that the operation does not have",
   async (operation, input, parameters) => {
     const { requestParameters } = await eventOf(operation, { TableName: "decoy", Other: 1, ...input });
     const members = Object.keys(input).filter((name) => name !== "ResourceArn");
@@ -72,7 +72,7 @@ it.each([
   },
 );
 
-it("names a new backup", async () => {
+it("the audit record names a new backup", async () => {
   const response = { BackupDetails: { BackupArn: "arn" } };
   expect(await eventOf("CreateBackup", { TableName: "t", BackupName: "b" }, response)).toMatchObject({
     requestParameters: { tableName: "t", backupName: "b" },
@@ -92,7 +92,7 @@ it.each([
   });
 });
 
-it("does not let white space hide a policy or its user", () => {
+it("white space cannot push a policy or its user out of the audit record", () => {
   const { audit, events } = new TestGate();
   const parameters = { policyDocument: `{${" ".repeat(100_000)}"Statement":1}`, userName: "eve" };
   audit.changed({ service: "iam", name: "PutUserPolicy", parameters });
@@ -102,7 +102,7 @@ it("does not let white space hide a policy or its user", () => {
 });
 
 it.each(["\u0001", "€", "\udc00", "😀"])(
-  "keeps a line full of %j within 48 KiB, with its short values",
+  "keeps an audit line full of %j within 48 KiB, without losing its short values",
   (character) => {
     let line = "";
     const log = new AuditLog(

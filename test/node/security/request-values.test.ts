@@ -37,7 +37,7 @@ it("refuses a gRPC message with too many fields, but not a long one", () => {
 it.each([
   [100, batchGetItem],
   [25, batchWriteItem],
-])("refuses a batch of over %i tables before all else", (max, batch) => {
+])("refuses a batch of over %i tables before any other validation", (max, batch) => {
   const check = (length: number) => () => batch.checkFirst?.({ RequestItems: { ...Array.from({ length }) } });
   expect(check(max)).not.toThrow();
   expect(check(max + 1)).toThrow(`Too many items requested for the ${batch.name} call`);

@@ -85,7 +85,7 @@ describe("a node's secrets", () => {
     await expect(open()).rejects.toThrow("was given none");
   });
 
-  it("stay when the file is damaged or foreign, which is logged once", async () => {
+  it("are kept if the secret file becomes damaged or is another cluster's, which is logged once", async () => {
     const secretLoader = (await open(give(OLD)))!;
     await joinCluster();
     for (const secrets of [[], [], [NEW], [NEW]]) {

@@ -69,7 +69,7 @@ async function grpcCaller(
     new Promise((resolve) => client.makeUnaryRequest("/a/b", Buffer.from, String, "", resolve)).then(String);
 }
 
-it("follows a rotation of the secret, and trusts no other cluster", async () => {
+it("a command's TLS connection follows a rotation of the secret, and trusts no other cluster", async () => {
   const secrets = new ClusterSecrets([OLD]);
   const signer = await serve(tlsOf(secrets));
   const clock = new SteppedClock();
@@ -84,7 +84,7 @@ it("follows a rotation of the secret, and trusts no other cluster", async () => 
 });
 
 it(
-  "needs only an access key and either the cluster's authority or the operator's",
+  "a command needs only an access key and either the cluster's or the operator's CA certificate",
   needs("openssl"),
   async () => {
     const files = operatorFiles();
@@ -101,7 +101,7 @@ it(
   },
 );
 
-it("falls back to plaintext only for a loopback address, and not against COVEY_TLS", async () => {
+it("a command falls back to plaintext only for a loopback address, and never if COVEY_TLS is true", async () => {
   const signer = await serve();
   const options = { clusterSecretFile: fileWith(OLD.toLine()) };
   expect(await signer(Connection.of(options, {}))).toBe(administratorKey(OLD).accessKeyId);

@@ -66,7 +66,7 @@ function anonymousClient(address: string): Client {
 describe.each([
   ["opener", "a", "b"],
   ["acceptor", "b", "a"],
-] as const)("the %s of a stream", (_role, suspect, judge) => {
+] as const)("the %s of a peer stream", (_role, suspect, judge) => {
   it.each([
     ["node", { nodeId: "c" }],
     ["store", { storeId: "other" }],
@@ -86,7 +86,7 @@ describe.each([
     expect(nodes[judge].linkChanges).toEqual([]);
   });
 
-  it("loses it when its authority is dropped", async () => {
+  it("loses the stream when its certificate authority is no longer trusted", async () => {
     const secrets = ours();
     const nodes = await pair({ [judge]: { certificates: certificatesOf(judge, secrets) } });
     await linked(nodes.a, nodes.b);
@@ -99,7 +99,7 @@ describe.each([
   });
 });
 
-it("keeps one stream through a rotation and beyond the end of its certificates", async () => {
+it("a peer stream survives a rotation of the secret and the expiry of its certificates", async () => {
   let aheadMs = 0;
   const clock = { wallMs: () => Date.now() + aheadMs };
   const [ofA, ofB] = [ours(), ours()];
@@ -118,7 +118,7 @@ it("keeps one stream through a rotation and beyond the end of its certificates",
   expect([...a.linkChanges, ...b.linkChanges].map(({ up }) => up)).toEqual([true, true]);
 });
 
-it("does not let a thief of the old secret stay by showing the real node's new certificate", () => {
+it("an attacker with the old secret cannot stay connected by presenting the real node's new certificate", () => {
   const secrets = new ClusterSecrets([NEW]);
   const sslPeerCertificate = certificatesOf("a", ours()).current.certificate.toLegacyObject();
   const thief = new PeerIdentity(
@@ -130,11 +130,15 @@ it("does not let a thief of the old secret stay by showing the real node's new c
   expect(thief.problem({ nodeId: "a" })).toMatch(/not issued by an authority/);
 });
 
-it("links nodes that show clients an RSA certificate of the operator", needs("openssl"), async () => {
-  const { a, b } = await pair({ b: { operator: await OperatorCertificate.open(operatorFiles(), SILENT) } });
-  await linked(a, b);
-  await beat(a, b);
-});
+it(
+  "nodes can link while they present the operator's RSA certificate to clients",
+  needs("openssl"),
+  async () => {
+    const { a, b } = await pair({ b: { operator: await OperatorCertificate.open(operatorFiles(), SILENT) } });
+    await linked(a, b);
+    await beat(a, b);
+  },
+);
 
 it.each(Object.values(PEER_PATHS))("closes a client's call of %s, even if it takes no data", async (path) => {
   const { b } = await pair();
@@ -150,7 +154,7 @@ it.each(Object.values(PEER_PATHS))("closes a client's call of %s, even if it tak
   expect(b.logged).toEqual([]);
 });
 
-describe("questions about stores", () => {
+describe("store requests between nodes", () => {
   const own = { storeId: "store-of-b", generation: 1, bootCount: 1, startId: "s", startGeneration: 1 };
   const clock = new SystemClock();
 

@@ -93,7 +93,7 @@ describe.each([
     await expect.poll(() => socket.closed).toBe(true);
   });
 
-  it("stay within the limit, lock nobody out, and do not hold up a stop", async () => {
+  it("stay within the limit, lock nobody out, and do not delay shutdown", async () => {
     const endpoint = await serve();
     for (let i = 0; i < 4 * CONNECTIONS_MAX; i++) await stall(endpoint);
     expect(await echo(endpoint)).toBe("{}");

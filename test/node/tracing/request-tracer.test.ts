@@ -12,7 +12,7 @@ function loggerAt(level: "info" | "debug", lines: string[] = []) {
 }
 
 describe("a request tracer", () => {
-  it("does not exist without an SDK or the log level debug", () => {
+  it("is not created without a tracing SDK or the log level debug", () => {
     expect(RequestTracer.create("n1", loggerAt("info"), clock)).toBeUndefined();
     expect(RequestTracer.create("n1", loggerAt("debug"), clock)).toBeDefined();
   });
@@ -33,7 +33,7 @@ describe("a request tracer", () => {
     ]);
   });
 
-  it("drops requests that the sampler does not take", () => {
+  it("drops requests that are not sampled", () => {
     const started: { readonly kind: SpanKind | undefined; readonly parent: string | undefined }[] = [];
     const tracer = (isRecording: boolean) =>
       new RequestTracer({ node: "n1", logger: undefined, clock, tracer: sdkTracer(isRecording, started) });

@@ -50,7 +50,7 @@ function held(): () => void {
   return finish;
 }
 
-describe("a connection on which nothing comes", () => {
+describe("a silent connection", () => {
   it("is closed after a timeout if it has already served a request", async () => {
     client.write(REQUEST);
     expect((await client.respond()).head).toMatch(/\r\nConnection: keep-alive\r\nKeep-Alive: timeout=60$/);
@@ -94,7 +94,7 @@ describe("a connection on which nothing comes", () => {
     );
   });
 
-  it("stays open while its request is worked on", async () => {
+  it("stays open while its request is being processed", async () => {
     const finish = held();
     client.write(REQUEST);
     await called(1);
@@ -107,7 +107,7 @@ describe("a connection on which nothing comes", () => {
   });
 });
 
-it("connections that never say anything make room for others when there are nearly too many", async () => {
+it("connections that never send anything are closed to make room near the connection limit", async () => {
   const strict = await new Endpoint({ limits: { httpConnectionsMax: 8 } }).start();
   const speaker = await RawClient.connect(strict.port);
   speaker.write(REQUEST);
@@ -126,7 +126,7 @@ it("connections that never say anything make room for others when there are near
 
 describe("a client", () => {
   it.each([50, REQUEST.length - 1])(
-    "that sends no more than %d bytes of a request gets 400",
+    "that closes after sending only %d bytes of a request gets 400",
     async (length) => {
       client.socket.end(REQUEST.subarray(0, length));
       await client.closed;
@@ -135,13 +135,13 @@ describe("a client", () => {
     },
   );
 
-  it("that sends nothing and stops is let go", async () => {
+  it("that closes without sending anything is disconnected without a response", async () => {
     client.socket.end();
     await client.closed;
     expect(client.unread()).toBe("");
   });
 
-  it("that goes while its request is worked on harms nobody", async () => {
+  it("that disconnects while its request is being processed does not affect others", async () => {
     const finish = held();
     for (const leave of [
       (one: RawClient) => one.socket.end(),
@@ -214,7 +214,7 @@ describe("a client", () => {
   });
 });
 
-describe("a stop", () => {
+describe("stopping the server", () => {
   it("closes idle connections immediately", async () => {
     client.write(REQUEST);
     await client.respond();
@@ -260,7 +260,7 @@ describe("a stop", () => {
     await Promise.all([client.closed, stopped]);
   });
 
-  it("ends with half a request when its time is over, and cuts off one that never ends after the grace", async () => {
+  it("closes connections with an incomplete or endless request after the grace period", async () => {
     const strict = await new Endpoint({ clock, limits: { shutdownGraceMs: 50 } }).start();
     strict.database.respond = () => new Promise(() => undefined);
     const half = await RawClient.connect(strict.port);
@@ -280,7 +280,7 @@ describe("a stop", () => {
     expect(endless.unread()).toBe("");
   });
 
-  it("makes the time of half a request run on", async () => {
+  it("still times out an incomplete request with 408", async () => {
     client.write(REQUEST.subarray(0, 50));
     await turns(4);
     const stopped = endpoint.stop();
@@ -290,8 +290,8 @@ describe("a stop", () => {
   });
 });
 
-describe("more connections than allowed", () => {
-  it("are closed, until one of those open goes", async () => {
+describe("connections above the limit", () => {
+  it("are closed until an open one ends", async () => {
     const strict = await new Endpoint({ clock, limits: { httpConnectionsMax: 1 } }).start();
     const first = await RawClient.connect(strict.port);
     first.write(REQUEST);

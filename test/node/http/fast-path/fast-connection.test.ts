@@ -35,10 +35,10 @@ afterEach(async () => {
   expect(endpoint.memory.requests.bytes).toBe(0);
 });
 
-describe("a request in pieces", () => {
+describe("a request that arrives in pieces", () => {
   const request = rawRequest('{"id":1}');
 
-  it("is read whichever two they are", async () => {
+  it("is parsed wherever it is split in two", async () => {
     const client = await connected();
     for (let cut = 1; cut < request.length; cut++) {
       await client.writePieces(request, [cut]);
@@ -47,7 +47,7 @@ describe("a request in pieces", () => {
     expect(await endpoint.handedOver()).toBe(0);
   });
 
-  it("is read as eight of them", async () => {
+  it("stays on the fast path with eight pieces", async () => {
     const client = await connected();
     for (let step = 1; step * 7 < request.length; step += 3) {
       await client.writePieces(
@@ -59,7 +59,7 @@ describe("a request in pieces", () => {
     expect(await endpoint.handedOver()).toBe(0);
   });
 
-  it("goes over to node:http with the ninth", async () => {
+  it("is handed over to node:http at the ninth piece", async () => {
     for (const step of [1, 10, 20]) {
       const client = await connected();
       const ends = Array.from({ length: request.length }, (_, i) => (i + 1) * step);
@@ -72,7 +72,7 @@ describe("a request in pieces", () => {
     expect(await endpoint.handedOver()).toBe(3);
   });
 
-  it("counts what has come of its body as held, and no longer once it is gone", async () => {
+  it("has its partial body counted against memory until it is gone", async () => {
     const client = await connected();
     const long = rawRequest(JSON.stringify({ id: 2, more: "x".repeat(10_000) }));
     client.write(long.subarray(0, long.length - 1));
@@ -100,24 +100,27 @@ describe("a request in pieces", () => {
 });
 
 describe("a body over the limit", () => {
-  it.each(["in one piece", "in two pieces"])("gets 413 %s where the limit is low too", async (how) => {
-    const strict = await new Endpoint({ limits: { requestBytesMax: 1_024 } }).start();
-    const client = await RawClient.connect(strict.port);
-    const request = (bytes: number): Buffer => rawRequest(`{}${" ".repeat(bytes - 2)}`);
-    const ends = how === "in two pieces" ? [1_000] : [];
-    await client.writePieces(request(1_024), ends);
-    expect((await client.respond()).status).toBe(200);
-    await client.writePieces(request(1_025), ends);
-    const response = await client.respond();
-    expect(response.status).toBe(413);
-    expect(response.head).toContain("Connection: close");
-    await client.closed;
-    expect(strict.database.calls).toHaveLength(1);
-    await strict.stop();
-  });
+  it.each(["in one piece", "in two pieces"])(
+    "gets 413 when sent %s, even if the limit is low",
+    async (how) => {
+      const strict = await new Endpoint({ limits: { requestBytesMax: 1_024 } }).start();
+      const client = await RawClient.connect(strict.port);
+      const request = (bytes: number): Buffer => rawRequest(`{}${" ".repeat(bytes - 2)}`);
+      const ends = how === "in two pieces" ? [1_000] : [];
+      await client.writePieces(request(1_024), ends);
+      expect((await client.respond()).status).toBe(200);
+      await client.writePieces(request(1_025), ends);
+      const response = await client.respond();
+      expect(response.status).toBe(413);
+      expect(response.head).toContain("Connection: close");
+      await client.closed;
+      expect(strict.database.calls).toHaveLength(1);
+      await strict.stop();
+    },
+  );
 });
 
-describe("requests one behind the other", () => {
+describe("pipelined requests", () => {
   it("are processed one at a time, and their responses are sent in order", async () => {
     let open = 0;
     endpoint.database.respond = async (call) => {
@@ -133,7 +136,7 @@ describe("requests one behind the other", () => {
     expect(await endpoint.handedOver()).toBe(0);
   });
 
-  it("do not keep others from being served", async () => {
+  it("do not keep other connections from being served", async () => {
     const client = await connected();
     const other = await connected();
     client.write(Buffer.concat(Array.from({ length: 200 }, () => rawRequest('{"id":1}'))));
@@ -161,7 +164,7 @@ describe("requests one behind the other", () => {
     expect(await endpoint.handedOver()).toBe(1);
   });
 
-  it("may ask whether to go on", async () => {
+  it("may use Expect: 100-continue", async () => {
     const client = await connected();
     const asking = rawRequest('{"id":"asked"}', { expect: "100-continue" });
     client.write(Buffer.concat([rawRequest('{"id":1}'), asking.subarray(0, asking.length - 14)]));
@@ -172,7 +175,7 @@ describe("requests one behind the other", () => {
     expect((await client.respond()).text).toContain('"id":2');
   });
 
-  it("are handed over complete, with all that came while the first was worked on", async () => {
+  it("are handed over to node:http with all the bytes that arrived while the first was being processed", async () => {
     let finish: () => void = () => undefined;
     endpoint.database.respond = (call) =>
       (call.input as { id: number }).id === 0
@@ -211,7 +214,7 @@ function chunked(body: string): Buffer {
 /** The names differ in case so that this client can send the header twice. */
 const TWO_ACCEPT_ENCODINGS = { "accept-encoding": "identity", "Accept-Encoding": "gzip" };
 
-describe("responses", () => {
+describe("fast path responses", () => {
   const refuse = (): never => {
     throw new CoveyError("ConditionalCheckFailedException", "nö", { details: { Item: { a: { S: "☃" } } } });
   };
@@ -239,7 +242,7 @@ describe("responses", () => {
     ["an unknown operation", rawRequest("{}", {}, { operation: "Nothing" })],
     ["no signature", rawRequest("{}", { authorization: "" })],
     ["half a signature", rawRequest("{}", { authorization: "AWS4-HMAC-SHA256" })],
-  ])("with %s are those of node:http but for their id and time", async (_, request, response) => {
+  ])("with %s match those of node:http, except for their id and time", async (_, request, response) => {
     if (response) endpoint.database.respond = response;
     const viaFastPath = await connected();
     viaFastPath.write(request);
@@ -258,7 +261,7 @@ describe("responses", () => {
   });
 });
 
-describe("any requests, in any pieces", () => {
+describe("random requests, split at random", () => {
   const kind = fc.constantFrom<string>(
     "plain",
     "plain",

@@ -36,7 +36,7 @@ describe("RequestBatcher", () => {
     gather = new RequestBatcher(clock);
   });
 
-  it("lets nothing wait for a single connection, or when few requests come at a time", () => {
+  it("delays nothing for a single connection, or when few requests arrive at a time", () => {
     const only = request(0);
     IDS.forEach(() => gather.add(only));
     for (const id of IDS) {
@@ -47,7 +47,7 @@ describe("RequestBatcher", () => {
     expect(clock.due).toEqual([]);
   });
 
-  it("begins each request of a long turn once and in order, most of them before its end", () => {
+  it("starts each request of a long turn once and in order, most of them before the turn ends", () => {
     for (const id of IDS) gather.add(request(id));
     expect(begun.length).toBeGreaterThan(200);
     expect(begun.length).toBeLessThan(IDS.length);
@@ -55,7 +55,7 @@ describe("RequestBatcher", () => {
     expect(begun).toEqual(IDS);
   });
 
-  it("stops gathering after one quiet turn", () => {
+  it("stops batching after one quiet turn", () => {
     for (const id of IDS) gather.add(request(id));
     clock.endTurn();
     begun = [];
@@ -117,7 +117,7 @@ describe("a request that waits for the end of the turn", () => {
     expect((await other.respond()).text).toBe('{"id":2}');
   });
 
-  it("has its response written with the others of the turn, after all have been worked on", async () => {
+  it("has its response written with the others of the turn, after all have been processed", async () => {
     other.write(rawRequest('{"id":2}'));
     await turns(4);
     expect(endpoint.database.calls).toHaveLength(4);

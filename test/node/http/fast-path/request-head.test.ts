@@ -55,12 +55,12 @@ function withLine(line: string): Buffer {
   return headOf([...LEAST, line]);
 }
 
-describe("a head of the fast path", () => {
+describe("the fast path's parser of request heads", () => {
   it.each([
     ["JavaScript", JAVASCRIPT],
     ["Python", PYTHON],
     ["Go", GO],
-  ])("is what the SDK for %s sends", (_, lines) => {
+  ])("accepts what the SDK for %s sends", (_, lines) => {
     const bytes = headOf(lines);
     const raw = lines.slice(1).flatMap((line) => line.split(/: (.*)/).slice(0, 2));
     const headers = readRequestHeaders(raw);
@@ -74,7 +74,7 @@ describe("a head of the fast path", () => {
   });
 
   it.each([["JavaScript", JAVASCRIPT] as const, ["Python", PYTHON] as const, ["least", LEAST] as const])(
-    "of %s is incomplete wherever it is cut",
+    "reports a head (%s) as incomplete wherever it is cut",
     (_, lines) => {
       const bytes = headOf(lines);
       for (let end = 0; end < bytes.length; end++)
@@ -95,7 +95,7 @@ describe("a head of the fast path", () => {
     "Date: now",
     "Hosts: b",
     "Content-Lengths: 7",
-  ])("may have the line %j", (line) => {
+  ])("accepts the line %j", (line) => {
     expect(readHead(withLine(line))).toMatchObject({ bodyBytes: 5, headers: { host: "a" } });
   });
 
@@ -103,13 +103,13 @@ describe("a head of the fast path", () => {
     ["0", 0],
     ["007", 7],
     ["999999999999999", 999_999_999_999_999],
-  ])("may say Content-Length: %s", (length, bodyBytes) => {
+  ])("accepts Content-Length: %s", (length, bodyBytes) => {
     expect(readHead(headOf([REQUEST_LINE, "Host: a", `Content-Length: ${length}`]))).toMatchObject({
       bodyBytes,
     });
   });
 
-  it("is as long as the bound at most", () => {
+  it("accepts a head only up to the size limit", () => {
     const rest = HEAD_BYTES_MAX - withLine("X: ").length;
     expect(readHead(withLine(`X: ${"y".repeat(rest)}`))).toMatchObject({ bodyBytes: 5 });
     expect(readHead(withLine(`X: ${"y".repeat(rest + 4)}`))).toBe(OTHER);
@@ -118,7 +118,7 @@ describe("a head of the fast path", () => {
   });
 });
 
-describe("left to node:http is", () => {
+describe("the fast path leaves to node:http", () => {
   it.each([
     "GET / HTTP/1.1",
     "HEAD / HTTP/1.1",
@@ -137,7 +137,7 @@ describe("left to node:http is", () => {
     " POST / HTTP/1.1",
     "PRI * HTTP/2.0",
     "\u0016\u0003\u0001",
-  ])("request line %j", (line) => {
+  ])("the request line %j", (line) => {
     expect(readHead(headOf([line, ...LEAST.slice(1)]))).toBe(OTHER);
   });
 
@@ -181,7 +181,7 @@ describe("left to node:http is", () => {
     "Connection: upgrade",
     "Connection: te",
     "Connection:",
-  ])("line %j", (line) => {
+  ])("the header line %j", (line) => {
     expect(readHead(withLine(line))).toBe(OTHER);
     expect(readHead(headOf([REQUEST_LINE, line, ...LEAST.slice(1)]))).toBe(OTHER);
   });
@@ -194,13 +194,13 @@ describe("left to node:http is", () => {
   );
 
   it.each([[LEAST.slice(0, 1)], [LEAST.slice(0, 2)], [[REQUEST_LINE, "Content-Length: 5"]]])(
-    "a head of %j alone",
+    "a head with only %j",
     (lines) => {
       expect(readHead(headOf(lines))).toBe(OTHER);
     },
   );
 
-  it("lines that end in a bare LF, and what such a line hides", () => {
+  it("lines that end in a bare LF, including any header hidden behind one", () => {
     const { length } = REQUEST_LINE;
     const bytes = headOf(LEAST);
     for (let at = bytes.indexOf("\r"); at >= 0; at = bytes.indexOf("\r", at + 1)) {
@@ -212,7 +212,7 @@ describe("left to node:http is", () => {
     expect(readHead(hidden)).toBe(OTHER);
   });
 
-  it("a head of more lines than an SDK sends", () => {
+  it("a head with more lines than an SDK sends", () => {
     const lines = (count: number) => headOf([...LEAST, ...Array.from({ length: count }, () => "X: y")]);
     expect(readHead(lines(98))).toMatchObject({ bodyBytes: 5 });
     expect(readHead(lines(99))).toBe(OTHER);
@@ -287,8 +287,8 @@ const mutatedHead = fc
   });
 
 /** The fast path may decline any head, but it must parse the ones it accepts exactly as `node:http` does. */
-describe("of heads near those of SDKs", () => {
-  it("none is taken that node:http would refuse, or read in another way", async () => {
+describe("with mutated SDK request heads", () => {
+  it("the fast path accepts none that node:http would refuse or parse differently", async () => {
     const seen = { taken: 0, other: 0, incomplete: 0 };
     await fc.assert(
       fc.asyncProperty(mutatedHead, async (bytes) => {

@@ -10,7 +10,7 @@ import { ManualClock } from "../../../support/single-node.js";
 import { turns } from "../../http/raw-client.js";
 import { TestGate } from "./test-gate.js";
 
-it("shares refreshes, spaces them, and gives nobody one that began earlier", async () => {
+it("callers share rate-limited refreshes, and never get one that began before they asked", async () => {
   const clock = new ManualClock();
   let refreshes = 0;
   const refresh = new SharedRefresh(async () => refreshes++, clock);
@@ -29,13 +29,13 @@ it("gives up on a refresh that hangs", async () => {
   await expect(waiting).rejects.toMatchObject({ code: "ServiceUnavailable" });
 });
 
-it("counts the failures of 10,000 addresses, for a second", () => {
+it("tracks authentication failures for up to 10,000 addresses, for one second", () => {
   const counts = new FailureCounts();
   expect(Array.from({ length: 10_001 }, (_, i) => counts.add(`address ${i}`, 0)).indexOf(true)).toBe(10_000);
   expect(counts.add("another", 1_000)).toBe(false);
 });
 
-it("counts repeated refusals, and keeps room for those of principals", () => {
+it("the audit log aggregates repeated refusals, and reserves room for those of known principals", () => {
   const { audit, events, clock, known, alice } = new TestGate();
   const event = { service: "dynamodb", name: "Scan" };
   for (let i = 0; i < 5_000; i++) audit.refused({ ...event, sourceIp: `address ${i}` });

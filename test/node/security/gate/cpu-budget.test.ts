@@ -33,7 +33,7 @@ function roleSession(name: string, action: string): Credentials {
   return world.user(name, action, { principal: { ...principal, kind: "session", roleArn } });
 }
 
-describe("over HTTP", () => {
+describe("a principal's CPU budget over HTTP", () => {
   let client: RawClient;
   beforeEach(async () => {
     const limits = { requestBytesMax: 16_000_000 };
@@ -58,7 +58,7 @@ describe("over HTTP", () => {
     return /#(\w+)/.exec(text)?.[1] ?? "served";
   }
 
-  it("throttles that principal alone, and only for a while", async () => {
+  it("throttles that principal alone when it is used up, and only for a while", async () => {
     expect(await send(getItem(world, nobody), 6)).toBe("AccessDeniedException");
     expect(await send(getItem(world, nobody))).toBe("ThrottlingException");
     expect(await send(getItem(world, world.alice), 10)).toBe("served");
@@ -74,7 +74,7 @@ describe("over HTTP", () => {
     }
   });
 
-  it("throttles a principal that excuses a flood of junk with an allowed request now and then", async () => {
+  it("throttles a principal that mixes an occasional allowed request into a flood of junk", async () => {
     const reader = world.user("reader", "dynamodb:GetItem");
     const results = [];
     for (let i = 0; i < 20; i++) {
@@ -85,7 +85,7 @@ describe("over HTTP", () => {
     expect(results.at(-1)).toBe("ThrottlingException");
   });
 
-  it("throttles a role's sessions without rights together, and spares its others", async () => {
+  it("throttles a role's unauthorized sessions together, and spares its authorized ones", async () => {
     const revoked = getItem(world, roleSession("revoked", "s3:*"));
     expect(await send(revoked, 12)).toBe("ThrottlingException");
     expect(await send(getItem(world, roleSession("honest", "*")))).toBe("served");
@@ -109,7 +109,7 @@ describe("over HTTP", () => {
     expect(await send(request, 200)).toBe("served");
   });
 
-  it("counts unpacking", async () => {
+  it("counts the time spent decompressing", async () => {
     const request = getItem(world, nobody, gzipSync(Buffer.alloc(15e6, 0xff)), {
       "content-encoding": "gzip",
     });
@@ -117,7 +117,7 @@ describe("over HTTP", () => {
   });
 });
 
-describe("over gRPC", () => {
+describe("a principal's CPU budget over gRPC", () => {
   const { path } = databaseService.GetItem;
   let port: GrpcPort;
   beforeEach(async () => {
@@ -132,7 +132,7 @@ describe("over gRPC", () => {
     expect([await call(nobody), await call(world.alice)]).toEqual(["8", "0"]);
   });
 
-  it("counts decoding, and stops it on calls that are open already", async () => {
+  it("counts the time spent decoding, and stops decoding on calls that are already open", async () => {
     const early = port.open(port.connect(), path, nobody);
     const decode = vi.spyOn(covey.v1.GetItemRequest, "decode").mockImplementation(() => {
       world.clock.nowMs += costMs;

@@ -12,37 +12,40 @@ const hog = world.user("hog", "*");
 const PATIENT = { timeout: 10_000, interval: 5 };
 const { path, requestSerialize } = databaseService.GetItem;
 
-it.each([30_000, 100_000])("unfinished bodies of %i bytes, also on new connections", async (bytes) => {
-  const limits = {
-    requestBytesMax: bytes,
-    httpReceiveTimeoutMs: 60_000,
-    httpConnectionsMax: 100,
-    shutdownGraceMs: 10,
-  };
-  const options = { gate: world.gate, memoryBytesMax: 4 * 16 * bytes, limits };
-  const endpoint = await new Endpoint({ authentication: "verify", ...options }).start();
-  onTestFinished(() => endpoint.stop());
-  const ask = async (client: RawClient, request: Buffer): Promise<number> => {
-    client.write(request);
-    return (await client.respond()).status;
-  };
-  const body = "{}".padEnd(bytes);
-  const alice = await RawClient.connect(endpoint.port);
-  for (let i = 0; i < 26; i++) {
-    const client = await RawClient.connect(endpoint.port);
-    if (i < 18) await ask(client, getItem(world, hog));
-    client.write(getItem(world, hog, body).subarray(0, -1));
-    for (let turn = 0; turn < 3; turn++) await ask(alice, getItem(world, world.alice));
-  }
-  expect(await ask(alice, getItem(world, world.alice, body))).toBe(200);
-  await endpoint.stop();
-  const { requests } = endpoint.memory;
-  await expect
-    .poll(() => [requests.bytes, requests.of("arn:aws:iam::000000000000:user/hog").bytes], PATIENT)
-    .toEqual([0, 0]);
-});
+it.each([30_000, 100_000])(
+  "one principal's unfinished bodies of %i bytes leave memory for others, even on new connections",
+  async (bytes) => {
+    const limits = {
+      requestBytesMax: bytes,
+      httpReceiveTimeoutMs: 60_000,
+      httpConnectionsMax: 100,
+      shutdownGraceMs: 10,
+    };
+    const options = { gate: world.gate, memoryBytesMax: 4 * 16 * bytes, limits };
+    const endpoint = await new Endpoint({ authentication: "verify", ...options }).start();
+    onTestFinished(() => endpoint.stop());
+    const ask = async (client: RawClient, request: Buffer): Promise<number> => {
+      client.write(request);
+      return (await client.respond()).status;
+    };
+    const body = "{}".padEnd(bytes);
+    const alice = await RawClient.connect(endpoint.port);
+    for (let i = 0; i < 26; i++) {
+      const client = await RawClient.connect(endpoint.port);
+      if (i < 18) await ask(client, getItem(world, hog));
+      client.write(getItem(world, hog, body).subarray(0, -1));
+      for (let turn = 0; turn < 3; turn++) await ask(alice, getItem(world, world.alice));
+    }
+    expect(await ask(alice, getItem(world, world.alice, body))).toBe(200);
+    await endpoint.stop();
+    const { requests } = endpoint.memory;
+    await expect
+      .poll(() => [requests.bytes, requests.of("arn:aws:iam::000000000000:user/hog").bytes], PATIENT)
+      .toEqual([0, 0]);
+  },
+);
 
-it("a small response counts until it is sent", async () => {
+it("a small response counts against memory until it is sent", async () => {
   const options = { gate: world.gate, limits: { shutdownGraceMs: 10 } };
   const endpoint = await new Endpoint({ authentication: "verify", ...options }).start();
   onTestFinished(() => endpoint.stop());
@@ -66,7 +69,7 @@ async function startGrpc(): Promise<GrpcPort> {
   return port;
 }
 
-it("unfinished gRPC messages", async () => {
+it("one principal's unfinished gRPC messages leave memory for others", async () => {
   const port = await startGrpc();
   const message = framed(requestSerialize({ tableName: "x".repeat(10_000) }));
   const session = port.connect();
@@ -82,7 +85,7 @@ it.each([
     framed(pipelineMethod.requestSerialize({ calls: [{ operation: "GetItem", body: Buffer.from("{}") }] })),
   ],
   [databaseService.FollowStream.path, framed()],
-])("unread responses of %s", async (hogsPath, message) => {
+])("one principal's unread responses to %s leave memory for others", async (hogsPath, message) => {
   const port = await startGrpc();
   const { database, memory } = port.fixture;
   const Item = { a: { S: "x".repeat(17_000) } };
@@ -104,7 +107,7 @@ it.each([
   await expect.poll(() => memory.responses.bytes, PATIENT).toBe(0);
 });
 
-it("a pipeline whose replies are not read keeps no frames that it has not charged", async () => {
+it("a pipeline whose responses are not read retains no frames that are not counted against memory", async () => {
   const port = await GrpcPort.start(world);
   onTestFinished(() => port.fixture.stop());
   const decode = vi.spyOn(covey.v1.PipelineRequest, "decode");

@@ -62,7 +62,7 @@ async function startEndpoint(options: ConstructorParameters<typeof Endpoint>[0])
   return endpoint;
 }
 
-it("the admin port responds to every probe, and keeps only the operator's connection", async () => {
+it("the admin port responds to every probe in a flood, and keeps only the operator's connection", async () => {
   const port = await startAdmin(world);
   const [operator, nobody] = [await open(port), await open(port)];
   const status = adminRequest(world, "GET /status");
@@ -82,7 +82,7 @@ it("the DynamoDB endpoint serves existing and new clients while it rejects unaut
   for (const each of [await open(port, {}), client]) expect(await ask(each, getItem())).toBe("200");
 });
 
-it("a principal cannot keep all connections", async () => {
+it("one principal cannot hold all connections", async () => {
   const { port } = await startEndpoint({ tls: undefined, limits: { httpConnectionsMax: 8 } });
   const client = await open(port);
   await ask(client, getItem());
@@ -179,7 +179,7 @@ it.each(["", "Expect: nothing\r\n"])(
   },
 );
 
-it("scrapes share a rendering, and the next waits for a rest", async () => {
+it("metrics scrapes share one rendering, and the next rendering waits for a pause", async () => {
   const own = new TestGate();
   const metrics = createMetrics({ processMetrics: false });
   let renderings = 0;
@@ -199,7 +199,7 @@ it("scrapes share a rendering, and the next waits for a rest", async () => {
   expect(after).toHaveBeenCalledWith(40, expect.any(Function));
 });
 
-it("gossip exchanges packets among connections that have replayed one and stay open", async () => {
+it("gossip keeps exchanging packets while connections that replayed a packet stay open", async () => {
   const handlers = { datagram: () => undefined, request: (bytes: Uint8Array) => bytes };
   const sockets = new Sockets(world.clock, { bind: { host, port: 0 }, handlers, requestTimeoutMs: 60_000 });
   const port = await sockets.start();

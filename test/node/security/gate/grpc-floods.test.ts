@@ -72,7 +72,7 @@ it("a principal's idle pipelines keep no new connection out", async () => {
   }
 });
 
-it("too many open calls are refused to the connections that have many", async () => {
+it("when too many calls are open, only the connections that hold many are refused new ones", async () => {
   for (const status of ["0", "8"]) {
     const hog = session();
     for (let i = 0; i < 500; i++) open(hog, pipelineMethod.path);
@@ -92,7 +92,7 @@ it("an unauthenticated connection that never closes does not delay shutdown", as
   await expect(fixture.stop()).resolves.toBeUndefined();
 });
 
-it("a pipeline takes no further frame in the turn in which it took a full one", async () => {
+it("a pipeline reads no further frame in the turn in which it read a full one", async () => {
   const isUsedUp = vi.spyOn(TimeSlice.prototype, "isUsedUp", "get").mockReturnValue(false);
   onTestFinished(() => isUsedUp.mockRestore());
   const frames = [FRAME_CALLS_MAX, 1].map((count) => {

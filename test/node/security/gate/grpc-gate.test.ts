@@ -102,7 +102,7 @@ it("needs covey:Read for GetStatus", async () => {
 it.each([
   ["policy", "AccessDeniedException"],
   ["key", "ServiceUnavailable"],
-])("refuses a call whose %s ends after it is opened", async (what, code) => {
+])("refuses a call whose %s is revoked after the call is opened", async (what, code) => {
   const { path } = clusterService.GetStatus;
   const same = (bytes: Buffer): Buffer => bytes;
   const stream = fixture.client.makeBidiStreamRequest(path, same, same, signed(path)).resume();
@@ -117,7 +117,7 @@ it.each([
   });
 });
 
-it("does not hold up GetTopology, which clients probe with, for a refresh", async () => {
+it("GetTopology, which clients use as a probe, does not wait for a refresh of identities", async () => {
   world.freshness.recent = () => new Promise(() => undefined);
   const { path } = clusterService.GetTopology;
   expect(await call(path, signed(path))).toBe("OK");
@@ -147,7 +147,7 @@ it("refuses a method that it has no rule for", async () => {
   expect(await call(UNLISTED.path, signed(UNLISTED.path))).toBe("AccessDeniedException");
 });
 
-it.each(["key", "session"])("ends idle streams with their %s", async (what) => {
+it.each(["key", "session"])("ends idle streams when their %s is no longer valid", async (what) => {
   const credentials = world.user("bob", "*", { expiresAtMs: world.clock.nowMs + 1 });
   const timers = world.clock.regular;
   const ends = [databaseService.Pipeline, databaseService.FollowStream].map(({ path, requestStream }) =>
@@ -194,7 +194,7 @@ it("applies a changed policy or a deleted key to the next call on an open pipeli
   });
 });
 
-it("lets a client with a provider outlive its session", async () => {
+it("a client with a credentials provider keeps working after its session expires", async () => {
   let credentials = world.user("first", "*", { sessionToken: "t", expiresAtMs: world.clock.nowMs + 1 });
   const client = clientWith(() => Promise.resolve(credentials));
   await client.raw("ListTables", {});
@@ -215,7 +215,7 @@ it("tells a client what is wrong with its credentials", async () => {
   });
 });
 
-it("is asked for a table's key only once by a client that may not describe it", async () => {
+it("a client that may not describe a table asks for its key schema only once", async () => {
   const client = clientWith(world.user("reader", "dynamodb:GetItem"));
   for (const id of ["a", "b"]) await client.raw("GetItem", { TableName: "things", Key: { id: { S: id } } });
   expect(fixture.database.executions.map(({ operation }) => operation)).toEqual([
@@ -225,7 +225,7 @@ it("is asked for a table's key only once by a client that may not describe it", 
   ]);
 });
 
-it("leaves a write in doubt if its retry is not let in", async () => {
+it("a write's outcome stays unknown if its retry fails authentication", async () => {
   fixture.database.respond = () => {
     world.known.clear();
     throw new Error("the outcome is lost");

@@ -64,7 +64,7 @@ function sendForm(service: string | undefined): Promise<Reply> {
   return endpoint.send({ ...request, headers: service ? world.sign(request, { service }) : headers });
 }
 
-describe("with verify", () => {
+describe("the HTTP gate with signature verification", () => {
   beforeEach(() => start("verify"));
 
   it.each(WAYS)("names the first of several faults, in DynamoDB's words (%s)", async (way) => {
@@ -119,23 +119,26 @@ describe("with verify", () => {
   it.each([
     [1, /^served/],
     [100, /explicit deny/],
-  ])("shares the steps of a policy among a request's %i needs", async (count, expected) => {
-    const numbers = (from: number) => Array.from({ length: 200 }, (_, i) => String(from + i));
-    const Condition = { "ForAnyValue:NumericEquals": { "dynamodb:Attributes": numbers(0) } };
-    const resourcePolicy = JSON.stringify({
-      Statement: { Effect: "Deny", Principal: "*", Action: "*", Resource: "*", Condition },
-    });
-    const permission = {
-      action: "dynamodb:PutItem",
-      resource: "*",
-      resourcePolicy,
-      values: { "dynamodb:attributes": () => numbers(200) },
-    };
-    endpoint.database.respond = ({ context }) =>
-      new AuthorizedTables({} as Tables, () => Array(count).fill(permission), context.authorize!).admit() ??
-      {};
-    expect(await outcome(signed())).toMatch(expected);
-  });
+  ])(
+    "shares one policy evaluation budget among the %i permissions that a request needs",
+    async (count, expected) => {
+      const numbers = (from: number) => Array.from({ length: 200 }, (_, i) => String(from + i));
+      const Condition = { "ForAnyValue:NumericEquals": { "dynamodb:Attributes": numbers(0) } };
+      const resourcePolicy = JSON.stringify({
+        Statement: { Effect: "Deny", Principal: "*", Action: "*", Resource: "*", Condition },
+      });
+      const permission = {
+        action: "dynamodb:PutItem",
+        resource: "*",
+        resourcePolicy,
+        values: { "dynamodb:attributes": () => numbers(200) },
+      };
+      endpoint.database.respond = ({ context }) =>
+        new AuthorizedTables({} as Tables, () => Array(count).fill(permission), context.authorize!).admit() ??
+        {};
+      expect(await outcome(signed())).toMatch(expected);
+    },
+  );
 
   it("refuses a second target before the signed one", async () => {
     const { headers, body } = signed();
@@ -144,7 +147,7 @@ describe("with verify", () => {
     expect([reply.status, endpoint.database.calls]).toEqual([400, []]);
   });
 
-  it("does not go by a cached signing key once the secret has changed or gone", async () => {
+  it("does not use a cached signing key once the secret has changed or been deleted", async () => {
     expect(await outcome(signed())).toBe("served");
     world.user("alice", "*", { secretAccessKey: "another" });
     expect(await outcome(signed())).toBe(MISMATCH);
@@ -205,7 +208,7 @@ describe("with verify", () => {
     client.socket.destroy();
   });
 
-  it("tells only principals where the nodes are", async () => {
+  it("lists the nodes only for authenticated principals", async () => {
     const request = { method: "GET", path: "/localnodes", headers: { host: "a" } };
     expect(await outcome(request)).toMatch(/^MissingAuthenticationToken/);
     expect(await outcome({ ...request, headers: world.sign(request) })).toBe("served");
@@ -244,7 +247,7 @@ describe("with verify", () => {
     expect(await outcome(signed({ credentials: UNKNOWN_KEY }))).toBe("served");
   });
 
-  it("does not call a key invalid when it cannot know", async () => {
+  it("responds with ServiceUnavailable, not an invalid key, when it cannot look the key up", async () => {
     world.keys.isAttached = false;
     expect(await outcome(signed({ credentials: UNKNOWN_KEY }))).toMatch(/^ServiceUnavailable/);
     expect(await outcome(signed())).toBe("served");
@@ -293,7 +296,7 @@ it.each([
   ["any", 403],
   ["none", 200],
 ] as const)(
-  "with %s, passes forms on without a caller, and records them",
+  "with authentication %s, passes IAM requests on without a caller, and audits them",
   async (authentication, unsigned) => {
     await start(authentication);
     expect((await sendForm(undefined)).status).toBe(unsigned);

@@ -60,7 +60,7 @@ describe("a large body", () => {
   });
 });
 
-describe("the runner", () => {
+describe("the operation runner", () => {
   function start() {
     const clock = new ManualClock();
     const memory = new MemoryAccount(2 ** 28);

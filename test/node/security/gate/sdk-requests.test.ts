@@ -89,7 +89,7 @@ function verdictOn(bytes: Buffer): string | undefined {
   }
 }
 
-describe.each(RECORDED)("$operation of $sdk", ({ lines, operation }) => {
+describe.each(RECORDED)("a recorded $operation request from $sdk", ({ lines, operation }) => {
   const bytes = Buffer.from(lines.join("\r\n"), "latin1");
   const parts = partsOf(lines);
 
@@ -128,7 +128,7 @@ describe.each(RECORDED)("$operation of $sdk", ({ lines, operation }) => {
     client.socket.destroy();
   }, 60_000);
 
-  it("passes the gate with no other value of a signed byte, except for the case of header names", () => {
+  it("is refused by the gate if a signed byte has any other value, except for the case of header names", () => {
     for (const [at, part] of parts.entries()) {
       if (part === "unsigned") continue;
       for (const mask of MASKS) {
