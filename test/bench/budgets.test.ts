@@ -9,7 +9,7 @@ test("a write costs more on three nodes than on one, and more with fsync than wi
   expect(high(3, "os")).toBeLessThan(high(3, "fsync"));
 });
 
-test("there is no budget for what the prototype did not do", () => {
+test("there is no performance budget for a case that the prototype did not measure", () => {
   expect(budgetOf({ nodes: 5, operation: "PutItem", durability: "os" })).toBeUndefined();
   expect(budgetOf({ nodes: 1, operation: "Query", durability: "os" })).toBeUndefined();
 });

@@ -34,7 +34,7 @@ test("ratios are taken within each round, and one outlier does not move them", (
   expect(ratios.cpu.median).toBeCloseTo(1 / 3);
 });
 
-test("percentiles and costs cover all operations, those of a bad window too", () => {
+test("percentiles and costs cover all operations, including those of a slow window", () => {
   const windows = [windowOf(145, 2), windowOf(10, 100), windowOf(145, 2)];
   expect(compareWindows(windows, windows).own).toMatchObject({
     operationsPerSecond: 100,
@@ -44,7 +44,7 @@ test("percentiles and costs cover all operations, those of a bad window too", ()
   });
 });
 
-test("a server pays for what it does after its last response, until it rests", async () => {
+test("the CPU time that a server uses after its last response is counted, until it is idle", async () => {
   const readings = [0, 100_000, 150_000, 200_000, 250_000, 250_100, 999_999];
   const cluster = { cpuMicroseconds: () => Promise.resolve(readings.shift()!) };
   const window = await runWindow({ cluster, load: { run: () => Promise.resolve(windowOf(1)) } }, 1_000);

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { loadName, loadsOf, parseOptions, UsageError } from "../../bench/options.js";
 
 describe("the options of the benchmark", () => {
-  test("without flags, all operations over both protocols on 1 and on 3 nodes", () => {
+  test("default to all operations over both protocols, on 1 and on 3 nodes", () => {
     expect(parseOptions([])).toMatchObject({
       nodes: [1, 3],
       protocols: ["http", "grpc"],
@@ -45,7 +45,7 @@ describe("the options of the benchmark", () => {
     ["--rates", "0"],
     ["--with", "dist"],
     ["--durability", "maybe"],
-  ])("%s %s is refused by name", (flag, value) => {
+  ])("%s %s is refused with an error that names the flag", (flag, value) => {
     expect(() => parseOptions([flag, value])).toThrow(UsageError);
     expect(() => parseOptions([flag, value])).toThrow(flag);
   });
@@ -57,7 +57,7 @@ describe("the options of the benchmark", () => {
       "--rates 500 --operations Query --connections 1,3",
       ["Query, 1 connection", "Query, 3 connections", "Mixed, 500/s"],
     ],
-  ])("the loads of %s", (args, names) => {
+  ])("%s selects the expected loads", (args, names) => {
     expect(loadsOf(parseOptions(["--protocols", "http", ...args.split(" ")])).map(loadName)).toEqual(names);
   });
 

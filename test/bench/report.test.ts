@@ -27,7 +27,7 @@ test("text is left-aligned in its column and numbers are right-aligned", () => {
   ]);
 });
 
-test("a measurement stands beside its budget, with their ratio", () => {
+test("the report shows a measurement beside its budget, with their ratio", () => {
   const [headings, row] = measurementLines([measurement]).map((line) => line.split(/ {2,}/));
   expect(headings).toContain("prototype µs/op");
   expect(row).toEqual(

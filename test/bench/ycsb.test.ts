@@ -89,7 +89,7 @@ describe("YCSB's workloads", () => {
     expect(Math.abs(lengths.reduce((sum, length) => sum + length) / lengths.length - 50.5)).toBeLessThan(1);
   });
 
-  test("D prefers the newest record, and never reads one that is still being inserted", () => {
+  test("workload D prefers the newest record, and never reads one that is still being inserted", () => {
     const reads = stepsOf("D").flatMap(({ operation, record }) => (operation === "read" ? [record] : []));
     expect(Math.max(...reads)).toBe(RECORDS - 1);
     expect(reads.filter((record) => record === RECORDS - 1).length).toBeGreaterThan(reads.length / 10);
@@ -111,7 +111,7 @@ describe("YCSB's workloads", () => {
     ["A", { update: () => Promise.resolve() }, "lacks its last update"],
     ["Load", { insert: () => Promise.resolve() }, "read 0 records"],
     ["E", { scan: () => found([]) }, "read 0 records"],
-  ] as const)("%s fails on a store that cheats", async (name, cheat, message) => {
+  ] as const)("%s fails its checks on a faulty store", async (name, cheat, message) => {
     await expect(run(name, Object.assign(new MemoryStore(), cheat))).rejects.toThrow(message);
   });
 });

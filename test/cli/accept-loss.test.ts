@@ -13,7 +13,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(path, { recursive: true, force: true }));
 
-it("gives a distrusted store its vote back, and has the next start take what it finds for all there was", async () => {
+it("accept-loss lets a distrusted store vote again, and makes the next start treat its data as complete", async () => {
   const before = await open();
   await before.distrust("the store lacks writes that were synced");
   await mkdir(before.storePath);
@@ -28,7 +28,7 @@ it("gives a distrusted store its vote back, and has the next start take what it 
   expect(await acceptLoss(path)).toMatch(/: no data loss is known yet/);
 });
 
-it("accepts the loss for the whole of the next start, and for no other", async () => {
+it("accept-loss applies to the whole of the next start, and to no later one", async () => {
   await (await open()).close();
   await acceptLoss(path);
   const next = await open();
@@ -40,7 +40,7 @@ it("accepts the loss for the whole of the next start, and for no other", async (
   await later.close();
 });
 
-it("is refused while the node runs, and where there is none", async () => {
+it("accept-loss is refused while the node runs, or if there is no data directory", async () => {
   const running = await open();
   await expect(acceptLoss(path)).rejects.toMatchObject({ problem: "directory-locked" });
   await running.close();

@@ -10,7 +10,7 @@ function clientAt(port: number): AdminClient {
   return new AdminClient(`127.0.0.1:${port}`, Connection.of({}, {}));
 }
 
-it("sends the input and returns the output", async () => {
+it("the admin client sends the input and returns the output", async () => {
   const state = { draining: true, handedOver: true, leading: 2 };
   const begin = vi.fn(() => Promise.resolve(state));
   const { port } = await startAdminServer({ drain: { begin, end: vi.fn() } });

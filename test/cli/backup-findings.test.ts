@@ -41,7 +41,7 @@ it.each<[Partial<BackupStatus>, RegExp]>([
     /^problem The daily check/,
   ],
   [{ failures: [{ ...FAILURE, kind: "import" }] }, /^$/],
-])("makes at most one finding of case %#", (changes, expected) => {
+])("the backup check gives the expected finding, and no other, for case %#", (changes, expected) => {
   const status = backupStatus(changes);
   const found = [...backupTroubles(status), ...unprotectedTables(status)];
   const text = found.map(({ level, message, advice }) => `${level} ${message} ${advice}`).join();
@@ -50,7 +50,7 @@ it.each<[Partial<BackupStatus>, RegExp]>([
   for (const [path] of text.matchAll(/docs\S+md/g)) expect(existsSync(path), path).toBe(true);
 });
 
-it("adds one line to covey status, and a few warnings with the open gap first", () => {
+it("backups add one line to covey status, and a few warnings with the open gap first", () => {
   expect(describeBackups(backupStatus({ store: undefined }))).toBe("");
   const tables = [{ ...TABLE, gaps: [gap(1, 2), gap(3, 4), gap(5, 6), gap(7, 8), gap(9)] }];
   expect(describeBackups(backupStatus({ tables })).split("\n")).toEqual([

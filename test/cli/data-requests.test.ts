@@ -129,7 +129,7 @@ it("resends the deletes that come back unprocessed", async () => {
   expect(requests.slice(1).map(({ body }) => body["RequestItems"])).toEqual([deletes(0), deletes(2)]);
 });
 
-it("goes on with a new id if a batch's outcome stays unknown", async () => {
+it("retries with a new operation id if a batch's outcome stays unknown", async () => {
   const { error, requests } = await covey("import things", ({ id }, [first]) =>
     id === (first?.id ?? id) ? UNKNOWN : DONE,
   );

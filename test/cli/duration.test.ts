@@ -9,9 +9,9 @@ it.each([
   ["60s", 60_000],
   ["1.5m", 90_000],
   ["2h", 7_200_000],
-])("reads %s", (text, ms) => expect(parseDuration(text)).toBe(ms));
+])("parses the duration %s", (text, ms) => expect(parseDuration(text)).toBe(ms));
 
-it.each(["", "60", "s", "-5s", "5 s", "25d", "1e3s"])("refuses %j", (text) => {
+it.each(["", "60", "s", "-5s", "5 s", "25d", "1e3s"])("refuses %j as a duration", (text) => {
   expect(() => parseDuration(text)).toThrow("It must be a duration");
 });
 
@@ -20,4 +20,4 @@ it.each([
   [90_000, "90 s"],
   [600_000, "10 min"],
   [36_000_000, "10 h"],
-])("writes %i ms as %s", (ms, text) => expect(formatDuration(ms)).toBe(text));
+])("formats %i ms as %s", (ms, text) => expect(formatDuration(ms)).toBe(text));

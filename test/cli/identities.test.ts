@@ -80,7 +80,7 @@ test("covey user manages a user from creation to deletion", async () => {
   await expect(covey("user show alice")).rejects.toThrow("The user with name alice cannot be found.");
 });
 
-test("covey user enables and deletes keys, and both kinds delete policies", async () => {
+test("covey user enables and deletes keys, and covey user and covey role delete policies", async () => {
   expect(await covey("user whoami")).toBe(`${ARN}:root\n`);
   await covey("user create alice");
   await covey("user put-policy alice read read.json");
@@ -100,7 +100,7 @@ test("covey user enables and deletes keys, and both kinds delete policies", asyn
   expect(await covey("role list")).toContain(`${ARN}:role/job`);
 });
 
-test("covey user show does not let a policy control the terminal", async () => {
+test("covey user show does not print a policy's terminal control characters", async () => {
   await covey("user create alice");
   const PolicyDocument = allow("dynamodb:GetItem").replace(
     /}(]?})$/,

@@ -50,7 +50,7 @@ function cluster(...changes: Partial<ClusterNode>[]) {
   return { nodeId: "a", atMs: 0, nodes, total: LOAD };
 }
 
-describe("the doctor", () => {
+describe("covey doctor", () => {
   const security = (changes: object) => ({
     details: nodeDetails({ security: { ...nodeDetails().security, ...changes } }),
   });
@@ -97,7 +97,7 @@ describe("the doctor", () => {
     [cluster(security({ usesTls: false })), /^problem security .*--tls/],
     [cluster(security({ encryptsAtRest: false })), /^warning security/],
     [cluster(security({ usesTls: false, isExposed: false })), /^$/],
-  ])("makes at most one finding of case %#", (nodes, expected) => {
+  ])("gives the expected finding, and no other, for case %#", (nodes, expected) => {
     const found = findingsOf(nodes, TOPOLOGY, backupStatus()).filter(({ level }) => level !== "ok");
     const text = found
       .map(({ level, check, message, advice }) => `${level} ${check} ${message} ${advice}`)
@@ -129,7 +129,7 @@ it.each([
   });
 });
 
-it("fits top into the screen, with nodes in trouble first and no control characters", () => {
+it("covey top fits the screen, lists unhealthy nodes first and prints no control characters", () => {
   const traffic = { table: "chat", partition: 1, readsPerSecond: 1_234.5, writesPerSecond: 0, share: 0.1 };
   const keys = [{ ...traffic, key: [{ name: "id", value: { S: "\x1b[2J\n" } }] }, ...Array(19).fill(traffic)];
   const nodes = cluster(DOWN);

@@ -41,7 +41,7 @@ function decommission(): Promise<void> {
   return changeMembers({ change: "decommission", node: "node-4" }, options, context);
 }
 
-it("ends when the node has left, whatever else moves", async () => {
+it("a decommission command returns when the node has left, even if other moves continue", async () => {
   const ended = decommission();
   await expect.poll(() => output).toContain("node-4 is already leaving");
   await node.set("node-1", topology(8, "gone", true));
@@ -49,7 +49,7 @@ it("ends when the node has left, whatever else moves", async () => {
   expect(output).toMatch(/\ndone\n$/);
 });
 
-it("ends when somebody cancels the decommission", async () => {
+it("a decommission command returns when somebody cancels the decommission", async () => {
   const ended = decommission();
   await expect.poll(() => output).toContain("node-4 is already leaving");
   await node.set("node-1", topology(8, "active"));

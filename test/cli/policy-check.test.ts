@@ -24,7 +24,7 @@ describe("covey policy check", () => {
   const keys = { "ForAllValues:StringEquals": own };
   const attributes = { "ForAllValues:StringEquals": { "dynamodb:Attributes": "a" } };
 
-  it("passes a sound policy of the right kind", async () => {
+  it("accepts a valid policy of the right kind", async () => {
     const json = policy(
       allow("Query", "T", keys),
       allow("*", "T", { ...keys, Null: { "dynamodb:LeadingKeys": false } }),

@@ -77,7 +77,7 @@ it("groups the commands in the help, with covey dev first", async () => {
 
 // Examples need a cluster, files or a shell, so several tests share the work. Each reads them from the help, and names
 // its commands in its title.
-it("has a test that runs the examples of each command that has any", async () => {
+it("every command with examples in its help has a test that runs them", async () => {
   const folder = new URL("../", import.meta.url);
   const tested = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".test.ts") && !file.endsWith("program.test.ts"))

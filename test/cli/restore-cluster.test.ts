@@ -15,7 +15,7 @@ import { startCluster, twoClusters } from "./lost-clusters.js";
 const TABLES = "arn:aws:dynamodb:us-east-1:000000000000:table";
 
 describe("covey restore", () => {
-  it("brings back items, settings and identities with a rotated secret, and then has nothing to do", async () => {
+  it("brings back items, settings and identities with a rotated secret, and a second run does nothing", async () => {
     const { old, lose } = twoClusters();
     const { iam } = old.access;
     const key = await old.access.createUser("shop");
@@ -87,7 +87,7 @@ describe("covey restore", () => {
     expect(fresh.access.find(key)).toBeDefined();
   });
 
-  it("restores more tables than can run at once, and continues an interrupted run at its point", async () => {
+  it("restores more tables than can run at once, and resumes an interrupted run at the same point in time", async () => {
     const { old, lose } = twoClusters();
     const names = Array.from({ length: 11 }, (_, i) => `table-${i}`);
     for (const name of names) await old.create(name);
@@ -147,7 +147,7 @@ describe("covey restore", () => {
     expect(await fresh.ids("damaged")).toEqual(["first"]);
   });
 
-  it("asks which cluster after a second loss, and says which secret a folder needs", async () => {
+  it("asks which cluster to restore if the store holds several, and says which secret a folder needs", async () => {
     const { old, lose, objects } = twoClusters();
     await old.create("orders");
     const fresh = await lose();
@@ -172,7 +172,7 @@ describe("covey restore", () => {
     expect(await third.ids("orders")).toEqual(["first", "second"]);
   });
 
-  it("restores nothing that anyone could have put in the store", async () => {
+  it("restores nothing that is not sealed with a cluster secret, because anyone could have put it in the store", async () => {
     const { old, lose } = twoClusters({ secret: null });
     await old.access.createUser("shop");
     await old.create("orders");
@@ -260,7 +260,7 @@ describe("the backups of another cluster", () => {
     expect(folder()).toEqual(before);
   });
 
-  it("say where they end when a later time is asked for", async () => {
+  it("report their latest restorable time when a later one is requested", async () => {
     const { old, lose } = twoClusters();
     await old.create("orders");
     await old.backUp("orders", "kept");
@@ -275,7 +275,7 @@ describe("the backups of another cluster", () => {
     );
   });
 
-  it("do not hide a cluster's own when a newer release wrote them", async () => {
+  it("do not hide this cluster's backups if a newer release wrote them", async () => {
     const { old, lose } = twoClusters();
     await old.create("orders", { pitr: false });
     await old.backUp("orders", "older");
@@ -289,7 +289,7 @@ describe("the backups of another cluster", () => {
     expect(await fresh.backupNames()).toEqual(["older", "own"]);
   });
 
-  it("do not hide a cluster's own when they cannot be read", async () => {
+  it("do not hide this cluster's backups if they cannot be read", async () => {
     const { old, lose, objects, stored } = twoClusters();
     await old.create("orders");
     await old.backUp("orders", "damaged");
@@ -328,7 +328,7 @@ it("writes the catalog object only after a change, and never under an earlier na
   expect([puts, new Set(names).size]).toEqual([3, 3]);
 });
 
-it("reads times with a zone, and refuses others", () => {
+it("parses times that have a time zone, and refuses others", () => {
   const second = Date.UTC(2030, 0, 31, 14, 5) / 1_000;
   for (const text of ["2030-01-31T14:05:00.9Z", "2030-01-31 15:05+01:00", "10m ago"])
     expect(parseTime(text, (second + 600) * 1_000), text).toBe(second);
@@ -342,7 +342,7 @@ it("reads times with a zone, and refuses others", () => {
     expect(() => parseTime(text, 0), text).toThrow("is not a time");
 });
 
-describe("a catalog", () => {
+describe("a backup catalog", () => {
   it.each([1, 2])(
     "that is too large for one object is restored at cluster version %d",
     async (clusterVersion) => {
@@ -389,7 +389,7 @@ describe("a catalog", () => {
   });
 });
 
-describe("a drill that shares the object store", () => {
+describe("a drill cluster that shares the object store", () => {
   /** Production has deleted `orders`. The drill has a newer backup of its own `orders`, and one of `tests`. */
   async function afterDrill() {
     const { objects, old: production } = twoClusters();
@@ -410,7 +410,7 @@ describe("a drill that shares the object store", () => {
     return { production, own, foreign, api: { call } as unknown as DynamoApi };
   }
 
-  it("is the source of a table only if it is named", async () => {
+  it("is used to restore a table only if it is chosen by name", async () => {
     const { own, foreign, api } = await afterDrill();
     for (const name of [undefined, "nightly"]) {
       expect(await sourceOf(api, "orders", name)).toMatchObject({ arn: own, cluster: undefined });
@@ -422,7 +422,7 @@ describe("a drill that shares the object store", () => {
     await expect(sourceOf(api, "tests", undefined)).rejects.toThrow("pass --cluster drill");
   });
 
-  it("is the source of a whole cluster only if it is named", async () => {
+  it("is used to restore a whole cluster only if it is chosen by name", async () => {
     const { production } = await afterDrill();
     expect((await production.restore()).error).toMatch(
       /its own backup of the table orders.* --cluster drill/,

@@ -53,7 +53,7 @@ describe("the log of a sink", () => {
     ]);
   });
 
-  it("tells of failures once a minute, those of the cluster and those of the receiver", () => {
+  it("reports cluster failures and delivery failures, each at most once a minute", () => {
     const { clock, lines, report } = start();
     for (let n = 1; n <= 3; n++) report.onError(new Error(`refused ${n}`));
     report.onError(new CoveyError("ServiceUnavailable", "away"));

@@ -24,7 +24,7 @@ function waiting(reasonOf: (partition: number) => string): Overview["waiting"] {
   return Array.from({ length: 100 }, (_, partition) => ({ partition, reason: reasonOf(partition) }));
 }
 
-it("prints one line for all partitions that wait for the same reason", () => {
+it("covey status prints one line for all partitions that wait for the same reason", () => {
   const lines = linesOf({
     waiting: waiting((i) => (i === 0 ? "waiting for the copy to b" : "c is unreachable")),
   });
@@ -35,13 +35,13 @@ it("prints one line for all partitions that wait for the same reason", () => {
   ]);
 });
 
-it("stays short when every partition has another reason", () => {
+it("covey status stays short when every partition waits for a different reason", () => {
   const lines = linesOf({ waiting: waiting((i) => `reason ${i}`) });
   expect(lines.length).toBeLessThan(20);
   expect(lines.at(-1)).toMatch(/^ {2}90 partitions .*: other reasons/);
 });
 
-it("shows how many replicas there are, not only how many are wanted", () => {
+it("covey status shows the actual number of replicas, not only the desired one", () => {
   expect(linesOf({ replicas: { min: 1, max: 3 } })[0]).toMatch(
     /with 1 to 3 replicas \(replication factor 3\)$/,
   );

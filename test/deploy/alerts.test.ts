@@ -163,7 +163,7 @@ describe("alert rules", () => {
     execFileSync("promtool", ["test", "rules", file], { stdio: "pipe" });
   });
 
-  it("have a page that says what to do", () => {
+  it("each have a runbook page", () => {
     const pages = [...rules.matchAll(/runbook_url: (\S+)/g)].map(([, page]) => page!);
     expect(pages).toHaveLength(alerts.length);
     expect(pages.filter((page) => !existsSync(join(root, page)))).toEqual([]);

@@ -59,7 +59,7 @@ function configOf(objects: Objects, namespace = "covey") {
   return config;
 }
 
-describe("the chart", needs("helm"), () => {
+describe("the Helm chart", needs("helm"), () => {
   let standard: Objects;
   let full: Objects;
   beforeAll(() => {
@@ -67,7 +67,7 @@ describe("the chart", needs("helm"), () => {
     full = render({ name: "shop", namespace: "data", values: ALL_OPTIONS });
   });
 
-  it("gives objects that Kubernetes accepts, and mistakes would be found", async () => {
+  it("renders objects that pass Kubernetes schema validation, which does catch planted mistakes", async () => {
     const [service] = ofKind(standard, "Service");
     const wrong = [{ ports: [{ port: "x" }] }, { selectorr: {} }].map((spec) => ({ ...service!, spec }));
     const errors = await validationErrors([...standard, ...full, ...wrong]);
@@ -81,7 +81,7 @@ describe("the chart", needs("helm"), () => {
   it.for([
     ["dev", {}],
     ["production", PRODUCTION],
-  ] as const)("gives the same objects as the overlay %s", needs("kubectl"), ([overlay, values]) => {
+  ] as const)("renders the same objects as the overlay %s", needs("kubectl"), ([overlay, values]) => {
     const byName = (objects: Objects) =>
       Object.fromEntries(objects.map((object) => [`${object.kind} ${object.metadata.name}`, object]));
     const { "Namespace covey": namespace, ...objects } = byName(kustomize(join(DEPLOY, "overlays", overlay)));
@@ -188,7 +188,7 @@ describe("the chart", needs("helm"), () => {
     });
   });
 
-  it("finds the variable of every setting, and sets none twice", () => {
+  it("maps every setting to its environment variable, and sets none twice", () => {
     const settings = Object.fromEntries(CHART_SETTINGS.map((name) => [publicNameOf(name), "x"]));
     const args = ["template", CHART, "--skip-schema-validation", "--values", "-"];
     const input = JSON.stringify({ ...ALL_OPTIONS, settings });
@@ -253,7 +253,7 @@ describe("the chart", needs("helm"), () => {
     expect(expressions.map(withoutJob)).toEqual(source.map(withoutJob));
   });
 
-  it("takes the values in the guide", () => {
+  it("accepts the values shown in the guide", () => {
     const blocks = blocksOf("docs/kubernetes.md").filter(({ language }) => language === "yaml");
     const objects = render({ values: parse(blocks.map(({ text }) => text).join("\n")) as object });
     expect(configOf(objects)).toMatchObject({

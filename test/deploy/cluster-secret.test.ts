@@ -35,7 +35,7 @@ function provision(options: { protect?: true } = {}): Promise<string> {
   });
 }
 
-it("keeps a Secret, mounted or not yet, and publishes an authority for each of its lines", async () => {
+it("provisioning keeps an existing Secret, mounted or not, and publishes a CA certificate for each of its lines", async () => {
   await provision();
   const created = api.stored.get(SECRET)!;
   await expect(provision()).rejects.toThrow("has not appeared");
@@ -48,7 +48,7 @@ it("keeps a Secret, mounted or not yet, and publishes an authority for each of i
   expect(api.stored.get("configmaps/covey-ca")!.data!["ca.pem"]!.match(/BEGIN CERTIFICATE/g)).toHaveLength(2);
 });
 
-it("does not replace a Secret that was deleted", async () => {
+it("provisioning does not replace a Secret that was deleted", async () => {
   await provision();
   api.stored.delete(SECRET);
   await expect(provision()).rejects.toThrow("restore it");

@@ -10,7 +10,7 @@ import { valuesReference, valuesSchema } from "./chart-values.js";
 const HEADER = "# Rendered from deploy/chart by test/deploy/generated.test.ts. Do not edit.\n";
 const production = parse(readFileSync(join(CHART, "values-production.yaml"), "utf8")) as object;
 
-it("the schema and the reference follow values.yaml", async () => {
+it("the chart's schema and reference match values.yaml", async () => {
   await expect(valuesSchema()).toMatchFileSnapshot(join(CHART, "values.schema.json"));
   await expect(valuesReference()).toMatchFileSnapshot(join(DEPLOY, "../docs/helm-values.md"));
 });

@@ -11,7 +11,7 @@ it("a deleted StatefulSet is created again from its copy, because the chart has 
   expect(next).toEqual([expect.stringContaining("-f statefulset.json")]);
 });
 
-it("no procedure assumes three nodes", () => {
+it("no Kubernetes procedure assumes three nodes", () => {
   expect(guide).not.toMatch(/in 0 1 2|--replicas=3/);
 });
 

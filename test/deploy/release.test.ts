@@ -14,12 +14,12 @@ function edited(file: string, from: string | RegExp, to: string): Read {
   return (path) => (path === file ? read(path).replace(from, to) : read(path));
 }
 
-describe("the version", () => {
+describe("the release version", () => {
   it("is the same everywhere", () => {
     expect(versionProblems(read)).toEqual([]);
   });
 
-  it("must be changed in every place", () => {
+  it("is reported in each place where it differs from package.json", () => {
     const problems = versionProblems(edited("package.json", `"${version}"`, '"99.0.0"'));
     expect(problems).toHaveLength(5);
     expect(problems).toContain(
@@ -45,7 +45,7 @@ it("the release notes are the newest section of the changelog, with links that w
   );
 });
 
-it("a program that is missing is told from one that fails", () => {
+it("the release script distinguishes a missing program from one that fails", () => {
   expect(problemWith(["true"])).toBeUndefined();
   expect(problemWith(["no-such-program", "version"])).toBe("no-such-program is not installed");
   expect(problemWith(["sh", "-c", "echo no engine >&2; exit 1"])).toMatch(/fails: no engine$/);

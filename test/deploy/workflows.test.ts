@@ -39,7 +39,7 @@ describe("the linters", needs("actionlint"), () => {
   });
 });
 
-describe.each(FILES)("%s", (file) => {
+describe.each(FILES)("the workflow %s", (file) => {
   const { permissions, jobs } = parse(read(file)) as Workflow;
 
   it("pastes no expression into a script, where its value could run as code", () => {

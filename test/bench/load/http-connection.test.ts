@@ -38,7 +38,7 @@ test("a response without a length fails, and so does every later request", async
   await expect(connection.exchange(ask)).rejects.toThrow("Content-Length");
 });
 
-test("a connection that ends fails the request that waits", async () => {
+test("a closed connection fails the pending request", async () => {
   const connection = await connect((socket) => socket.destroy());
   await expect(connection.exchange(ask)).rejects.toThrow();
 });

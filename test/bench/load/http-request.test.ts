@@ -17,7 +17,7 @@ function read(bytes: Buffer) {
   };
 }
 
-test("a request is new each time, so that a repeated write is not taken for a retry", () => {
+test("each request is unique, so that a repeated write is not mistaken for a retry", () => {
   const request = new HttpRequest("localhost:1", "GetItem", { TableName: "t" });
   const idOfNext = () => read(request.next()).headers.get("amz-sdk-invocation-id");
   const first = idOfNext();
@@ -26,14 +26,14 @@ test("a request is new each time, so that a repeated write is not taken for a re
   expect(second).not.toBe(first);
 });
 
-test("a revision is written over the one that was prepared, and nothing else changes", () => {
+test("setting the revision of a prepared request changes nothing else in it", () => {
   const request = new HttpRequest("localhost:1", "PutItem", { Item: toWireItem(itemOf(7, FIRST_REVISION)) });
   const { headers, body, bodyBytes } = read(request.next(FIRST_REVISION + 12));
   expect(body.Item).toEqual(toWireItem(itemOf(7, FIRST_REVISION + 12)));
   expect(headers.get("content-length")).toBe(String(bodyBytes));
 });
 
-test("a request without a place for a revision refuses one", () => {
+test("setting a revision throws if the request has no revision field", () => {
   const request = new HttpRequest("localhost:1", "GetItem", { TableName: "t" });
   expect(() => request.next(FIRST_REVISION)).toThrow(RangeError);
 });

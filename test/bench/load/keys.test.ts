@@ -25,6 +25,6 @@ test("popular keys are not neighbors", () => {
   expect(Math.abs(first! - second!)).toBeGreaterThan(10);
 });
 
-test("uniform keys come equally often", () => {
+test("uniform keys are all chosen equally often", () => {
   expect(new Set(counts("uniform"))).toEqual(new Set([DRAWS / KEYS]));
 });

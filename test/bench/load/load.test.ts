@@ -8,7 +8,7 @@ function session(perform: Session["perform"]): Session {
 /** Yields to the event loop so that time passes during a run. */
 const respond = () => new Promise<void>((resolve) => setImmediate(resolve));
 
-test("every worker performs, and all are counted and timed", async () => {
+test("every worker sends requests, and all operations are counted and timed", async () => {
   const turns = [0, 0, 0];
   const result = await runLoad(
     session(async (worker) => {
@@ -26,7 +26,7 @@ test("every worker performs, and all are counted and timed", async () => {
   expect(p50).toBeGreaterThan(0);
 });
 
-test("a run that only fails ends early and says what was wrong first", async () => {
+test("a run in which every request fails ends early and reports the first error", async () => {
   let calls = 0;
   const result = await runLoad(
     session(() => Promise.reject(new Error(`wrong ${++calls}`))),

@@ -2,13 +2,13 @@ import { expect, test } from "vitest";
 import { checkNativeItem, checkPage, checkWireItem } from "../../../bench/load/response-check.js";
 import { FIRST_REVISION, ITEMS_PER_KEY, itemOf, toWireItem } from "../../../bench/load/items.js";
 
-test("an item is right when it is what was written, at any revision or at the one asked for", () => {
+test("the check accepts an item that matches what was written, at any revision or the requested one", () => {
   const item = itemOf(12, FIRST_REVISION + 5);
   checkNativeItem(item, 12);
   checkWireItem(toWireItem(item), 12, FIRST_REVISION + 5);
 });
 
-test("a missing item, another's, an older one or one with a changed attribute is wrong", () => {
+test("the check rejects an item that is missing, has another key, is stale or has a changed attribute", () => {
   const item = itemOf(12, FIRST_REVISION + 5);
   expect(() => checkNativeItem(undefined, 12)).toThrow();
   expect(() => checkNativeItem(item, 13)).toThrow();
@@ -17,7 +17,7 @@ test("a missing item, another's, an older one or one with a changed attribute is
   expect(() => checkWireItem({ ...toWireItem(item), more: { S: "" } }, 12)).toThrow();
 });
 
-test("a page is right when it holds all items of its customer in order", () => {
+test("the check accepts a page that holds all of its customer's items in order", () => {
   const items = Array.from({ length: ITEMS_PER_KEY }, (_, i) =>
     itemOf(3 * ITEMS_PER_KEY + i, FIRST_REVISION),
   );

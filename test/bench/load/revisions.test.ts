@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Revisions } from "../../../bench/load/revisions.js";
 
-test("what was acknowledged last is what a sample expects", () => {
+test("a sample expects an item's last acknowledged revision", () => {
   const revisions = new Revisions();
   revisions.begin(4);
   revisions.acknowledge(4);
@@ -18,7 +18,7 @@ test("a sample leaves out an item whose last write got no response", () => {
   expect(revisions.sample(10)).toEqual([]);
 });
 
-test("of two writes that overlap, neither is expected", () => {
+test("a sample leaves out an item whose last two writes overlapped", () => {
   const revisions = new Revisions();
   revisions.begin(4);
   revisions.begin(4);

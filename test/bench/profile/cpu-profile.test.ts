@@ -29,7 +29,7 @@ function timesOf(interval: { fromMicroseconds: number; toMicroseconds: number })
   );
 }
 
-test("a function has the time until the next sample, and in total that of what it called, itself counted once", () => {
+test("a function's self time runs until the next sample; its total time adds its callees and counts recursion once", () => {
   expect(timesOf({ fromMicroseconds: 0, toMicroseconds: 2_000 })).toEqual({
     root: [0, 100],
     work: [10 + 30, 100],

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { memoryOf, threadUse } from "../../../bench/profile/process-use.js";
 import { needs } from "../../harness/requirements.js";
 
-it("tells what this process uses", needs("linux"), () => {
+it("reports the CPU time and memory of this process", needs("linux"), () => {
   const cpuMs = (): number => threadUse(process.pid).reduce((sum, thread) => sum + thread.cpuMs, 0);
   const before = cpuMs();
   const { user, system } = process.cpuUsage();

@@ -14,7 +14,7 @@ async function autoscaled(pods: number, seed?: number): Promise<ModelCluster> {
   return cluster;
 }
 
-it("never takes a step back while load only wavers", async () => {
+it("autoscaling does not both add and remove pods while the load only fluctuates", async () => {
   for (let seed = 0; seed < 14; seed++) {
     const pods = 3 + (seed % 7);
     const cluster = await autoscaled(pods, seed);
@@ -32,7 +32,7 @@ it("never takes a step back while load only wavers", async () => {
   }
 });
 
-it("keeps to its limits and changes one pod at a time, whatever load does and however often it is restarted", async () => {
+it("autoscaling keeps to its limits and changes one pod at a time, under any load and across restarts", async () => {
   for (let seed = 0; seed < 10; seed++) {
     const cluster = await autoscaled(3, seed);
     const { random } = cluster;
@@ -51,7 +51,7 @@ it("keeps to its limits and changes one pod at a time, whatever load does and ho
   }
 });
 
-it("has as many pods as a load needs, within a few hours", async () => {
+it("autoscaling reaches the number of pods that a load needs within a few hours", async () => {
   const cluster = await autoscaled(3);
   const podsAfter = async (work: number): Promise<number> => {
     cluster.work = work;
@@ -95,7 +95,7 @@ it("adds no pod while a node is down", async () => {
   expect(cluster.steps).toEqual([]);
 });
 
-it("gives up a pod that has not joined when a rolling restart would wait for it", async () => {
+it("autoscaling gives up on a pod that has not joined if it would block a rolling restart", async () => {
   const cluster = await autoscaled(3);
   cluster.work = 2;
   await cluster.runUntil(() => cluster.pods.size === 4);

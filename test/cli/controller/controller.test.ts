@@ -6,8 +6,8 @@ import { BAD_REVISIONS, MINUTE_MS, ModelCluster, POLL_MS } from "./model-cluster
 const HOUR_MS = 60 * MINUTE_MS;
 const REPLACING = { "covey/replace-after": "30m" };
 
-describe("the number of pods", () => {
-  it("starts the pods that form a cluster, and then the rest", async () => {
+describe("scaling the number of pods", () => {
+  it("starts the pods that form the cluster first, and then the rest", async () => {
     const cluster = new ModelCluster({ "covey/pods": "5" });
     await cluster.settle();
     expect([cluster.steps, cluster.members.size]).toEqual([["scale to 3", "scale to 5"], 5]);
@@ -47,7 +47,7 @@ describe("the number of pods", () => {
     }
   });
 
-  it("goes back down if the new pod dies before it has its share", async () => {
+  it("scales back down if the new pod dies before it has its share of the data", async () => {
     const cluster = await ModelCluster.of(3);
     cluster.annotations["covey/pods"] = "4";
     await cluster.runUntil(() => cluster.members.size === 4);
@@ -57,7 +57,7 @@ describe("the number of pods", () => {
     expect(cluster.members.size).toBe(3);
   });
 
-  it("stays at 0, and comes back from any other number with all its data", async () => {
+  it("leaves a cluster stopped at 0 replicas, and brings all its pods back when any other number is set", async () => {
     const cluster = await ModelCluster.of(5);
     cluster.replicas = 0;
     await cluster.run(HOUR_MS);
@@ -84,7 +84,7 @@ describe("the number of pods", () => {
     ["covey-1 is unhealthy: dead", (cluster) => cluster.crash(1, 2 * HOUR_MS)],
     ["a disk would be 93 % full", (cluster) => (cluster.disk = 0.7)],
     ["the replication factor is 4", (cluster) => (cluster.replicationFactor = 4)],
-  ])("is not lowered while %s, and an Event says so", async (reason, arrange) => {
+  ])("removes no pod while %s, and reports that in an Event", async (reason, arrange) => {
     const cluster = await ModelCluster.of(4);
     cluster.annotations["covey/pods"] = "3";
     arrange(cluster);

@@ -28,7 +28,7 @@ async function keyOf(pod: string): Promise<Key> {
   return { AccessKeyId: credentials!.accessKeyId, SecretAccessKey: credentials!.secretAccessKey };
 }
 
-it("keeps a key while it works, and makes another for a new cluster", async () => {
+it("the controller keeps its access key while it works, and creates another for a new cluster", async () => {
   const key = await keyOf("a");
   expect(node.find(key)!.secretAccessKey).toBe(key.SecretAccessKey);
   expect(node.permissions(key)).toEqual([]);
@@ -37,12 +37,12 @@ it("keeps a key while it works, and makes another for a new cluster", async () =
   expect(node.find(await keyOf("a"))).toBeDefined();
 });
 
-it("leaves the previous pod its key, and revokes older ones", async () => {
+it("a new controller pod keeps the previous pod's access key, and revokes older ones", async () => {
   const keys = [await keyOf("a"), await keyOf("b"), await keyOf("c")];
   expect(keys.map((key) => node.find(key) !== undefined)).toEqual([false, true, true]);
 });
 
-it("is not in the way of a restore from another cluster, which had the same user", async () => {
+it("the controller's user does not block a restore from another cluster that had the same user", async () => {
   await keyOf("a");
   const lost = await node.identities.catalog.read();
   node = new IamNode();
@@ -51,11 +51,18 @@ it("is not in the way of a restore from another cluster, which had the same user
   expect(planIdentities(saved, await node.identities.catalog.read())).toEqual({ missing: [], problems: [] });
 });
 
-it.each(["covey-controller", "Covey-Controller"])("lets no tenant take the name %s", async (name) => {
-  const lead = node.iamAs(await node.createUser("lead", allow("iam:*", { Resource: `${ARN}:user/team/*` })));
-  await lead.createUser({ UserName: "member", Path: "/team/" });
-  expect(await outcome(lead.createUser({ UserName: name, Path: "/team/" }))).toBe("403 AccessDenied");
-  expect(await outcome(lead.updateUser({ UserName: "member", NewUserName: name }))).toBe("403 AccessDenied");
-  expect(node.find(await keyOf("a"))).toBeDefined();
-  expect(await outcome(lead.createAccessKey({ UserName: name }))).toBe("403 AccessDenied");
-});
+it.each(["covey-controller", "Covey-Controller"])(
+  "no tenant can take the controller's user name %s",
+  async (name) => {
+    const lead = node.iamAs(
+      await node.createUser("lead", allow("iam:*", { Resource: `${ARN}:user/team/*` })),
+    );
+    await lead.createUser({ UserName: "member", Path: "/team/" });
+    expect(await outcome(lead.createUser({ UserName: name, Path: "/team/" }))).toBe("403 AccessDenied");
+    expect(await outcome(lead.updateUser({ UserName: "member", NewUserName: name }))).toBe(
+      "403 AccessDenied",
+    );
+    expect(node.find(await keyOf("a"))).toBeDefined();
+    expect(await outcome(lead.createAccessKey({ UserName: name }))).toBe("403 AccessDenied");
+  },
+);

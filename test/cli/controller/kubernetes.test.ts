@@ -22,7 +22,7 @@ function workloadOf(pods: object[], claims: object[] = [], observedGeneration = 
   return new Workload({ ask: (_method, path) => Promise.resolve(objects[path]) }, "shop", "db");
 }
 
-it("tells a pod on a dead machine from one that fails or cannot be scheduled", async () => {
+it("distinguishes a pod on a dead machine from one that fails or cannot be scheduled", async () => {
   const running = [{ state: { running: {} } }];
   const conditions = (Ready: string, ContainersReady: string): object[] =>
     Object.entries({ Ready, ContainersReady }).map(([type, status]) => ({ type, status }));
@@ -48,7 +48,7 @@ it("tells a pod on a dead machine from one that fails or cannot be scheduled", a
   expect(view.readyHosts).toEqual(["10.0.0.1"]);
 });
 
-it("ignores the claims of others, and a revision that is out of date", async () => {
+it("ignores other workloads' volume claims, and a revision that is out of date", async () => {
   const claims = ["data-db-1", "data-db-2-0", "backups"].map((name) => ({
     metadata: metadata(name),
     status: {},
@@ -57,7 +57,7 @@ it("ignores the claims of others, and a revision that is out of date", async () 
   expect((await workloadOf([], [], 1).read()).revision).toBeUndefined();
 });
 
-it("passes the notes on with the lease, and refuses those of the former holder", async () => {
+it("the next lease holder gets the controller's notes, and the former holder can no longer update them", async () => {
   const server = await KubernetesApi.start({ name: "db", namespace: "shop", replicas: 3 });
   onTestFinished(() => server.stop());
   const clock = new ManualClock();

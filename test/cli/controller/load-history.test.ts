@@ -16,13 +16,15 @@ it.each<[string, Partial<NodeUsage>, number | undefined]>([
   ["all of it when requests are throttled", { uptimeMs: 11_000, requests: 100, requestsThrottled: 2 }, 1],
   ["little when one in a thousand is", { uptimeMs: 11_000, requests: 1_000, requestsThrottled: 1 }, 0],
   ["nothing known after a restart", { uptimeMs: 500, cpuMs: 400 }, undefined],
-])("is %s", (_what, after, share) => expect(cpuShareOf(IDLE, { ...IDLE, ...after })).toBe(share));
+])("a node's CPU load is %s", (_what, after, share) =>
+  expect(cpuShareOf(IDLE, { ...IDLE, ...after })).toBe(share),
+);
 
-it("notices a restart even if the node has been up longer than before", () => {
+it("the CPU load calculation notices a restart even if the new uptime is longer than the old", () => {
   expect(cpuShareOf({ ...IDLE, cpuMs: 900 }, { ...IDLE, uptimeMs: 2_000, cpuMs: 800 })).toBeUndefined();
 });
 
-it("knows an average when its window is full, and a peak of averages when the long one is", () => {
+it("the load history reports an average once its short window is full, and a peak once its long window is", () => {
   const history = new LoadHistory({ upAfterMs: 30, downAfterMs: 100 });
   const add = (atMs: number, cpu: number, members = "a,b"): void =>
     history.add({ atMs, cpu, disk: 0.2 }, members);
@@ -39,7 +41,7 @@ it("knows an average when its window is full, and a peak of averages when the lo
   expect(history.load().cpu).toBeUndefined();
 });
 
-it("begins anew after a gap", () => {
+it("the load history starts over after a gap", () => {
   const history = new LoadHistory({ upAfterMs: 30, downAfterMs: 100 });
   for (let atMs = 0; atMs <= 100; atMs += 10) history.add({ atMs, cpu: 0.5, disk: 0 }, "a");
   history.add({ atMs: 200, cpu: 0.5, disk: 0 }, "a");

@@ -35,7 +35,7 @@ async function setAll(topology: StandInTopology): Promise<void> {
   for (const { name } of topology.members) await nodes.set(name, topology);
 }
 
-it("says why there is no cluster to see", async () => {
+it("the observer says why it cannot see a cluster", async () => {
   await nodes.set("covey-0", { epoch: 0, members: [] });
   const seeing = observer();
   expect(await seeing.observe(SET)).toEqual({ why: "there is no cluster yet: waiting for others" });
@@ -55,7 +55,7 @@ it("trusts the node with the newest topology, whichever it asks first", async ()
     });
 });
 
-it("treats the nodes of a pod as one, which has left only when all of them have", async () => {
+it("treats a pod as having left only when all of its nodes have left", async () => {
   const stateOfPod = async (others: StandInTopology, second: "active" | "leaving") => {
     await setAll({ ...others, members: [...others.members, { name: "covey-3-core2", state: second }] });
     return (await membersSeenBy(observer())).slice(3).map(({ name, state }) => `${name} ${state}`);

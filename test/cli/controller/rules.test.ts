@@ -37,7 +37,7 @@ function decideFor(annotations: Record<string, string>, last: LastPod): Decision
   });
 }
 
-it("removes no ready pod just because the topology lacks it", () => {
+it("does not remove a ready pod just because it is missing from the topology", () => {
   expect(decideFor({ "covey/pods": "3" }, { pod: { phase: "ready" } }).kind).toBe("wait");
   expect(decideFor({ "covey/pods": "3" }, { pod: { phase: "running" } }).kind).toBe("setReplicas");
 });

@@ -24,7 +24,7 @@ class FakeNode implements Receiver {
   }
 }
 
-it("takes turns among the nodes that are ready, and uses the others only if none is", async () => {
+it("the dispatcher rotates among the ready nodes, and uses the others only if none is ready", async () => {
   const nodes = [new FakeNode("a"), new FakeNode("b"), new FakeNode("c")] as const;
   const [a, b, c] = nodes;
   const dispatcher = new Dispatcher(() => nodes);
@@ -50,7 +50,7 @@ it("takes turns among the nodes that are ready, and uses the others only if none
 
 // Only Linux has a second loopback address by default.
 it.runIf(process.platform === "linux")(
-  "keeps room for other addresses while one floods a busy node",
+  "the dispatcher keeps room for other client addresses while one floods a busy node",
   async () => {
     const node = new FakeNode("a");
     const events = new EventEmitter();

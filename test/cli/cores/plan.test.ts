@@ -15,7 +15,7 @@ function plan(cores: number, flags?: ConfigSources["flags"], found: readonly Cor
 
 const member = (core: number): CoreDirectory => ({ core, path: `/data/core-${core}`, hasCluster: true });
 
-describe("each node", () => {
+describe("each node of a machine with several cores", () => {
   it("has its own name, directory and ports, but the machine's name and DynamoDB port", () => {
     const [first, , third] = plan(3, { expect: "3", seeds: "localhost:9000" }).map(({ config }) => config);
     const shared = { machine: "db", httpPort: 8000 };
@@ -68,7 +68,7 @@ it.each([
   [{ adminPort: "65534" }, "65536, which is above 65535"],
   [{ gossipPort: "0" }, "need a gossipPort other than 0"],
   [{ name: "n".repeat(60) }, "is too long"],
-])("four nodes are refused with %j", (flags, message) => {
+])("running four nodes on one machine is refused with %j", (flags, message) => {
   expect(() => plan(4, flags)).toThrow(message);
 });
 
@@ -80,6 +80,6 @@ it.each([
   [16, 8, {}, 6],
   [16, 64, { memoryBytesMax: "512MiB" }, 3],
   [192, 768, {}, 48],
-])("auto, with %d cores, %d GiB and %j, runs %d nodes", (cores, gib, flags, nodes) => {
+])("cores = auto, with %d cores, %d GiB and %j, runs %d nodes", (cores, gib, flags, nodes) => {
   expect(machineConfig(sources(flags), "auto", { cores, memoryBytes: gib * 2 ** 30 }).cores).toBe(nodes);
 });

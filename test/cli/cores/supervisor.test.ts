@@ -87,7 +87,7 @@ it.each([
   ["exit", "store-fenced"],
   ["wait", undefined],
 ] as const)(
-  "stops a node that is staying only if that can alert an operator: %s",
+  "the supervisor stops a remaining node only if that can alert an operator (whenRemoved = %s)",
   async (whenRemoved, expected) => {
     const machine = await startMachine(whenRemoved);
     await machine.ends(2, "store-fenced");
@@ -95,7 +95,7 @@ it.each([
   },
 );
 
-it("fails if the cluster refuses all its nodes", async () => {
+it("the supervisor fails if the cluster refuses all its nodes", async () => {
   const machine = await startMachine("wait");
   await machine.ends(1, "store-fenced");
   expect(await machine.ends(2, "store-fenced")).toBe("store-fenced");

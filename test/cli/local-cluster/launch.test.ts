@@ -91,7 +91,7 @@ function alive(pid: number): boolean {
   }
 }
 
-describe("a cluster that starts well", () => {
+describe("a local cluster that starts successfully", () => {
   it("shows its addresses, then that it is ready, and stops every node on Ctrl-C", async () => {
     const opts = await options();
     const { host, exitCode } = run(opts);
@@ -109,7 +109,7 @@ describe("a cluster that starts well", () => {
     expect(pids(opts).map(alive)).toEqual([false, false]);
   });
 
-  it("starts again on the same directory with as many nodes, named or not", async () => {
+  it("restarts on the same directory with the same number of nodes, whether or not that number is given", async () => {
     const opts = await options({ nodes: 1 });
     for (const nodes of [1, undefined, 1]) {
       const { host, exitCode } = run({ ...opts, nodes });
@@ -120,7 +120,7 @@ describe("a cluster that starts well", () => {
     }
   });
 
-  it("grows by new nodes, which found nothing, and stays as large", async () => {
+  it("grows by adding nodes that join instead of bootstrapping, and keeps its new size", async () => {
     const opts = await options({ nodes: 1 });
     for (const [nodes, lines] of [
       [1, 1],
@@ -160,8 +160,8 @@ describe("a cluster that starts well", () => {
   });
 });
 
-describe("a node that ends", () => {
-  it("while starting takes the others with it and its own words to the terminal", async () => {
+describe("a node of a local cluster that exits", () => {
+  it("during startup stops the other nodes, and its error message is shown", async () => {
     const opts = await options();
     await expect(run(opts, "fails", "node-2").exitCode).rejects.toThrow(
       /^node-2 could not start: the directory is locked by another process \(exit code 1; its log is .*node-2.log\)$/,
@@ -169,13 +169,13 @@ describe("a node that ends", () => {
     expect(pids(opts).some(alive)).toBe(false);
   });
 
-  it("by a bug while starting is quoted from its log", async () => {
+  it("during startup because of a bug has its log quoted", async () => {
     await expect(run(await options(), "breaks", "node-1").exitCode).rejects.toThrow(
       /^node-1 could not start: unhandled error during startup: broken \(exit code 70; /,
     );
   });
 
-  it("later is reported, and the others go on", async () => {
+  it("after startup is reported, and the other nodes keep running", async () => {
     const opts = await options();
     const { host, exitCode } = run(opts, "dies", "node-2");
     await host.shown(/^covey ready/);
@@ -188,7 +188,7 @@ describe("a node that ends", () => {
     expect(await exitCode).toBe(0);
   });
 
-  it("as the last one ends the launcher", async () => {
+  it("ends the launcher if it was the last node", async () => {
     const opts = await options({ nodes: 1 });
     const { host, exitCode } = run(opts);
     await host.shown(/^covey ready/);
@@ -198,8 +198,8 @@ describe("a node that ends", () => {
   });
 });
 
-describe("a cluster that is not ready", () => {
-  it("in time is stopped, and what it waits for is said", async () => {
+describe("a local cluster that does not become ready", () => {
+  it("is stopped after the timeout, with a message that says what it was waiting for", async () => {
     const opts = await options({ readyTimeoutMs: 5_000 });
     await expect(run(opts, "waits", "node-2").exitCode).rejects.toThrow(
       /^node-2 was not ready after 5000 ms: waiting for 2 of 3 nodes; its log is /,
@@ -218,7 +218,7 @@ describe("a cluster that is not ready", () => {
   });
 });
 
-describe("before anything is started", () => {
+describe("the checks before a local cluster starts", () => {
   async function expectRefused(opts: LocalClusterOptions, message: RegExp): Promise<void> {
     const error: unknown = await run(opts).exitCode.catch((thrown: unknown) => thrown);
     expect(error).toBeInstanceOf(StartError);
@@ -232,7 +232,7 @@ describe("before anything is started", () => {
     await check().finally(() => server.close());
   }
 
-  it("a taken port is named, with its use and its flag, and nothing is written", async () => {
+  it("a port in use is reported with its purpose and its flag, and nothing is written", async () => {
     const opts = await options();
     await withTaken(opts.grpcPort + 1, () =>
       expectRefused(
@@ -245,7 +245,7 @@ describe("before anything is started", () => {
     expect(existsSync(opts.data)).toBe(false);
   });
 
-  it("a gossip port that is taken for datagrams only is taken too", async () => {
+  it("a gossip port counts as in use even if only its UDP port is taken", async () => {
     const opts = await options();
     const socket = createSocket("udp4");
     socket.bind(opts.gossipPort, "127.0.0.1");
@@ -254,7 +254,7 @@ describe("before anything is started", () => {
     socket.close();
   });
 
-  it("ranges of ports that overlap are refused", async () => {
+  it("overlapping port ranges are refused", async () => {
     const opts = await options();
     await expectRefused(
       { ...opts, grpcPort: opts.httpPort + 1 },
@@ -262,14 +262,14 @@ describe("before anything is started", () => {
     );
   });
 
-  it("ports past the last one are refused", async () => {
+  it("ports above the highest port number are refused", async () => {
     await expectRefused(
       { ...(await options()), httpPort: 65_535 },
       /^the DynamoDB endpoint of node-2 would need port 65536, but the highest port is 65535: lower --http-port$/,
     );
   });
 
-  it("a directory of other people's files is left alone", async () => {
+  it("a directory that holds unrelated files is left alone", async () => {
     const opts = await options();
     mkdirSync(opts.data);
     writeFileSync(join(opts.data, "thesis.txt"), "");
@@ -283,14 +283,14 @@ describe("before anything is started", () => {
     '{"format":2,"nodes":3}',
     '{"format":1,"nodes":0}',
     '{"format":1,"nodes":2,"initialMembers":3}',
-  ])("a directory marked with %s is left alone", async (marker) => {
+  ])("a directory whose local-cluster.json holds %s is left alone", async (marker) => {
     const opts = await options();
     mkdirSync(opts.data);
     writeFileSync(join(opts.data, "local-cluster.json"), marker);
     await expectRefused(opts, /local-cluster\.json (cannot be read|was written by another version)/);
   });
 
-  it("a directory that cannot be one is refused", async () => {
+  it("a path that cannot be a directory is refused", async () => {
     const file = join(directory, "file");
     writeFileSync(file, "");
     await expectRefused(await options({ data: file }), /file cannot be used: it is not a directory; choose/);
@@ -300,7 +300,7 @@ describe("before anything is started", () => {
     );
   });
 
-  it("fewer nodes than the directory has are refused, for they hold a part of the data", async () => {
+  it("asking for fewer nodes than the directory has is refused, because they hold part of the data", async () => {
     const opts = await options();
     mkdirSync(join(opts.data, "node-1"), { recursive: true });
     writeFileSync(join(opts.data, "local-cluster.json"), '{"format":1,"nodes":2}');
