@@ -9,12 +9,12 @@ function firstFaults(seed: number, count: number): PlannedFault[] {
   return Array.from({ length: count }, () => faults.next().value);
 }
 
-test("a seed always gives the same faults, and another one others", () => {
+test("the same seed gives the same faults, and another seed gives different ones", () => {
   expect(firstFaults(7, 40)).toEqual(firstFaults(7, 40));
   expect(firstFaults(7, 40)).not.toEqual(firstFaults(8, 40));
 });
 
-test("every fault strikes once before any strikes again", () => {
+test("every kind of fault is injected once before any is repeated", () => {
   const order = firstFaults(7, names.length).map(({ nemesis }) => nemesis);
   expect(order.toSorted()).toEqual(names.toSorted());
 });

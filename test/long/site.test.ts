@@ -32,18 +32,18 @@ function exists({ pathname, hash }: URL): boolean {
   return pages.get(file)?.includes(` id="${decodeURIComponent(hash.slice(1))}"`) ?? false;
 }
 
-it("has no dead link or anchor", () => {
+it("the docs site has no dead link or anchor", () => {
   const links = addresses(/<\w[^<>]* (?:href|src)="([^"]*)"/g).filter(({ url }) => url.host === BASE.host);
   expect(links.length).toBeGreaterThan(pages.size);
   const dead = links.filter(({ url }) => !exists(url));
   expect(dead.map(({ page, url }) => `${page}: ${url.pathname}${url.hash}`)).toEqual([]);
 });
 
-it("loads nothing from other hosts", () => {
+it("the docs site loads nothing from other hosts", () => {
   const loaded = addresses(/(?:<(?:link|script|img)[^<>]* (?:href|src)="|url\(["']?|@import ?")([^"')]+)/g);
   expect(loaded.filter(({ url }) => url.host !== BASE.host && url.protocol !== "data:")).toEqual([]);
 });
 
-it("has the client's reference, with inherited methods", () => {
+it("the docs site has the client's reference, with inherited methods", () => {
   expect(pages.get("client/Class.CoveyClient.html")).toContain(' id="putitem"');
 });

@@ -157,7 +157,7 @@ describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
     await lifecycle(tofu, config, () => useRoles(config));
   });
 
-  it("does the same on covey dev, set up only by environment variables", async () => {
+  it("creates, updates and destroys the example on covey dev, configured only by environment variables", async () => {
     const db = await startCovey({ region: REGION });
     onTestFinished(() => db.stop());
     const variables = /^export (.+)$/m.exec(COMMANDS!)![1]!.replace("http://localhost:8000", db.endpoint);

@@ -7,7 +7,7 @@ const fault = (fromMs: number, isSurvivable: boolean): InjectedFault => ({
   ...{ fromMs, heldUntilMs: fromMs + 10_000, readyAtMs: fromMs + 12_000 },
 });
 
-test("clients are expected to be served while a majority is there, and else from the moment of healing", () => {
+test("recovery time counts from the start of a fault that leaves a majority, and otherwise from when it heals", () => {
   const slowWrites = [
     { calledMs: 90_000, doneMs: 99_000 },
     { calledMs: 99_500, doneMs: 101_500 },
@@ -20,14 +20,14 @@ test("clients are expected to be served while a majority is there, and else from
   expect(second).toMatchObject({ number: 2, waitedMs: 3_000 });
 });
 
-test("a fault that nobody noticed made nobody wait", () => {
+test("a fault that slowed no write has a wait of zero", () => {
   const faults = [fault(100_000, true)];
   expect(recoveriesOf({ faults, topologySteps: [], load: { slowWrites: [] }, toMs: 300_000 })).toMatchObject([
     { waitedMs: 0 },
   ]);
 });
 
-test("a kind of fault has the worst of its strikes, and every change that went on during one", () => {
+test("the report gives each kind of fault its worst times, and lists the topology changes that overlapped it", () => {
   const faults = [100_000, 200_000, 300_000].map((fromMs) => fault(fromMs, true));
   const steps = [
     ["join", 90_000, 101_000],

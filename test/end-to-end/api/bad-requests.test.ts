@@ -298,7 +298,7 @@ describe("a real node", () => {
     expect(response.headers.get("x-amzn-requestid")).toMatch(/^\w+/);
   });
 
-  it("stored nothing of all that", async () => {
+  it("has stored nothing from the refused requests", async () => {
     const client = sdkClient(nodes().http[0]!);
     expect(await scanCount(client, TABLE)).toBe(0);
     client.destroy();

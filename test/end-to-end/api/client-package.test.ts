@@ -41,7 +41,7 @@ describe("the package covey-client, installed in an empty folder", () => {
   });
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
-  it("brings gRPC, protobuf and what these two need", async () => {
+  it("depends only on gRPC and protobuf", async () => {
     // `npm ls` fails if a dependency is missing, and lists extraneous packages at the top level.
     const installed = JSON.parse(await run("npm", "ls", "--all", "--json"));
     expect(Object.keys(installed.dependencies)).toEqual(["covey-client"]);

@@ -224,7 +224,7 @@ it("shows on a terminal what each change did to an item", async () => {
   ]);
 });
 
-it("applies each change of a table", async () => {
+it("covey table update applies each change to indexes, the stream and TTL", async () => {
   await covey("table create changed --key a:S,b:N --local-index near=a:S,c:S --index old=c:S");
   await covey(
     "table update changed --remove-index old --add-index new=d:N --stream keys-only --ttl until --yes",

@@ -70,7 +70,7 @@ describe("startCovey", () => {
     expect((await client.listTagsOfResource({ ResourceArn: TableDescription!.TableArn })).Tags).toEqual([]);
   });
 
-  it(`shows the write before each of ${QUERIES} index queries`, async () => {
+  it(`shows the latest write in each of ${QUERIES} index queries`, async () => {
     const key = (AttributeName: string) => [{ AttributeName, KeyType: "HASH" as const }];
     await client.createTable(
       table("items", {
@@ -275,7 +275,7 @@ describe("covey dev", () => {
   it.each([
     ["start", "dev"],
     ["dev", "start"],
-  ])("keeps a directory of covey %s from being opened by covey %s", async (owner, other) => {
+  ])("keeps a data directory created by covey %s from being opened by covey %s", async (owner, other) => {
     const directory = mkdtempSync(join(tmpdir(), "covey-dev-test-"));
     onTestFinished(() => rmSync(directory, { recursive: true, maxRetries: 5 }));
     const run = (command: string): Program => {

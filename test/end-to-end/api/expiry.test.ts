@@ -13,7 +13,7 @@ describe("expiry", () => {
     await sessions(nodes().http[1]!);
   });
 
-  it("deletes what was there before it was enabled, although a node is lost", async () => {
+  it("deletes items that were written before it was enabled, although a node is lost", async () => {
     await using client = new CoveyClient({ endpoints: nodes().grpc });
     const tableName = "expired";
     await client.createTable({

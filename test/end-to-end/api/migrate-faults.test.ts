@@ -72,7 +72,7 @@ function writes(input: object, value: string): boolean {
 }
 
 describe.concurrent("covey migrate", () => {
-  it("copies by export and import, and starts neither twice", async () => {
+  it("copies by export and import, and never starts either of them twice", async () => {
     const { from, put, migrate, values } = await tablesFor("bucket");
     await expect(migrate({ bucket: "moves" })).rejects.toThrow("needs point-in-time recovery");
     const PointInTimeRecoverySpecification = { PointInTimeRecoveryEnabled: true };
@@ -189,7 +189,7 @@ describe.concurrent("covey migrate", () => {
   it.each([
     ["own", true],
     ["foreign", false],
-  ])("after dying in CreateTable, knows its %s table", async (name, isOwn) => {
+  ])("resumes after dying in CreateTable only if the table is its own (%s table)", async (name, isOwn) => {
     const { to, create, migrate, values } = await tablesFor(name);
     const dies: Fault = async (operation, input, send) => {
       if (operation !== "CreateTable" || (input as Input<"CreateTable">).TableName !== to)

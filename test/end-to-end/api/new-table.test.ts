@@ -15,7 +15,7 @@ const FROZEN_MS = 800;
 
 const nodes = useNodes();
 
-it("waits for the table, and is not refused for good", async () => {
+it("a write to a new table waits for it, and is never refused permanently, while a node is frozen", async () => {
   const endpoint = nodes().http[0]!;
   const refused: unknown[] = [];
   for (let table = 0; table < TABLES; table++) {

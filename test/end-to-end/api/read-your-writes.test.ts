@@ -22,11 +22,11 @@ describe("an eventual read through the node that acknowledged the write", () => 
     for (const table of [TABLE, LOAD_TABLE]) await createMessageTable(nodes().http[0]!, table);
   });
 
-  it.each(KINDS)("shows it when the cluster is idle: %s", async (kind) => {
+  it.each(KINDS)("shows the write when the cluster is idle: %s", async (kind) => {
     for (const node of [0, 1, 2]) expect(await missed(kind, node, node, READS)).toBe(0);
   });
 
-  it("shows it under load, and while another node is killed and comes back", async () => {
+  it("shows the write under load, and while another node is killed and comes back", async () => {
     const client = new CoveyClient({ endpoints: [nodes().grpc[1]!] });
     const load = new Writer(Array.from({ length: 16 }, () => putByCovey(client, LOAD_TABLE)));
     await load.more(200);
@@ -39,7 +39,7 @@ describe("an eventual read through the node that acknowledged the write", () => 
     client.close();
   });
 
-  it("shows a client of the library all that it has written, whichever nodes it speaks to", async () => {
+  it("shows a CoveyClient all of its own writes, whichever nodes it talks to", async () => {
     const client = new CoveyClient({ endpoints: nodes().grpc });
     const misses = { getItem: 0, scan: 0 };
     for (let i = 1; i <= READS; i++) {
@@ -57,7 +57,7 @@ describe("an eventual read through the node that acknowledged the write", () => 
     expect(misses).toEqual({ getItem: 0, scan: 0 });
   });
 
-  it("through other nodes it mostly does", async () => {
+  it("for comparison, a read through another node misses the write in less than a quarter of cases", async () => {
     const misses = await missed("GetItem", 0, 2, READS);
     console.log(
       `${misses} of ${READS} eventual reads through another node missed the write just before them`,

@@ -46,7 +46,7 @@ it("has the samples when `covey dev --sample` is ready", async () => {
   });
 });
 
-it("adds missing items when it runs again, and keeps changed ones", async () => {
+it("loading the samples again adds missing items, and keeps changed ones", async () => {
   await select("UPDATE carts SET currency = 'NOK' WHERE user_id = 'ada'");
   await select("DELETE FROM carts WHERE user_id = 'wei'");
   // No request may be refused, not even one whose error is expected.
@@ -60,7 +60,7 @@ it("adds missing items when it runs again, and keeps changed ones", async () => 
   );
 });
 
-it("sends a load with a hot key that writes to every table, and adds only messages", async () => {
+it("the sample load has a hot key, writes to every table, and adds only messages", async () => {
   const counts = () => Promise.all(ALL.map(async (table) => (await select(`SELECT * FROM ${table}`)).length));
   const [chat, leaderboard, carts] = await counts();
   const isWritten = (sent: string[], table: string) =>
@@ -75,12 +75,12 @@ it("sends a load with a hot key that writes to every table, and adds only messag
   expect(after.slice(1, 3)).toEqual([leaderboard, carts]);
 });
 
-it("ends the load if it is refused", async () => {
+it("the sample load ends if its requests are refused", async () => {
   const api = { call: () => Promise.reject(new ApiError("AccessDeniedException", "no", { status: 400 })) };
   await expect(runLiveLoad(api, ALL, { signal: new AbortController().signal })).rejects.toThrow("no");
 });
 
-it("writes nothing to the user's own table, even if it replaces a sample during the load", async () => {
+it("the samples never write to a user's own table, even one that replaces a sample table during the load", async () => {
   const replace = async (name: string, key: readonly { name: string; type: "S" | "N" }[]): Promise<void> => {
     await deleteTable(db.api, (await db.api.call("DescribeTable", { TableName: name })).Table!, WAITING);
     await createTable(db.api, { name, key }, WAITING);

@@ -14,7 +14,7 @@ describe("a search index", () => {
   });
   afterEach(() => search.stop());
 
-  it("equals its table, although one node is killed halfway", async () => {
+  it("matches its table, although one node is killed halfway", async () => {
     const [first, lost, other] = nodes().grpc;
     await searchSync({
       endpoint: nodes().http[0]!,

@@ -19,7 +19,7 @@ let db: DevNode;
 beforeAll(async () => void (db = await startDevNode("--sample")));
 afterAll(() => db.stop());
 
-describe("a script", () => {
+describe("a covey sql script", () => {
   const run = (input: string | Buffer, ...words: string[]) =>
     spawnSync(process.execPath, [MAIN, "sql", "--endpoint", db.endpoint, ...words], {
       input,
@@ -67,7 +67,7 @@ describe("a script", () => {
   });
 });
 
-describe("the prompt", () => {
+describe("the covey sql prompt", () => {
   const directory = mkdtempSync(join(tmpdir(), "covey-sql-"));
   const historyFile = join(directory, "covey", "sql-history");
   afterAll(() => rmSync(directory, { recursive: true }));

@@ -32,7 +32,7 @@ const TIMEOUTS = "covey_index_wait_timeouts_total";
 describe("synchronous indexes on three nodes", () => {
   const nodes = useNodes();
 
-  it(`show the write before each of ${QUERIES} queries, through any node`, async () => {
+  it(`show the latest write in each of ${QUERIES} queries, through any node`, async () => {
     const clients = await connect(nodes());
     const grpc = new CoveyClient(nodes().clientOptions());
     onTestFinished(() => grpc.close());

@@ -71,7 +71,7 @@ it("runs every example in the help of export, import and tail", async () => {
   expect((await shell.run(closedPipe)).stderr).toMatch(/Ctrl-C stops\n0\n$/);
 });
 
-it("keeps 38 digits, sets, binary values and __proto__, and says when a format does not", async () => {
+it("export and import keep 38 digits, sets, binary values and __proto__, and warn if a format cannot", async () => {
   const item = `{"id":{"N":"${DIGITS}"},"__proto__":{"NS":["0.${DIGITS}"]},"constructor":{"M":{"__proto__":{"BS":["AP8="]}}},"b":{"B":"AA=="},"s":{"SS":["a","é"]}}`;
   writeFileSync(shell.path("odd.json"), item);
   await shell.ok("covey table create odd --key id:N && covey table create copy --key id:N");

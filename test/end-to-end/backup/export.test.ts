@@ -81,7 +81,7 @@ it("a full and an incremental export reproduce the table, although the first nod
   expect(folders.flatMap((folder) => readdirSync(folder))).toEqual([]);
 });
 
-it("a verification passes, and names a segment with a flipped byte, on whichever node it is polled", async () => {
+it("a backup verification passes, then names a segment with a flipped byte, whichever node is polled", async () => {
   const { nodes, store } = cluster();
   const adminOf = (i: number) =>
     new AdminClient(nodes.admin[i]!, Connection.of({ clusterSecretFile: nodes.secretFile }, {}));

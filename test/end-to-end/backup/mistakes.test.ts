@@ -106,7 +106,7 @@ async function covey(...args: string[]): Promise<string> {
   return `${program.output}${program.errors}exit ${code}`;
 }
 
-describe("with S3 as the store", needs("seaweedfs", "faketime"), () => {
+describe("operator mistakes with S3 as the backup store", needs("seaweedfs", "faketime"), () => {
   beforeAll(async () => {
     server = await startS3Server(BUCKETS);
   });
@@ -188,7 +188,7 @@ describe("with S3 as the store", needs("seaweedfs", "faketime"), () => {
     expect(await itemsOfBackup(node.db, arn)).toEqual([orderWith("new")]);
   });
 
-  it("a table is not restored from a drill's cluster", async () => {
+  it("a table is not restored from a drill cluster's backups by accident", async () => {
     const production = await startNode("drill");
     await production.createOrders("real");
     const drill = await startNode("drill", production.nodes);
@@ -232,7 +232,7 @@ describe("with S3 as the store", needs("seaweedfs", "faketime"), () => {
     expect(await fresh.covey("restore", "--dry-run")).toMatch(/orders[^]*exit 0$/);
   });
 
-  it("an operator can finish a DeleteTable while the store is away", async () => {
+  it("an operator can finish a DeleteTable while the store is unavailable", async () => {
     const node = await startNode("away");
     await node.createOrders("kept");
     const restartWith = async (endpoint: string): Promise<void> => {

@@ -15,7 +15,7 @@ describe("backups of a table that is being written", () => {
   const cluster = useBackupCluster();
 
   it.each(["without", "with"])(
-    "hold exactly the writes before them, %s point-in-time recovery",
+    "hold exactly the writes made before the backup, %s point-in-time recovery",
     async (mode) => {
       const { db } = cluster();
       const TableName = `${mode}-recovery`;

@@ -61,8 +61,8 @@ async function gapsOf(tableName: string) {
 
 const nowSecond = (): number => Math.floor(Date.now() / 1000);
 
-describe("an object store that is away", () => {
-  it("for a while fails no write and leaves no gap", async () => {
+describe("an outage of the object store", () => {
+  it("fails no write and leaves no gap in the backups if it is short", async () => {
     const { db } = cluster();
     const log = await startWriting("short");
     const first = nowSecond();
@@ -84,7 +84,7 @@ describe("an object store that is away", () => {
       log.expectIn(await itemsAt(db, "short", second), aroundSecond(second));
   });
 
-  it("until the backlog is full fails no write, and leaves a gap into which restores are refused", async () => {
+  it("fails no write if the backlog fills up, but leaves a gap that cannot be restored", async () => {
     const { db } = cluster();
     const log = await startWriting("long");
     const before = await untilRestorable(db, "long");

@@ -117,7 +117,7 @@ beforeAll(async () => {
 afterAll(() => clients.forEach((db) => db.destroy()));
 
 it.each(["flipped", "missing"])(
-  "a %s object fails the restore by name, and leaves no table",
+  "a %s object fails the restore with an error that names it, and leaves no table",
   async (damage) => {
     const { nodes } = cluster();
     const db = client();

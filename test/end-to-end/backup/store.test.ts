@@ -26,7 +26,7 @@ async function restorableIds(): Promise<string[]> {
   return (await itemsAt(db, TableName, await untilRestorable(db, TableName))).map(({ id }) => id!.S!).sort();
 }
 
-it("the doctor names a table without a backup, until it has one", async () => {
+it("covey doctor warns about a table without a backup, until it has one", async () => {
   const { db, store } = cluster();
   await db.createTable(tableRequest(TableName, "id:S"));
   await put("a");
@@ -37,7 +37,7 @@ it("the doctor names a table without a backup, until it has one", async () => {
   expect(await covey("status")).toContain("point-in-time recovery for 1 of 1 table");
 });
 
-it("an unmounted volume gets no writes, is reported, and leaves no gap", async () => {
+it("an unmounted backup volume gets no writes, is reported, and leaves no gap", async () => {
   const { db, nodes, store } = cluster();
   renameSync(store, `${store}.away`);
   mkdirSync(store);
@@ -59,7 +59,7 @@ it("an unmounted volume gets no writes, is reported, and leaves no gap", async (
   expect(await covey("status")).not.toContain("orders cannot be restored");
 });
 
-it("the cluster starts again with an empty store", async () => {
+it("covey backup adopt-store starts the backups over in an empty object store", async () => {
   const { db, store } = cluster();
   expect(await covey("backup", "adopt-store", "--yes")).toContain("already uses this object store");
   renameSync(store, `${store}.lost`);

@@ -159,7 +159,7 @@ describe("the Items page", needs("chromium"), () => {
     expect(await gridOf(page)).toHaveLength(3);
   });
 
-  it("says so if the response to a save is lost, and does not apply it twice", async () => {
+  it("reports a lost response to a save, and does not apply the save twice", async () => {
     await tableWith(covey, ["lost", "id:S"], [{ id: "a", text: "old", mail: "a\r\nb" }]);
     const page = await covey.open("/items?table=lost&item=a");
     await page.getByLabel("Value of text").fill("new");

@@ -145,7 +145,7 @@ describe("the console of a secured cluster", needs("chromium"), () => {
     );
   });
 
-  it("is served with a strict policy, and no other file is", async () => {
+  it("is served with a strict content security policy, and no other file is served", async () => {
     const admin = covey.nodes.admin[0]!;
     const { headers, text } = await fetchRaw(admin, "/");
     expect(headers).toMatchObject({ "cache-control": "no-cache", "x-content-type-options": "nosniff" });

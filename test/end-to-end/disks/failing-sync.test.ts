@@ -17,7 +17,7 @@ const WRITES = 300;
 const SLOW_MS = 80;
 const VERY_SLOW_MS = 1_500;
 
-describe("with syncs", needs("gcc"), () => {
+describe("disk syncs", needs("gcc"), () => {
   let shim: SyncShim;
   beforeAll(() => {
     shim = new SyncShim();
@@ -29,7 +29,7 @@ describe("with syncs", needs("gcc"), () => {
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("that are slow on every node, the cluster keeps working and acknowledges no write before its sync", async () => {
+  it("that are slow on every node do not stop the cluster, and no write is acknowledged before its sync", async () => {
     for (const i of [0, 1, 2]) shim.control(i, { delayMs: SLOW_MS });
     const { writer, durationsMs } = timedWriter();
     await writer.more(WRITES);
@@ -39,7 +39,7 @@ describe("with syncs", needs("gcc"), () => {
     await untilFoundAlone(nodes(), 0, TABLE, writer.acknowledged);
   });
 
-  it("that are slow on one node, writes do not wait for it", async () => {
+  it("that are slow on one node do not delay writes", async () => {
     shim.control(1, { delayMs: VERY_SLOW_MS });
     const { writer, durationsMs } = timedWriter();
     await writer.more(WRITES);
@@ -49,7 +49,7 @@ describe("with syncs", needs("gcc"), () => {
     await untilFoundAlone(nodes(), 1, TABLE, writer.acknowledged);
   });
 
-  it("that fail on one node, it ends with one line, the others serve, and it comes back", async () => {
+  it("that fail on one node make it exit with a one-line error; the others keep serving, and it can rejoin", async () => {
     const clients = [0, 2].map((i) => sdkClient(nodes().http[i]!));
     const writer = new Writer(
       Array.from({ length: LANES }, (_, lane) => putBySdk(clients[lane % 2]!, TABLE)),

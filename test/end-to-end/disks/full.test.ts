@@ -28,7 +28,7 @@ describe("a full disk", needs("loop disks"), () => {
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("ends its node with one line; the others serve; it is back when there is room", async () => {
+  it("makes its node exit with a one-line error; the others keep serving, and it rejoins once there is room", async () => {
     const disk = disks()[VICTIM]!;
     const clients = OTHERS.map((i) => sdkClient(nodes().http[i]!));
     const startWriter = (): Writer =>

@@ -11,7 +11,7 @@ describe("a loop disk", needs("loop disks"), () => {
   test.each([
     ["another process still had it mounted", ["--mount"], 1],
     ["another test has made a mount namespace that lives on", ["--map-root-user", ...OWN_MOUNTS], 600],
-  ])("has its power back although %s", async (_, flags, seconds) => {
+  ])("can be powered on again although %s", async (_, flags, seconds) => {
     const disk = new LoopDisk({ bytes: 16 * 1024 * 1024 });
     try {
       const other = spawn("unshare", [...flags, "sh", "-c", `echo; exec sleep ${seconds}`], {

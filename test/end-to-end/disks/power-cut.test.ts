@@ -28,21 +28,24 @@ describe("a power cut", needs("loop disks"), () => {
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
   afterAll(() => console.log(`${acknowledged.length} acknowledged writes were all found`));
 
-  it.each(ROUNDS > 1 ? [0, 1, 2] : [1])("of node %i's machine", async (victim) => {
-    const others = [0, 1, 2].filter((i) => i !== victim);
-    const writer = startWriter(others);
-    await writer.more(WRITES);
-    await cutPower([victim]);
-    await writer.more(WRITES);
-    await disks()[victim]!.restorePower();
-    await nodes().restart(victim);
-    await writer.more(LANES);
-    await writer.stop();
-    acknowledged.push(...writer.acknowledged);
-    await expectAllFound(victim);
-  });
+  it.each(ROUNDS > 1 ? [0, 1, 2] : [1])(
+    "on node %i's machine loses no acknowledged write",
+    async (victim) => {
+      const others = [0, 1, 2].filter((i) => i !== victim);
+      const writer = startWriter(others);
+      await writer.more(WRITES);
+      await cutPower([victim]);
+      await writer.more(WRITES);
+      await disks()[victim]!.restorePower();
+      await nodes().restart(victim);
+      await writer.more(LANES);
+      await writer.stop();
+      acknowledged.push(...writer.acknowledged);
+      await expectAllFound(victim);
+    },
+  );
 
-  it("hits all machines simultaneously", async () => {
+  it("on all machines simultaneously loses no acknowledged write", async () => {
     for (let round = 0; round < ROUNDS; round++) {
       const writer = startWriter([0, 1, 2]);
       await writer.more(WRITES);

@@ -31,7 +31,7 @@ describe("a flipped bit", () => {
   const acknowledged: string[] = [];
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("in the write-ahead log, below what was synced: the store has no vote until it is rebuilt", async () => {
+  it("in the synced part of the write-ahead log: the store has no vote until it is rebuilt", async () => {
     const victim = 0;
     await write();
     // Wait until the synced watermark has advanced far enough to cover the writes above.
@@ -71,7 +71,7 @@ describe("a flipped bit", () => {
   });
 
   it.runIf(IS_LONG)(
-    "in a stored log entry: the start finds it, and the partition is copied anew",
+    "in a stored log entry: it is found at startup, and the partition is copied again",
     async () => {
       const victim = 2;
       await write();
@@ -98,7 +98,7 @@ describe("a flipped bit", () => {
   );
 
   // This test runs last, because a compaction can still hit the corrupt block after the repair and make the node exit.
-  it("in a stored item: the next scrub finds it, and the partition is copied anew", async () => {
+  it("in a stored item: the next scrub finds it, and the partition is copied again", async () => {
     const victim = 1;
     await write();
     await intoTables(victim);

@@ -11,7 +11,7 @@ const RUNBOOKS = "docs/runbooks/";
 const pages = testedPages().filter((page) => allBlocksOf(page).some(isForReader));
 const script = (page: string): string => scriptOf(page, allBlocksOf(page));
 
-describe("a reader follows", needs("reader's tools", "prometheus"), () => {
+describe("the commands work as documented in", needs("reader's tools", "prometheus"), () => {
   beforeAll(() => {
     // api/client-package.test.ts may be rebuilding the default folder.
     execFileSync("npm", ["exec", "--call", "node dist/client/package/pack.js dist/reader"], {

@@ -28,11 +28,11 @@ const OTHERS = [0, 1];
 const FILLING = "x".repeat(8_000);
 const AWAY_SECONDS = 60;
 
-describe("a replica that was away for a little", () => {
+describe("a replica that was down briefly", () => {
   const nodes = useNodes({ environment: { COVEY_PARTITIONS: "1", COVEY_HINT_SIZE_MAX: "1MiB" } });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("gets the entries that it missed, and no copy", async () => {
+  it("gets the entries that it missed, without a full copy", async () => {
     const before = await statsOf(nodes());
     const acknowledged = await writeCountWithoutIt(nodes(), 80);
     await nodes().restart(AWAY);
@@ -42,28 +42,28 @@ describe("a replica that was away for a little", () => {
     await untilFoundAlone(nodes(), AWAY, TABLE, acknowledged);
   });
 
-  it("gets a copy when it missed more than they keep", async () => {
+  it("gets a full copy if it missed more entries than its peers keep", async () => {
     await expectCopyAfter(300, nodes());
   });
 });
 
-describe("a replica that was away for longer than its hints are kept", () => {
+describe("a replica that was down for longer than its hints are kept", () => {
   const nodes = useNodes({ environment: { COVEY_PARTITIONS: "1", COVEY_HINT_WINDOW: "2s" } });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("gets a copy", async () => {
+  it("gets a full copy", async () => {
     await expectCopyAfter(60, nodes());
   });
 });
 
-describe("a node of four that is away", () => {
+describe("a node that is down in a cluster of four", () => {
   const nodes = useNodes({
     count: 4,
     environment: { COVEY_PARTITIONS: "8", COVEY_REPLICATION_FACTOR: "3", COVEY_STAND_IN_AFTER: "1s" },
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("has stand-ins that keep its hints too, until it has caught up", async () => {
+  it("has its hints kept by stand-ins too, until it has caught up", async () => {
     const others = [0, 1, 3];
     const kept = async (): Promise<number> => {
       const of = (i: number): Promise<number> => metricOf(nodes().admin[i]!, "covey_stand_in_hints_entries");
@@ -88,11 +88,11 @@ describe("a node of four that is away", () => {
   });
 });
 
-describe.runIf(IS_LONG)(`a replica that was away for ${AWAY_SECONDS} seconds of writes`, () => {
+describe.runIf(IS_LONG)(`a replica that was down for ${AWAY_SECONDS} seconds of writes`, () => {
   const lanes = 64;
   const until = (): Promise<void> => delay(AWAY_SECONDS * 1_000);
 
-  describe("with hints for as long", () => {
+  describe("with hints kept for that whole time", () => {
     const nodes = useNodes();
     beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
@@ -107,7 +107,7 @@ describe.runIf(IS_LONG)(`a replica that was away for ${AWAY_SECONDS} seconds of 
     }, 600_000);
   });
 
-  describe("with hints for half of it", () => {
+  describe("with hints kept for half of that time", () => {
     const nodes = useNodes({ environment: { COVEY_HINT_WINDOW: `${AWAY_SECONDS * 500}ms` } });
     beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 

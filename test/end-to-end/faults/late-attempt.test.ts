@@ -95,7 +95,7 @@ describe("operations of a leader whose wall clock is behind", needs("faketime"),
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("are recognised by those that take over from it", async () => {
+  it("are recognized as repeats by the leaders that take over", async () => {
     const clock = Date.parse((await fetch(`${nodes().admin[0]!}/livez`)).headers.get("date")!);
     expect(Date.now() - clock).toBeGreaterThan((BEHIND_S - 60) * 1_000);
     const increments = Array.from({ length: COUNTERS }, (_, i) => ({

@@ -74,7 +74,7 @@ describe("a node whose whole data directory is an older copy", () => {
     await expectNothingLost(nodes(), ids, /an older copy/);
   });
 
-  it("is rebuilt by the others, if these run", async () => {
+  it("is rebuilt by the other nodes if they are running", async () => {
     const copy = await copyOfVictim(nodes());
     const client = sdkClient(nodes().http[SOUND]!);
     const ids = Array.from({ length: 12 }, (_, i) => `meanwhile-${i}`);
@@ -93,7 +93,7 @@ describe("a node whose whole data directory is an older copy", () => {
 describe("a cluster of one node whose store is gone", () => {
   const nodes = useNodes({ count: 1, environment: ENVIRONMENT });
 
-  it("does not begin anew by itself, and does when an operator accepts the loss", async () => {
+  it("does not start over empty until an operator accepts the loss", async () => {
     await createMessageTable(nodes().http[0]!, TABLE);
     await nodes().kill(0);
     rmSync(join(nodes().dataDirectory(0), "store"), { recursive: true });

@@ -111,7 +111,7 @@ describe("a network of namespaces", needs("network namespaces"), () => {
     });
   });
 
-  test("lets the test in, by a port of its own", async () => {
+  test("is reachable from the test through a dedicated port", async () => {
     network.setService("both", ["b"]);
     const address = await gateway.to("both", 8000);
     expect(await (await fetch(`http://${address}`)).text()).toBe("b");

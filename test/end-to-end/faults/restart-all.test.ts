@@ -28,7 +28,7 @@ describe.each([
 ] as const)("after $signal of all three nodes simultaneously", ({ signal, end }) => {
   const nodes = useNodes();
 
-  it("everything acknowledged is there when they are started again, and they go on", async () => {
+  it("every acknowledged write is there after the restart, and the cluster keeps working", async () => {
     const clients = nodes().http.map((endpoint) => sdkClient(endpoint));
     await createMessageTable(nodes().http[0]!, "messages");
     await createTable(clients[0]!, "rooms", { hash: "room", range: { name: "number", type: "N" } });

@@ -21,7 +21,7 @@ const nodes = useNodes({
   environment: { COVEY_PARTITIONS: "32", COVEY_REQUEST_TIMEOUT: `${REQUEST_MS_MAX}ms` },
 });
 
-it("shows writers nothing but closed connections, and loses nothing", async () => {
+it("a rolling restart causes no client errors except closed connections, and loses no write", async () => {
   await createMessageTable(nodes().http[0]!, TABLE);
   const errors: string[] = [];
   const covey = new CoveyClient({ endpoints: [...nodes().grpc], requestTimeoutMs: REQUEST_MS_MAX });

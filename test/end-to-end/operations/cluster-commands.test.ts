@@ -68,7 +68,7 @@ it("a drained node leads nothing and is not ready, but still serves requests, un
   await until("it leads again", async () => (await leading(0)) > 0);
 });
 
-it("shows the members, and decommissions one, also when that one is asked", async () => {
+it("the CLI shows the members, and decommissions one, even through that member's own admin port", async () => {
   const before = await covey(0, "status");
   expect(before.output).toMatch(/^cluster \w+, version 2, epoch \d+: 16 partitions with 3 replicas$/m);
   expect(before.output).toMatch(/^node-4 +default +alive +active +\d+/m);

@@ -28,13 +28,13 @@ it.each([
   ["covey start --admin-p", "--admin-port"],
   ["covey completion ", "bash zsh fish"],
   ["covey completion --l", ""],
-])("completes %j", async (line, expected) => {
+])("shell completion completes %j", async (line, expected) => {
   const program = createProgram(() => Promise.reject(new Error("no node is started here")));
   const candidates = await complete(program, line, (kind) => Promise.resolve(NAMES[kind]));
   expect(candidates.join(" ")).toBe(expected);
 });
 
-describe("in a shell", () => {
+describe("completion in a real shell", () => {
   const bin = mkdtempSync(join(tmpdir(), "covey-completion-"));
   let db: DevNode;
   beforeAll(async () => {
@@ -64,12 +64,12 @@ describe("in a shell", () => {
     );
 
   // These poll, because the command gives up if the cluster is slow.
-  it("bash gets tables and nodes from the cluster that the line names", async () => {
+  it("bash completes tables and nodes from the cluster that the command line names", async () => {
     await expect.poll(() => bash(`covey get --endpoint=${db.endpoint} c`)).toBe("carts chat\n");
     await expect.poll(() => bash(`covey decommission --admin '${db.adminEndpoint}' `)).toBe("first\n");
   });
 
-  it("bash gets nothing, and no error, from a server that never answers", async () => {
+  it("bash completes nothing, and shows no error, if the server never responds", async () => {
     const sockets: Socket[] = [];
     const server = createServer((socket) => sockets.push(socket.on("error", () => undefined))).listen(
       0,
@@ -85,14 +85,14 @@ describe("in a shell", () => {
     );
   });
 
-  it("zsh completes", needs("zsh"), async () => {
+  it("works in zsh", needs("zsh"), async () => {
     // The real `compadd` works only in an interactive shell.
     const script = `compdef() {}; compadd() { print \${(P)2} }; eval "$(covey completion zsh)"
       words=(\${=LINE}); CURRENT=$#words; PREFIX=$words[-1]; _covey`;
     expect(await run("zsh", script, "covey table d")).toBe("describe delete\n");
   });
 
-  it("fish completes", needs("fish"), async () => {
+  it("works in fish", needs("fish"), async () => {
     expect(await run("fish", "covey completion fish | source; complete -C $LINE", "covey table d")).toBe(
       "delete\ndescribe\n",
     );

@@ -54,7 +54,7 @@ async function spreadOfRequests(): Promise<number[]> {
   return (await counts()).map((count, i) => count - before[i]!);
 }
 
-it("adds a node beside one that already has data, and says that there is still one copy", async () => {
+it("raising cores adds a node beside one that already has data, and warns that there is still only one copy", async () => {
   machine.start("--partitions", "2");
   await machine.untilReady();
   await createTable(client, TABLE, { hash: "id" });
@@ -70,7 +70,7 @@ it("adds a node beside one that already has data, and says that there is still o
   await expectAllItems();
 });
 
-it("spreads connections over the nodes that are not draining, and drains all through the first admin port", async () => {
+it("the supervisor spreads connections over nodes that are not draining, and drains all through the first admin port", async () => {
   expect(await spreadOfRequests()).toEqual([2, 2]);
   await machine.admin(2).call("drain", {});
   expect(await spreadOfRequests()).toEqual([4, 0]);
@@ -86,23 +86,26 @@ it("spreads connections over the nodes that are not draining, and drains all thr
   await machine.admin().call("undrain", {});
 });
 
-it.runIf(IS_LONG)("restarts the first node too, and fails its probes while another is frozen", async () => {
-  process.kill(machine.pidsOf("db")[0]!, "SIGKILL");
-  await until("the node is restarted", () => machine.pidsOf("db").length === 2);
-  await machine.untilReady();
-  await expectAllItems();
+it.runIf(IS_LONG)(
+  "the supervisor restarts the first node too, and its probes fail while another node is frozen",
+  async () => {
+    process.kill(machine.pidsOf("db")[0]!, "SIGKILL");
+    await until("the node is restarted", () => machine.pidsOf("db").length === 2);
+    await machine.untilReady();
+    await expectAllItems();
 
-  const [frozen] = machine.pidsOf("db-core2");
-  process.kill(frozen!, "SIGSTOP");
-  const liveness = await machine
-    .admin()
-    .call("liveness")
-    .finally(() => process.kill(frozen!, "SIGCONT"));
-  expect(liveness).toBe("db-core2: not responding\n");
-  await machine.untilReady();
-});
+    const [frozen] = machine.pidsOf("db-core2");
+    process.kill(frozen!, "SIGSTOP");
+    const liveness = await machine
+      .admin()
+      .call("liveness")
+      .finally(() => process.kill(frozen!, "SIGCONT"));
+    expect(liveness).toBe("db-core2: not responding\n");
+    await machine.untilReady();
+  },
+);
 
-it("starts no node of another release, as after an upgrade in place", async () => {
+it("the supervisor starts no node of another release, as after an upgrade in place", async () => {
   const node = fork(MAIN, ["start", WORKER_FLAG], { execArgv: [], serialization: "advanced", silent: true });
   onTestFinished(() => void node.kill("SIGKILL"));
   void new Channel(node, { plan: () => ({ release: "0.0.1" }) });
@@ -111,20 +114,25 @@ it("starts no node of another release, as after an upgrade in place", async () =
   expect(await exited).toBe(EXIT_BUG);
 });
 
-it("leaves no node behind when it is killed", async () => {
+it("killing the supervisor leaves no node running", async () => {
   expect(await machine.stop("SIGKILL")).toBeNull();
 });
 
-it.runIf(IS_LONG)("stops all nodes and exits with code 1 if one of them needs an operator", async () => {
-  const squatter = createServer().listen(machine.place.adminPort + 1, "127.0.0.1");
-  onTestFinished(() => void squatter.close());
-  // Without --cores, it runs as many nodes as the directory has.
-  expect(await machine.start().ended).toBe(1);
-  expect(machine.program.errors).toMatch(/all nodes stop because of db-core2: the admin port .* in use.*\n$/);
-});
+it.runIf(IS_LONG)(
+  "the supervisor stops all nodes and exits with code 1 if one of them needs an operator",
+  async () => {
+    const squatter = createServer().listen(machine.place.adminPort + 1, "127.0.0.1");
+    onTestFinished(() => void squatter.close());
+    // Without --cores, it runs as many nodes as the directory has.
+    expect(await machine.start().ended).toBe(1);
+    expect(machine.program.errors).toMatch(
+      /all nodes stop because of db-core2: the admin port .* in use.*\n$/,
+    );
+  },
+);
 
 it.runIf(IS_LONG)(
-  "moves the only copy of the data before it deletes a node that is no longer wanted",
+  "the supervisor moves the only copy of the data before it deletes a node that is no longer wanted",
   async () => {
     machine.start("--cores", "1");
     await machine.untilMembers(["db"]);
@@ -135,7 +143,7 @@ it.runIf(IS_LONG)(
 );
 
 it.runIf(IS_LONG)(
-  "forms a new cluster whose partitions count all nodes, with one generated secret",
+  "a new cluster on several cores sizes its partitions for all nodes, and generates one secret",
   async () => {
     machine = await CoresMachine.prepare(directory.path, "new");
     machine.start("--cores", "3");

@@ -83,7 +83,7 @@ afterAll(() => {
   client.close();
 });
 
-it("counts each table's size, and its capacity units on all nodes", async () => {
+it("monitoring counts each table's size, and its capacity units on all nodes", async () => {
   await expect
     .poll(async () => (await admin(1).call("tables")).tables, { timeout: 120_000 })
     .toMatchObject([{ name: "chat", items: 3, writeUnits: 3, readUnits: 0 }]);
@@ -91,7 +91,7 @@ it("counts each table's size, and its capacity units on all nodes", async () => 
   expect((await admin(1).call("tables")).tables[0]!.bytes).toBe(Table!.TableSizeBytes);
 });
 
-it("finds a key with 10% of the requests, and shows it only to those who may read it", async () => {
+it("monitoring finds a hot key with 10% of the requests, and shows it only to those who may read it", async () => {
   const iam = new IAMClient(nodes().sdkConfig(0));
   onTestFinished(() => iam.destroy());
   const user = async (UserName: string, Action: string): Promise<AdminClient> => {
@@ -185,13 +185,13 @@ it("runs every example in the help of top, ring and doctor", async () => {
     expect(report).not.toContain(hidden);
 });
 
-it("ends quietly when its reader has closed the pipe", async () => {
+it("a command exits quietly when the reader of its output closes the pipe", async () => {
   const ring = spawn(process.execPath, [MAIN, "ring", ...flags()], { stdio: ["ignore", "pipe", "inherit"] });
   ring.stdout.destroy();
   expect(await once(ring, "close")).toEqual([0, null]);
 });
 
-it("gives the terminal back when top is quit", needs("script"), async () => {
+it("covey top restores the terminal when it quits", needs("script"), async () => {
   const command = [process.execPath, MAIN, "top", ...flags()].map((word) => `'${word}'`).join(" ");
   const terminal = spawn("script", ["-qec", `${command} && stty -a`, "/dev/null"]);
   onTestFinished(() => void terminal.kill("SIGKILL"));
@@ -203,7 +203,7 @@ it("gives the terminal back when top is quit", needs("script"), async () => {
   expect(output.split("\x1b[?1049h")[1]!.split("\x1b[?25h\x1b[?1049l")[1]).toMatch(/ icanon .* echo /);
 });
 
-it("reports each change once, on every node", async () => {
+it("every node reports each change as one event", async () => {
   await createTable("brief");
   await sdks[0]!.send(new DeleteTableCommand({ TableName: "brief" }));
   await admin(1).call("drain", { timeoutMs: 0 });
@@ -223,7 +223,7 @@ it("reports each change once, on every node", async () => {
   expect((await admin(0).call("events", { afterMs: events[0]!.atMs })).events[0]).toEqual(events[1]);
 });
 
-it("marks a frozen node unreachable, keeps its past after it dies, and gives it the past when it returns", async () => {
+it("monitoring marks a frozen node unreachable, keeps its history after it dies, and hands that back when it returns", async () => {
   const pointWithAll = async (i: number) =>
     (await admin(i).call("history", { perNode: true })).points.find(
       (point) => point.nodes!.length === 3 && point.total.requestsPerSecond > 0,

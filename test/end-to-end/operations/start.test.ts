@@ -132,7 +132,7 @@ describe("npm start", needs("ps"), () => {
     );
   });
 
-  it("grows with --nodes: new nodes join over the data that are there, and stay when it is left out", async () => {
+  it("grows with --nodes, keeps its data, and keeps the new nodes when the flag is later left out", async () => {
     const placement = await freePlacement(join(directory, "data"), 4);
     const first = startCluster(placement);
     await first.shown(/^covey ready/);
@@ -161,7 +161,7 @@ describe("npm start", needs("ps"), () => {
     expect(await third.ended).toBe(0);
   });
 
-  it.each([1, 5])("runs a cluster of %i", async (count) => {
+  it.each([1, 5])("runs a cluster of size %i", async (count) => {
     const placement = await freePlacement(join(directory, "data"), count);
     const program = startCluster(placement, "--nodes", `${count}`);
     await program.shown(/^covey ready/);
@@ -175,7 +175,7 @@ describe("npm start", needs("ps"), () => {
     expect(nodePids()).toEqual([]);
   });
 
-  it("takes its nodes with it when it is killed", async () => {
+  it("leaves no node running when it is killed", async () => {
     const program = startCluster(await freePlacement(join(directory, "data"), 3));
     await program.shown(/^covey ready/);
     expect(nodePids()).toHaveLength(3);
@@ -183,7 +183,7 @@ describe("npm start", needs("ps"), () => {
     await expect.poll(nodePids, { timeout: PATIENCE_MS }).toEqual([]);
   });
 
-  it("says which port is taken, and by which flag to choose another", async () => {
+  it("says which port is in use, and which flag chooses another", async () => {
     const placement = await freePlacement(join(directory, "data"), 3);
     const server = createServer().listen(placement.grpcPort + 1, HOST);
     await once(server, "listening");
@@ -200,7 +200,7 @@ describe("npm start", needs("ps"), () => {
     expect(readdirSync(directory)).toEqual([]);
   });
 
-  it("refuses a directory that cannot be one, and leaves another's alone", async () => {
+  it("refuses a path that cannot be a directory, and leaves a directory with unrelated files alone", async () => {
     const file = join(directory, "file");
     writeFileSync(file, "mine");
     const placement = await freePlacement(join(file, "data"), 3);
@@ -215,7 +215,7 @@ describe("npm start", needs("ps"), () => {
     expect(readdirSync(directory)).toEqual(["file"]);
   });
 
-  it("refuses a flag that there is none of, and a value that is none", async () => {
+  it("refuses an unknown flag and an invalid value", async () => {
     await expectOneLine(run("node/local-cluster.js", ["--ports", "1"]), /^covey: unknown option '--ports'/);
     await expectOneLine(run("node/local-cluster.js", ["--nodes", "many"]), /^covey: .*--nodes.*whole number/);
   });
@@ -229,7 +229,7 @@ describe("covey start", needs("ps"), () => {
     { flag: "--gossip-port", port: "gossipPort", purpose: "gossip" },
   ] as const;
 
-  it.each(purposes)("says in one line that $flag is taken", async ({ flag, port, purpose }) => {
+  it.each(purposes)("says in one line that the port of $flag is in use", async ({ flag, port, purpose }) => {
     const placement = await freePlacement(join(directory, "data"), 1);
     const socket = createSocket("udp4").bind(placement[port], HOST);
     const server = createServer().listen(placement[port], HOST);
@@ -251,7 +251,7 @@ describe("covey start", needs("ps"), () => {
     }
   });
 
-  it("refuses the data directory of a node that runs", async () => {
+  it("refuses the data directory of a running node", async () => {
     const placement = await freePlacement(directory, 1);
     const program = startCluster(placement, "--nodes", "1");
     await program.shown(/^covey ready/);

@@ -43,7 +43,7 @@ describe("a traced request", () => {
     await receiver.stop();
   });
 
-  it("is one trace over the nodes, continues its client's, and is found in their logs by its id", async () => {
+  it("is one trace across the nodes, continues the client's trace, and appears in their logs with its id", async () => {
     await receiver.start();
     nodes = await LocalNodes.start({
       environment: {

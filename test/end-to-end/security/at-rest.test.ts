@@ -80,7 +80,7 @@ beforeAll(async () => {
 });
 afterAll(() => clients.forEach((client) => client.destroy()));
 
-it("rotates and reseals under load, without a failed request, a lost write or a stream record", async () => {
+it("rotates keys and reseals data under load, without a failed request, a lost write or a stream record", async () => {
   let isOver = false;
   const load = async (client: DynamoDB, i: number): Promise<number> => {
     let hits = 0;
@@ -107,7 +107,7 @@ it("rotates and reseals under load, without a failed request, a lost write or a 
   await expect.poll(streamedTexts, { timeout: PATIENCE_MS }).toEqual(new Array(changes).fill(HIDDEN));
 });
 
-it("leaves nothing but sort keys in any file", async () => {
+it("encryption at rest leaves nothing but sort keys readable in any file", async () => {
   const client = clients[1]!;
   // Mark every request as a retry, because rejected writes only reach the log if they are retries (R11, T12).
   client.middlewareStack.add(

@@ -154,7 +154,7 @@ it("accepts a new key on another node immediately, even from an SDK that has to 
   }
 });
 
-it("asks each admin page's action, and a signature of its body for that port", async () => {
+it("requires each admin page's action, and a signature that covers the body and is meant for the admin port", async () => {
   const admin = nodes.admin[0]!;
   const credentials = await user("watcher", "covey:Read");
   expect(await send(`${admin}/topology`, { credentials })).toMatch(/^200/);

@@ -37,7 +37,7 @@ async function smallestId(): Promise<number> {
   return ids.indexOf([...ids].sort()[0]!);
 }
 
-it("a restarted node is linked to the others however many connections clients hold", async () => {
+it("a restarted node connects to its peers however many connections clients hold", async () => {
   const away = await smallestId();
   await nodes().kill(away);
   const others = [0, 1, 2].filter((i) => i !== away);

@@ -83,7 +83,7 @@ async function greet(to: number, target: MemberRecord, as: MemberRecord): Promis
   return said.kind === "frame" ? said.goodbye?.reason : said.why;
 }
 
-it("goes on whatever an outsider says in the name of its nodes", async () => {
+it("the cluster stays ready when an outsider forges gossip from its nodes", async () => {
   const outsider = { nodeId: "00000000000000aa", name: "outsider" };
   const told = await say(0, outsider, { kind: "syncRequest" });
   const records = [1, 2, 3].map(
@@ -109,7 +109,7 @@ it("goes on whatever an outsider says in the name of its nodes", async () => {
   for (const i of [0, 1, 2]) expect((await adminPage(`${nodes().admin[i]!}/readyz`)).status).toBe(200);
 });
 
-it("ends a process on a copy of a running node's data directory before it serves", async () => {
+it("a process started on a copy of a running node's data directory exits before it serves", async () => {
   cpSync(nodes().dataDirectory(0), nodes().dataDirectory(3), { recursive: true });
   await expect(nodes().restart(3)).rejects.toThrow(/exit code 1.*that the node at 127\.0\.0\.1:\d+ runs on/s);
   await nodes().kill(3);
@@ -117,7 +117,7 @@ it("ends a process on a copy of a running node's data directory before it serves
   expect((await adminPage(`${nodes().admin[0]!}/readyz`)).status).toBe(200);
 });
 
-it("ends a process on an older copy of what the cluster remembers, whose original is gone", async () => {
+it("a process started on an outdated copy of a data directory exits, even if the original node is down", async () => {
   for (let start = 0; start < 2; start++) {
     await nodes().kill(0);
     await nodes().restart(0);

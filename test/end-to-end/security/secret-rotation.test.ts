@@ -59,7 +59,7 @@ describe("the cluster secret", () => {
     return { accessKeyId: AccessKey!.AccessKeyId!, secretAccessKey: AccessKey!.SecretAccessKey! };
   }
 
-  it("is rotated under load without a failed request, and then the old one is foreign", async () => {
+  it("is rotated under load without a failed request, and the old secret is then refused", async () => {
     const old = parseSecrets(readFileSync(nodes().secretFile, "utf8"))[0]!;
     const oldAdministrator = nodes().sdkConfig(0).credentials;
     const credentials = await createUser();

@@ -77,7 +77,7 @@ async function covey(args: readonly string[], env: NodeJS.ProcessEnv = {}): Prom
   return (await promisify(execFile)(process.execPath, [MAIN, ...args], { env })).stdout;
 }
 
-it("lets no marker be read between nodes or on the way to clients", needs("tcpdump"), async () => {
+it("no marker value can be read in the traffic between nodes or to clients", needs("tcpdump"), async () => {
   const marker = randomUUID();
   const packets = await capture([...tlsPorts(), ...ALL.map((i) => nodes.gossipPort(i))], async () => {
     await using client = new CoveyClient({ ...nodes.clientOptions(), requestTimeoutMs: PATIENCE_MS });
@@ -117,7 +117,7 @@ it("serves a replaced certificate on every port without failing a request", asyn
   await Promise.all([...writers, replaced.finally(() => done.abort())]);
 });
 
-it("lets commands in with the secret, or with an access key and what `covey ca` prints", async () => {
+it("commands connect with the secret, or with an access key and the certificate from `covey ca`", async () => {
   const status = ["status", "--admin", new URL(nodes.admin[0]!).host];
   const sink = ["sink", "files", nodes.directory, "--table", "missing", "--nodes", nodes.grpc[0]!];
   const caFile = join(nodes.directory, "ca.pem");

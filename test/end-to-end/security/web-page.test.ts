@@ -40,13 +40,13 @@ describe("a web page", needs("chromium"), () => {
     post(`${url}/topology/plan`, { "content-type": "application/json" }, { change: "rebalance" });
   const portOf = (url: string): number => Number(new URL(url).port);
 
-  it("of an allowed origin lists the tables, and plans no topology", async () => {
+  it("from an allowed origin can list the tables, but cannot plan a topology change", async () => {
     const origin = browser.origin("localhost");
     expect(await browser.run(origin, listTables(nodes.http[0]!))).toBe(`200 {"TableNames":["${TABLE}"]}`);
     expect(await browser.run(origin, planRebalance(nodes.admin[0]!))).toBe(NO_ACCESS);
   });
 
-  it("of another origin does neither, nor gets a word from gRPC", async () => {
+  it("from another origin cannot list tables, plan a topology change or reach gRPC", async () => {
     const origin = browser.origin("127.0.0.1");
     expect(await browser.run(origin, listTables(nodes.http[0]!))).toBe(NO_ACCESS);
     expect(await browser.run(origin, planRebalance(nodes.admin[0]!))).toBe(NO_ACCESS);
@@ -68,7 +68,7 @@ describe("a web page", needs("chromium"), () => {
     expect(response.headers.has("access-control-allow-origin")).toBe(false);
   });
 
-  it("whose host name is pointed at the node does neither", async () => {
+  it("that uses DNS rebinding cannot list tables or plan a topology change", async () => {
     const [http, admin] = [portOf(nodes.http[0]!), portOf(nodes.admin[0]!)];
     expect(await browser.runRebound(http, listTables(""))).toMatch(
       /^400 .*AccessDeniedException.*allowedHosts/,
@@ -87,13 +87,13 @@ describe("a web page", needs("chromium"), () => {
     const init = { referrerPolicy: "no-referrer", cache: "no-store" };
     return Promise.all(disguises.map(async (headers) => (await fetch("${path}", { ...init, headers })).status));`;
 
-  it("whose name has no dot reads neither hot keys nor nodes", async () => {
+  it("whose host name has no dot can read neither hot keys nor nodes", async () => {
     const [http, admin] = [portOf(nodes.http[0]!), portOf(nodes.admin[0]!)];
     expect(await browser.runRebound(admin, get("/cluster/hot"), "evil")).toEqual([403, 403, 403]);
     expect(await browser.runRebound(http, get("/localnodes"), "evil")).toEqual([400, 400, 400]);
   });
 
-  it("whose name ends in .local neither reads nor resets covey dev", async () => {
+  it("whose host name ends in .local can neither read nor reset covey dev", async () => {
     const dev = spawn(process.execPath, [MAIN, "dev", "--memory", "--port", "0"]);
     const ended = once(dev, "close");
     onTestFinished(async () => void (dev.kill(), await ended));

@@ -44,13 +44,13 @@ async function start(options: LocalNodesOptions = {}): Promise<LocalNodes> {
   return nodes;
 }
 
-describe("three nodes that expect three", () => {
+describe("three nodes that bootstrap with expect = 3", () => {
   describe.each([
     { seeds: "all of them", wrapper: undefined, alone: "2 of 3", lateOnes: [1] },
     // The other nodes discover each other through the first node, so they have to wait if it is late.
     { seeds: "only the first", wrapper: onlyFirstSeed, alone: "1 of 3", lateOnes: [0, 2] },
   ])("with seeds that name $seeds", ({ wrapper, alone, lateOnes }) => {
-    it.each(lateOnes)("wait for number %i, which is late, and form one cluster with it", async (late) => {
+    it.each(lateOnes)("wait for node %i, which starts late, and form one cluster with it", async (late) => {
       const nodes = await prepare({ ...(wrapper && { wrapper }) });
       const punctual = shuffle(
         random,
@@ -72,7 +72,7 @@ describe("three nodes that expect three", () => {
     });
   });
 
-  it("take an emptied one for another node while they wait", async () => {
+  it("treat a node that is wiped while they wait as a new node, and form one cluster", async () => {
     const nodes = await prepare();
     for (const i of [0, 1]) nodes.launch(i);
     for (const i of [0, 1]) await untilWaitingFor(nodes, i, "2 of 3 expected nodes are here");
@@ -83,7 +83,7 @@ describe("three nodes that expect three", () => {
     expect(await clusterIdsNow(nodes, [0, 1, 2])).toHaveLength(1);
   });
 
-  it("are the same cluster after all were stopped, one was emptied, and all were started", async () => {
+  it("are still the same cluster after all are stopped, one is wiped, and all are restarted", async () => {
     const nodes = await start();
     const before = await clusterIdsNow(nodes, [0, 1, 2]);
     expect(before).toHaveLength(1);
@@ -95,7 +95,7 @@ describe("three nodes that expect three", () => {
     expect(await clusterIdsNow(nodes, [0, 1, 2])).toEqual(before);
   });
 
-  it("found no second cluster when two of them were emptied, and say who must decide", async () => {
+  it("form no second cluster when two of them are wiped, and say that an operator must decide", async () => {
     const nodes = await start();
     const before = await clusterIdsNow(nodes, [0, 1, 2]);
     await nodes.stopAll();
@@ -106,7 +106,7 @@ describe("three nodes that expect three", () => {
     expect(await clusterIdsNow(nodes, [0, 1, 2])).toEqual(before);
   });
 
-  it("take back one whose disk was emptied, as another node in its place", async () => {
+  it("let a node whose disk was wiped rejoin as its own replacement", async () => {
     const nodes = await start();
     const before = await clusterIdsNow(nodes, [0, 1, 2]);
     await nodes.kill(0);
@@ -118,7 +118,7 @@ describe("three nodes that expect three", () => {
 });
 
 describe("an outside node", () => {
-  it("that belongs to another cluster is refused by name, and both go on", async () => {
+  it("that belongs to another cluster is refused with a log line that names the cluster, and both keep running", async () => {
     const cluster = await start();
     const before = await clusterIdsNow(cluster, [0, 1, 2]);
     let flags = ["--name", "outsider"];
@@ -139,7 +139,7 @@ describe("an outside node", () => {
     expect(await membersOf(outsider, 0)).toEqual(["outsider"]);
   });
 
-  it("whose name is taken says whose it is, and does not disturb its holder", async () => {
+  it("whose name is in use reports which node has it, and does not disturb that node", async () => {
     const cluster = await start();
     const seed = `127.0.0.1:${cluster.gossipPort(0)}`;
     const outsider = await prepareBeside(cluster, {

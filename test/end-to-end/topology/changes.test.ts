@@ -93,7 +93,7 @@ describe("an operator", () => {
     }
   }
 
-  it("sees a newcomer that has no share, what a rebalance would move, and its bytes", async () => {
+  it("sees a new node without partitions, and what a rebalance would move to it", async () => {
     await nodes().restart(3);
     await untilMember("node-4");
     const newcomer = (await view(0)).members.find(({ name }) => name === "node-4");
@@ -106,7 +106,7 @@ describe("an operator", () => {
     await settle([0, 1, 2, 3]);
   });
 
-  it("replaces a node by a new one of another name, one for one, cancels that and does it again", async () => {
+  it("replaces a node with a new one of another name, cancels the replacement and starts it again", async () => {
     await nodes().restart(4);
     await untilMember("node-5");
     const request = { change: "replace", node: "node-2", successor: "node-5" };
@@ -128,7 +128,7 @@ describe("an operator", () => {
     expect(await nodes().ended(1)).toBe("exit code 0");
   });
 
-  it("removes a node that is dead for good, and only that", async () => {
+  it("can remove a node that is permanently dead, but no other", async () => {
     const request = { change: "removeDead", node: "node-3" };
     const refusal = await refusalOf(admin(0), "/topology/plan", request);
     expect(refusal).toMatch(/^409 wrongState: node-3 .* is alive/);
@@ -150,7 +150,7 @@ describe("an operator", () => {
     await settle([0, 2, 3, 4]);
   });
 
-  it("takes a decommission back half-way, and asks for it again", async () => {
+  it("cancels a decommission halfway, and starts it again", async () => {
     const request = { change: "decommission", node: "node-5" };
     const drives = (await view(0)).onDuty === (await idOf(3));
     await cancelHalfWay(request, drives ? 2 : 3);
@@ -161,7 +161,7 @@ describe("an operator", () => {
     expect(await nodes().ended(4)).toBe("exit code 0");
   });
 
-  it("decides about a node that came back without its disk", async () => {
+  it("replaces a node that came back without its disk", async () => {
     used = [0, 2];
     await nodes().kill(3);
     rmSync(nodes().dataDirectory(3), { recursive: true });
@@ -183,7 +183,7 @@ describe("an operator", () => {
     await settle([0, 2, 3]);
   });
 
-  it("is refused without a majority, in words, and so are clients; when it is back all goes on", async () => {
+  it("gets a clear refusal without a majority, as do clients, and can continue when the majority is back", async () => {
     used = [0];
     await Promise.all([nodes().kill(2), nodes().kill(3)]);
     let refusal = "";
@@ -205,7 +205,7 @@ describe("an operator", () => {
     await settle([0, 2, 3]);
   });
 
-  it("has lost nothing by all that", async () => {
+  it("has lost no data after all these changes", async () => {
     await watch.stop();
     await load.stop();
     console.log(await load.check());

@@ -137,7 +137,7 @@ it("decommissions a whole machine by its name, which then exits with code 0 and 
   await expectSpread(["a", "a-core2", "c", "d"]);
 });
 
-it("has every write that was acknowledged", async () => {
+it("every acknowledged write survives the changes to machines and cores", async () => {
   await writer.stop();
   await expectAllWrites(clients[2]!);
   console.log(`${writer.acknowledged.length} writes, longest gap ${writer.gapMsMax.toFixed()} ms`);

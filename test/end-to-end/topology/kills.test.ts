@@ -32,7 +32,7 @@ const chosen = IS_LONG ? strikes : strikes.slice(0, SHORT);
 /** Spare cases to run when a chosen step is missed. Catching a step by polling is a matter of luck. */
 const spare = strikes.slice(chosen.length);
 
-describe("four nodes under load, one of which is given away and taken in again", () => {
+describe("four nodes under load, one of which is decommissioned and added again", () => {
   const nodes = useNodes({ count: 4, environment: { COVEY_PARTITIONS: "16" } });
   let load: MemberLoad;
   let watch: TopologyWatch;
@@ -52,7 +52,7 @@ describe("four nodes under load, one of which is given away and taken in again",
   afterAll(() => Promise.all([load.stop(), watch.stop()]));
 
   it.each(chosen)(
-    "outlive the kill of the $role at step $step (cancelled: $cancel)",
+    "survive a kill of the $role at step $step (canceled: $cancel)",
     async (first) => {
       expect(broken, "an earlier strike failed").toBe(false);
       broken = true;

@@ -12,7 +12,7 @@ const REMAINING = ["node-1", "node-2", "node-3"];
 
 const nodes = useNodes({ count: 4, environment: { COVEY_PARTITIONS: "8" } });
 
-it("ends, is refused with its old data, and joins with an empty directory", async () => {
+it("a removed node exits, is refused with its old data, and can rejoin with an empty directory", async () => {
   const admins = nodes().admin.slice(0, 3);
   await carryOut(admins[0]!, { change: "decommission", node: "node-4" });
   await untilAtRest(admins, REMAINING);

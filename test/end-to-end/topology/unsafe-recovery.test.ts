@@ -22,7 +22,7 @@ type RecoveryView = RouteOutput<"planRecovery">;
 describe("three nodes, of which two are gone for good", () => {
   const nodes = useNodes({ environment: ENVIRONMENT });
 
-  it("refuse, are recovered with the third one's data, and refuse the two for ever", async () => {
+  it("refuse requests until an unsafe recovery from the third node's data, and then refuse the two lost nodes", async () => {
     const ids = await writeEverywhere(nodes(), 60);
     const [admin] = nodes().admin;
     expect(await refusalOf(admin!, "/topology/recovery/plan", { lost: ["node-2"] })).toMatch(/alive/);
@@ -66,7 +66,7 @@ describe("three nodes, of which two are gone for good", () => {
 describe("five nodes, of which two voters are gone for good", () => {
   const nodes = useNodes({ count: 5, environment: ENVIRONMENT });
 
-  it("go on with three replicas of everything and all that was acknowledged", async () => {
+  it("continue after an unsafe recovery with three replicas of everything and every acknowledged write", async () => {
     const ids = await writeEverywhere(nodes(), 60);
     const { members } = await ask<RouteOutput<"topology">>(nodes().admin[0]!, "/topology");
     const voters = members.filter(({ votes }) => votes).map(({ name }) => name);

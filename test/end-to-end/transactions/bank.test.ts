@@ -24,7 +24,7 @@ const BRANCH_ACCOUNTS = 10;
 const BALANCE = 100;
 const AMOUNT_MAX = 30;
 
-describe("a bank", () => {
+describe("a workload of bank transfers", () => {
   const nodes = useNodes({ environment: { COVEY_PARTITIONS: "16" } });
   const branches = Array.from({ length: SIZE.branches }, (_, branch) =>
     Array.from({ length: BRANCH_ACCOUNTS }, (_, i) => `account-${branch}-${i}`),

@@ -37,7 +37,7 @@ describe("transactions and single-item operations", () => {
     return { end: "failed", code, body: outcome.response };
   }
 
-  it("have one order while coordinators freeze and die and partitions move", async () => {
+  it("are serializable while coordinators freeze and die and partitions move", async () => {
     const sdk = sdkClient(nodes().http[0]!);
     await createTable(sdk, TABLE, { hash: "pk" });
     sdk.destroy();

@@ -67,7 +67,7 @@ afterAll(async () => {
   expect(disrupted, "steps in which requests failed, although none should").toEqual([]);
 }, LONG_STEP.timeout);
 
-step("grows from 3 to 5 pods and shrinks to 3, by one number", async () => {
+step("grows from 3 to 5 pods and shrinks to 3, by changing one value", async () => {
   const before = await release.uids();
   await release.helm("upgrade", { pods: 5 });
   await release.expectPods(5, NODES_PER_POD);
@@ -173,7 +173,7 @@ step("autoscales to 4 pods under load, and back to a lowered maximum", async () 
   await release.helm("upgrade", { autoscaling: { enabled: false } });
 });
 
-step("brings back a pod that was scaled away with its data", async () => {
+step("brings back, with its data, a pod that was removed by scaling the StatefulSet directly", async () => {
   const before = await release.uids();
   await database.kubectl("scale", `statefulset/${release.name}`, "--replicas=2");
   await until("the last pod is back", async () =>
