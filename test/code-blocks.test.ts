@@ -8,7 +8,7 @@ import { REPOSITORY } from "./support/local-nodes.js";
 
 const SKIPPED_MAX = 12;
 
-it.each(testedPages())("a test runs each block of %s", (page) => {
+it.each(testedPages())("every code block of %s is run by a test", (page) => {
   expect(() => scriptOf(page, allBlocksOf(page))).not.toThrow();
   for (const test of new Set(blocksOf(page).flatMap(({ options }) => options.by ?? []))) {
     const source = readFileSync(join(REPOSITORY, test), "utf8");
@@ -16,7 +16,7 @@ it.each(testedPages())("a test runs each block of %s", (page) => {
   }
 });
 
-it("few blocks are skipped, and each has a reason", () => {
+it("few code blocks are skipped, and each has a reason", () => {
   const reasons = testedPages().flatMap((page) =>
     blocksOf(page).flatMap(({ options }) => options.skip ?? []),
   );
@@ -24,7 +24,7 @@ it("few blocks are skipped, and each has a reason", () => {
   expect(reasons.length, reasons.join("\n")).toBeLessThanOrEqual(SKIPPED_MAX);
 });
 
-describe("the rules", () => {
+describe("the rules for code blocks in the docs", () => {
   const block = (language: string, text = "true"): string => `\`\`\`${language}\n${text}\n\`\`\`\n`;
 
   it.each([
@@ -46,7 +46,7 @@ describe("the rules", () => {
     ["a\nb", "b\na\n", false],
     ["1", "12\n", false],
     ["a … b", "a \n b\n", false],
-  ])("compare the output %j with %j: %s", (expected, printed, matches) => {
+  ])("match the expected output %j against %j: %s", (expected, printed, matches) => {
     expect(new RegExp(patternOf(expected), "m").test(printed)).toBe(matches);
   });
 });

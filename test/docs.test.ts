@@ -21,7 +21,7 @@ const SOURCE = /^[\w./-]+\.(ts|md|proto)$/;
 const IN_FOLDER = new RegExp(`^(${topFolders.join("|")})/[\\w./-]*$`);
 const BUILT = /\bdist\/([\w./-]+)\.js\b/g;
 
-describe.each(paths.filter((path) => path.endsWith(".md")))("%s", (document) => {
+describe.each(paths.filter((path) => path.endsWith(".md")))("the document %s", (document) => {
   const text = readFileSync(join(root, document), "utf8");
   const folder = dirname(document);
   /** Only paths under this prefix may be shortened. */
@@ -35,7 +35,7 @@ describe.each(paths.filter((path) => path.endsWith(".md")))("%s", (document) => 
     expect([...named, ...built].filter((path) => !exists(path))).toEqual([]);
   });
 
-  it("has links that lead somewhere", () => {
+  it("has no broken links", () => {
     const links = [...text.matchAll(/\]\((?!https?:)([^)#\s]*)(#[^)\s]*)?\)/g)];
     const broken = links.filter(([, target, anchor]) => {
       const path = target === "" ? document : normalize(join(folder, target!));

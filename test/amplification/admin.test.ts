@@ -28,22 +28,25 @@ const POSTS = Object.values(ADMIN_ROUTES).flatMap((route) =>
   "input" in route ? [[route.path, route.input] as const] : [],
 );
 
-it.each(POSTS)("%s is bounded, whatever one of its members holds", async (path, input) => {
-  const server = await startAdminServer();
-  const found: string[] = [];
-  for (const { what, json } of samplesOf(z.toJSONSchema(input, { io: "input" })).flatMap(hostileInputs)) {
-    // The second body is small enough to be parsed.
-    for (const body of new Set([json(), json().replace(/a{60000}/, "")])) {
-      const logged = server.logLines.length;
-      const response = await server.post(path, body);
-      found.push(
-        ...excesses(what, {
-          "internal errors": [Number(response.status === 500), 0],
-          response: [JSON.stringify(response.body).length, 16 * 1024],
-          log: [server.logLines.slice(logged).join("").length, 4 * 1024],
-        }),
-      );
+it.each(POSTS)(
+  "the response and log output of POST %s are bounded, whatever one of its fields holds",
+  async (path, input) => {
+    const server = await startAdminServer();
+    const found: string[] = [];
+    for (const { what, json } of samplesOf(z.toJSONSchema(input, { io: "input" })).flatMap(hostileInputs)) {
+      // The second body is small enough to be parsed.
+      for (const body of new Set([json(), json().replace(/a{60000}/, "")])) {
+        const logged = server.logLines.length;
+        const response = await server.post(path, body);
+        found.push(
+          ...excesses(what, {
+            "internal errors": [Number(response.status === 500), 0],
+            response: [JSON.stringify(response.body).length, 16 * 1024],
+            log: [server.logLines.slice(logged).join("").length, 4 * 1024],
+          }),
+        );
+      }
     }
-  }
-  expect(found).toEqual([]);
-});
+    expect(found).toEqual([]);
+  },
+);

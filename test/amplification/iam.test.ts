@@ -58,7 +58,7 @@ async function formOf(Action: string): Promise<Record<string, string>> {
 }
 
 it.each([...ACTIONS.keys(), "GetSessionToken"])(
-  "%s is bounded, whatever one of its parameters holds",
+  "the cost of IAM request %s is bounded, whatever one of its parameters holds",
   async (action) => {
     const valid = await formOf(action);
     const forms = Object.entries(valid).flatMap(([name, value]) => {

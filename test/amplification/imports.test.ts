@@ -45,7 +45,7 @@ function lengthOf(item: unknown): number {
   return length;
 }
 
-describe.each(Object.keys(FILES) as ImportFormat["name"][])("a record in %s", (name) => {
+describe.each(Object.keys(FILES) as ImportFormat["name"][])("an imported record in %s", (name) => {
   it("is refused with a short reason, or is no larger than its line or an item", async () => {
     const formats = { ...LAZY_FORMATS, within: <T>(_limitMs: number, work: () => T) => work() };
     for (const [what, lines] of Object.entries(FILES[name])) {

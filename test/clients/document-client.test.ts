@@ -71,7 +71,7 @@ describe("the SDK's document client", () => {
     expect(response.Item).toEqual(Item);
   });
 
-  it("keeps all digits of numbers that JavaScript has no room for", async () => {
+  it("keeps all digits of numbers that do not fit a JavaScript number", async () => {
     const precise = NumberValue.from("-1234567890123456789012345678.9012345678");
     await client.send(new PutCommand({ TableName, Item: { shop: "types", number: 2, precise } }));
     const exact = documentClient(nodes().http[2]!, { wrapNumbers: true });

@@ -177,7 +177,7 @@ describe("dynamodb-toolbox", () => {
     expect(pages).toBe(3);
   });
 
-  it("queries all entities of a partition, each in its own form", async () => {
+  it("queries all entities of a partition, and formats each by its own schema", async () => {
     const { Items } = await table
       .build(QueryCommand)
       .query({ partition: "MASTER#red" })

@@ -102,7 +102,7 @@ describe("ElectroDB", () => {
     await expect(tasks.patch(missing).set({ points: 1 }).go()).rejects.toThrow(/conditional request failed/i);
   });
 
-  it("writes and reads batches of more than a request may hold", async () => {
+  it("writes and reads batches that are too large for one request", async () => {
     const all = Array.from({ length: 30 }, (_, i) => ({
       project: "big",
       employee: i % 2 === 0 ? "ana" : "bo",
@@ -117,7 +117,7 @@ describe("ElectroDB", () => {
     expect(read.data.map((one) => one!.task)).toEqual(all.map((one) => one.task));
   });
 
-  it("queries by ranges and beginnings of the sort key", async () => {
+  it("queries by ranges and prefixes of the sort key", async () => {
     const begins = await tasks.query
       .assigned({ project: "big", employee: "bo" })
       .go({ ...consistent, pages: "all" });

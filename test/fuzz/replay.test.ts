@@ -6,7 +6,7 @@ import { findingsFolder, findingsOf } from "./findings.js";
 import { accepts } from "./target.js";
 import { TARGETS } from "./targets.js";
 
-describe.each(Object.entries(TARGETS))("the target %s", (name, target) => {
+describe.each(Object.entries(TARGETS))("the fuzz target %s", (name, target) => {
   it("has seeds that its parser accepts", async () => {
     let accepted = 0;
     for (const seed of await target.seeds()) if (await accepts(target, seed)) accepted++;
@@ -19,6 +19,6 @@ describe.each(Object.entries(TARGETS))("the target %s", (name, target) => {
     });
 });
 
-it("every finding belongs to a target", () => {
+it("every saved fuzz finding belongs to a target", () => {
   expect(Object.keys(TARGETS)).toEqual(expect.arrayContaining(findingsOf("")));
 });

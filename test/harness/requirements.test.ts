@@ -51,7 +51,7 @@ it("skips tests whose programs are missing, and says why and how to run them", (
 To run them, install`);
 });
 
-it("fails instead when skips are forbidden, and repeats the failure in the summary", () => {
+it("a missing program fails the test when skips are forbidden, and the summary repeats the failure", () => {
   const { status, stdout, stderr } = vitest({ TEST_SKIPS: "fail", TEST_TIER: "gate" });
   expect(status).toBe(1);
   expect(stderr).toContain("this test needs chromium, openssl");

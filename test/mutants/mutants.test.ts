@@ -7,7 +7,7 @@ import { patchedSources, readSources } from "./mutant-runner.js";
 const sources = await readSources(process.cwd());
 
 describe("mutants", () => {
-  test.each(all)("fits the product: $name", (mutant) => {
+  test.each(all)("apply to the current source: $name", (mutant) => {
     expect(patchedSources(sources, mutant).size).toBeGreaterThan(0);
   });
 
@@ -15,7 +15,7 @@ describe("mutants", () => {
     expect(all.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(KNOWN_SEEDS)));
   });
 
-  test("must fit exactly once", () => {
+  test("must match the source exactly once", () => {
     const patch = { file: "a.ts", from: "x", to: "y" };
     expect(patched("a x b", patch)).toBe("a y b");
     expect(() => patched("x x", patch)).toThrow(/holds 2 times/);

@@ -15,7 +15,7 @@ describe("the generated code", () => {
   });
   afterEach(() => rm(directory, { recursive: true }));
 
-  it("is what the .proto files make", async () => {
+  it("is up to date with the .proto files", async () => {
     await generate(protoDirectory, directory);
     for (const name of ["covey.js", "covey.d.ts", "peer.js", "peer.d.ts", "database.json"]) {
       const made = await readFile(join(directory, name), "utf8");
@@ -30,7 +30,7 @@ describe("the generated code", () => {
     expect(new Set(imports)).toEqual(new Set(["node:buffer", "protobufjs/minimal.js"]));
   });
 
-  it("reads 64-bit integers as plain numbers, also from bytes that are no Buffer", () => {
+  it("reads 64-bit integers as plain numbers, even from bytes that are not a Buffer", () => {
     for (const id of [0, 1, 127, 128, 2 ** 28 - 1, 2 ** 28, 2 ** 32, Number.MAX_SAFE_INTEGER]) {
       const bytes = Uint8Array.from(covey.v1.Call.encode({ id, operation: "x" }).finish());
       expect(covey.v1.Call.decode(bytes)).toMatchObject({ id, operation: "x" });

@@ -20,7 +20,7 @@ const SYSTEM_PARTITION = 4;
 
 const frameOf = (bytes: string) => readFrame(Buffer.from(bytes, "base64"), new StringCache()) as Frame;
 
-it("this release has been recorded", () => {
+it("this release's messages have been recorded for compatibility tests", () => {
   expect(recordedReleases()).toContain(VERSION);
 });
 

@@ -132,7 +132,7 @@ describe("a clock that is wrong for some minutes", () => {
     expect(await listBackups()).toMatchObject([{ BackupName: "Things$DeletedTableBackup" }]);
   });
 
-  test("by years neither ends a backup early nor keeps it forever", async () => {
+  test("neither expires a backup early nor keeps it forever, even if it is off by years", async () => {
     const [node] = await start(1, 1);
     await enableRecovery();
     await withClock(node!, (-365 * WRONG_MS) / 40, async () => {
@@ -146,7 +146,7 @@ describe("a clock that is wrong for some minutes", () => {
     expect((BackupExpiryDateTime - slewedSecond) / 86_400).toBeCloseTo(35, 1);
   });
 
-  test("deletes no item, but a clock that stays ahead does", async () => {
+  test("expires no item, but a clock that stays ahead does", async () => {
     const [node] = await start(1, 1);
     await call("UpdateTimeToLive", {
       TableName,
@@ -162,7 +162,7 @@ describe("a clock that is wrong for some minutes", () => {
     });
   });
 
-  test.each([WRONG_MS, -WRONG_MS])("by %d ms trims no stream record", async (errorMs) => {
+  test.each([WRONG_MS, -WRONG_MS])("trims no stream record when it is off by %d ms", async (errorMs) => {
     const [node] = await start(1, 1);
     const StreamSpecification = { StreamEnabled: true, StreamViewType: "KEYS_ONLY" };
     const StreamArn = (await call("UpdateTable", { TableName, StreamSpecification })).TableDescription
@@ -185,7 +185,7 @@ describe("a clock that is wrong for some minutes", () => {
   });
 
   test.each([WRONG_MS, -WRONG_MS])(
-    "by %d ms makes a restore to that period fail, and no other",
+    "fails only restores to that period when it is off by %d ms",
     async (errorMs) => {
       const [node] = await start(1, 1);
       await enableRecovery();
@@ -271,7 +271,7 @@ describe("a cluster that goes back to an older state", () => {
   );
 
   test.each(["an older store", "no store"])(
-    "on one of two cores, twice with %s, uses no id or position again",
+    "reuses no id or position when one of two cores is reset twice to %s",
     async (how) => {
       cluster = await startCluster({ nodeCount: 1, machineCount: 1, partitionCount: 4 });
       void cluster.add().start();
@@ -377,7 +377,7 @@ test.each([
   [5, 3],
   [7, 3],
 ])(
-  "%d machines with as many replicas, starting from %d, survive the loss of any minority",
+  "a cluster of %d machines, with its replication factor raised to match from %d, survives the loss of any minority",
   async (count, factor) => {
     await start(count, factor);
     const { services, topology } = cluster.nodes[0]!;

@@ -74,12 +74,12 @@ const CASES: readonly (readonly [Simulation, seeds: number, work: Readonly<Recor
   ["bootstrap", 100, { "nodes that formed a cluster": 1 }],
 ];
 
-test.each(CASES)("%s finds no violation", async (simulation, seeds, work) => {
+test.each(CASES)("the simulation %s finds no violation", async (simulation, seeds, work) => {
   await runTestSeeds(simulation, seeds, work);
 });
 
 const REPEATED: readonly Simulation[] = TIER === "quick" ? ["topology"] : ["topology", "all"];
-test.each(REPEATED)("%s gives the same run for the same seed", async (simulation) => {
+test.each(REPEATED)("the simulation %s gives the same run for the same seed", async (simulation) => {
   const run = () => runSeed({ simulation, seed: 8, without: [] });
   expect(await run()).toEqual(await run());
 });

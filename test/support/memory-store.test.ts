@@ -41,7 +41,7 @@ function gate(): { promise: Promise<void>; open: () => void; fail: (error: Error
   return { promise, open, fail };
 }
 
-describe("a memory store whose power goes", () => {
+describe("a memory store that loses power", () => {
   it("keeps what was synced, with every write before it, and loses the rest", async () => {
     const store = newStore();
     await store.write([put(0, "a", "1"), put(0, "b", "1")], { sync: "none" });
@@ -65,7 +65,7 @@ describe("a memory store whose power goes", () => {
     expect(after.unsyncedWrites).toBe(0);
   });
 
-  it("loses group writes that only the operating system had, but never those that asked for more", async () => {
+  it("loses group writes that only the operating system had, but never writes that asked for a sync", async () => {
     const store = newStore({ durability: "os" });
     await store.write([put(0, "promise", "1")], { sync: "always" });
     await store.write([put(0, "entry", "1")], { sync: "group" });
@@ -80,7 +80,7 @@ describe("a memory store whose power goes", () => {
     expect(await textAt(store.crash(), "k")).toBeUndefined();
   });
 
-  it("never settles what the dead process was waiting for, nor what it still asks", async () => {
+  it("never settles the dead process's pending or later calls", async () => {
     const write = gate();
     const store = newStore({ onWrite: () => write.promise });
     let settled = 0;
@@ -123,7 +123,7 @@ describe("a memory store with a slow or failing disk", () => {
     expect(seen).toEqual([false, false, true]);
   });
 
-  it("fails for ever with the first cause, and says so once", async () => {
+  it("fails permanently with the first error, and reports it once", async () => {
     const causes: unknown[] = [];
     const cause = new Error("no disk");
     let failing = false;
@@ -147,7 +147,7 @@ describe("a memory store with a slow or failing disk", () => {
     expect(causes).toEqual([cause]);
   });
 
-  it("looks a value up when the read hook lets it", async () => {
+  it("reads a value only once the read hook has resolved", async () => {
     const read = gate();
     const store = newStore({ onRead: () => read.promise });
     const value = store.get(0, bytes("k"));

@@ -31,7 +31,7 @@ function allSee(
   return observers.every((observer) => state(cluster, observer, number) === expected);
 }
 
-test("the same seed gives the same run, another seed another one", () => {
+test("the same seed gives the same gossip run, and another seed a different one", () => {
   const trace = (seed: number): string => {
     const cluster = new GossipCluster({ seed, nodeCount: 7, config: DEFAULTS, loss: 0.2 });
     const events: string[] = [];
@@ -130,7 +130,7 @@ test("a restarted node is seen as alive everywhere, whether it restarts immediat
   expect(allSee(cluster, [0, 1, 3, 4], 2, "alive")).toBe(true);
 });
 
-test("a link cut between two nodes makes nobody dead: others reach both", () => {
+test("a cut link between two nodes gets neither declared dead, because others reach both", () => {
   const cluster = settled();
   cluster.cut(0, 1);
   cluster.cut(1, 0);

@@ -27,7 +27,7 @@ describe("the simulator", () => {
   });
 
   test.each([139, 6_000_092])(
-    "seed %i: an older data directory takes no reply that was meant for another start",
+    "seed %i: a node on an older data directory accepts no reply that was meant for another start",
     async (seed) => {
       await expect(runChaos({ seed })).resolves.toBeDefined();
     },
@@ -39,7 +39,7 @@ describe("the simulator", () => {
     expect(other).not.toBe(once);
   });
 
-  test("notices a machine that forgets every hundredth write", async () => {
+  test("notices a state machine that forgets every hundredth write", async () => {
     let writes = 0;
     class ForgetfulMachine extends RegisterMachine {
       override decodeWrite(bytes: Uint8Array): ReturnType<RegisterMachine["decodeWrite"]> {

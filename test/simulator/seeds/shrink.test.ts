@@ -6,7 +6,7 @@ import { shrinkFaults } from "./shrink.js";
 
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 
-test("of a hundred faults the two that matter are found, in far fewer runs than there are subsets", async () => {
+test("shrinking finds the two faults that matter among a hundred, in far fewer runs than there are subsets", async () => {
   const { kept, runs } = await shrinkFaults(
     upTo(100),
     async (some) => some.includes(17) && some.includes(64),
@@ -16,12 +16,12 @@ test("of a hundred faults the two that matter are found, in far fewer runs than 
   expect(runs).toBeLessThan(100);
 });
 
-test("a run that fails without any fault needs none", async () => {
+test("shrinking removes all faults if the run fails without any", async () => {
   const { kept } = await shrinkFaults(upTo(9), async () => true, 100);
   expect(kept).toEqual([]);
 });
 
-test("what is left when the runs are used up still fails", async () => {
+test("shrinking returns a set of faults that still fails when it runs out of attempts", async () => {
   const fails = async (some: readonly number[]): Promise<boolean> =>
     [3, 50, 98].every((n) => some.includes(n));
   const { kept, runs } = await shrinkFaults(upTo(100), fails, 5);

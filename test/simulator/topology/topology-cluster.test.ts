@@ -52,7 +52,7 @@ describe("a cluster whose topology changes", () => {
   });
 
   test.each([3, 1])(
-    "grows from one node with a factor of %d to four with 3, and survives the first",
+    "grows from one node with replication factor %d to four with factor 3, and survives the loss of the first",
     async (factor) => {
       await startWithItems(1, factor);
       for (const size of [2, 3, 4]) {
@@ -72,7 +72,7 @@ describe("a cluster whose topology changes", () => {
     },
   );
 
-  test("has newcomers copy from the replicas that the schedule counts, which spares the leaders", async () => {
+  test("has new nodes copy from the replicas that the schedule chose, which spares the leaders", async () => {
     await startWithItems();
     const sources: { asked: string; named: string | undefined }[] = [];
     cluster.network.tap = (from, to, message) => {
@@ -104,7 +104,7 @@ describe("a cluster whose topology changes", () => {
     expect([...asked]).toEqual(expect.arrayContaining(partitions));
   });
 
-  test("gives everything of a decommissioned member away, and drops the member", async () => {
+  test("moves all partitions off a decommissioned member, and drops the member", async () => {
     await startWithItems(4);
     await change({ change: "decommission", node: "n2" });
     await expectSettled(3);

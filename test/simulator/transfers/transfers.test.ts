@@ -10,7 +10,7 @@ test("copies are exact despite stalls, crashes and late messages", async () => {
   expect(tally.sum("chunks")).toBeGreaterThan(4 * tally.sum("transfers"));
 });
 
-test("seed 1496: eventual reads through a learner may go back, as it passes them on", async () => {
+test("seed 1496: eventual reads through a learner may go back in time, because it forwards them", async () => {
   await expect(runTransfersChaos({ seed: 1496 })).resolves.toMatchObject({ seed: 1496 });
 });
 

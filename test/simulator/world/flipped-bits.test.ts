@@ -3,8 +3,8 @@ import { FlippedBits } from "./flipped-bits.js";
 
 const key = Uint8Array.of(1);
 
-describe("flipped bits", () => {
-  it("are told from what had been written, also after a second one", () => {
+describe("the simulator's flipped bits", () => {
+  it("are tracked with the row's original value, even after a second flip", () => {
     const flips = new FlippedBits();
     const original = Uint8Array.of(0, 0);
     const once = flips.flip("a", 0, { key, value: original }, { kind: "silent", position: 0 });
@@ -14,7 +14,7 @@ describe("flipped bits", () => {
     expect(flips.originalOf(0, { key, value: twice })).toEqual(original);
   });
 
-  it("that flip back leave a row that is whole, on this disk and on others", () => {
+  it("leave a row that counts as intact if they are flipped back", () => {
     const flips = new FlippedBits();
     const original = Uint8Array.of(0, 0);
     const once = flips.flip("a", 0, { key, value: original }, { kind: "silent", position: 0 });

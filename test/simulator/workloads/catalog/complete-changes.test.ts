@@ -114,8 +114,8 @@ describe("in a healthy cluster, the next request through another node", () => {
   });
 });
 
-describe("with a node that does not respond", () => {
-  it("waits for a frozen node only once, and again after it has caught up", async () => {
+describe("table changes with a node that does not respond", () => {
+  it("wait for a frozen node only once, and again after it has caught up", async () => {
     await create("First");
     for (const name of ["Second", "Third"]) {
       n3.clock.pauseUntil(world.nowMs + 1_000);
@@ -126,7 +126,7 @@ describe("with a node that does not respond", () => {
     }
   });
 
-  it("does not wait for a node that is down", async () => {
+  it("do not wait for a node that is down", async () => {
     await create("First");
     n3.crash({ powerCut: false });
     await world.run(world.nowMs + 2_000);
@@ -134,7 +134,7 @@ describe("with a node that does not respond", () => {
     await change("DeleteTable", {});
   });
 
-  it("responds before the request's deadline", async () => {
+  it("get a response before the request's deadline", async () => {
     await create("First");
     n3.clock.pauseUntil(world.nowMs + 1_000);
     const context = { timeoutMs: 200 };

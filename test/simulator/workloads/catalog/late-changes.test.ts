@@ -46,7 +46,7 @@ beforeEach(async () => {
 });
 
 describe("a first attempt that arrives after its retry", () => {
-  it.each(CHANGES)("does not apply %s to the next table", async (operation, input) => {
+  it.each(CHANGES)("does not apply %s to a newer table of the same name", async (operation, input) => {
     await create();
     expect(await send(0, operation, input, RETRY)).toBe("ok");
     await send(0, "DeleteTable", { TableName });
@@ -66,7 +66,7 @@ describe("a first attempt that arrives after its retry", () => {
 });
 
 describe("a first attempt that its node holds until the operation is forgotten", () => {
-  it.each(CHANGES)("does not apply %s to the next table", async (operation, input) => {
+  it.each(CHANGES)("does not apply %s to a newer table of the same name", async (operation, input) => {
     const { world } = cluster;
     await create();
     expect(await send(0, operation, input, RETRY)).toBe("ok");
