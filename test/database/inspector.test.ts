@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { SingleNode } from "../support/single-node.js";
 import { createTable } from "../support/tables.js";
 
-it("reports the sizes that DescribeTable does, with the indexes", async () => {
+it("the inspector reports the same sizes as DescribeTable, including indexes", async () => {
   const node = new SingleNode();
   await createTable(node, "empty", "id:S");
   await createTable(node, "chat", "id:S n:N", {
@@ -30,13 +30,16 @@ it.each([
   ["N", "07.50", { N: "7.5" }, "seven"],
   ["B", "AAE=", { B: "AAE=" }, "not base64!"],
   ["S", "7", { S: "7" }, ""],
-])("locates a key of type %s in the partition that a request uses", async (type, text, value, wrong) => {
-  const node = new SingleNode({ partitionCount: 64 });
-  await createTable(node, "things", `id:${type}`);
-  const { inspector } = node.database;
-  await node.run("GetItem", { TableName: "things", Key: { id: value } });
-  const partition = inspector.traffic.accesses.indexOf(1);
-  expect(inspector.locate("things", text)).toMatchObject({ key: { name: "id", value }, partition });
-  expect(inspector.locate("things", value)).toEqual(inspector.locate("things", text));
-  expect(() => inspector.locate("things", wrong)).toThrow(`the partition key of things is id, which is`);
-});
+])(
+  "the inspector locates a key of type %s in the same partition as a request does",
+  async (type, text, value, wrong) => {
+    const node = new SingleNode({ partitionCount: 64 });
+    await createTable(node, "things", `id:${type}`);
+    const { inspector } = node.database;
+    await node.run("GetItem", { TableName: "things", Key: { id: value } });
+    const partition = inspector.traffic.accesses.indexOf(1);
+    expect(inspector.locate("things", text)).toMatchObject({ key: { name: "id", value }, partition });
+    expect(inspector.locate("things", value)).toEqual(inspector.locate("things", text));
+    expect(() => inspector.locate("things", wrong)).toThrow(`the partition key of things is id, which is`);
+  },
+);

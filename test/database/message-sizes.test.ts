@@ -77,7 +77,7 @@ describe("a write to one item", () => {
     await expectIndexCounts(node, Array(20).fill(1));
   });
 
-  it("takes the item whose JSON is largest without long numbers", async () => {
+  it("accepts the item with the largest possible JSON, apart from long numbers", async () => {
     const node = await start({ encryptAtRest: true });
     await putAll(node, 1, { L: Array(ITEM_BYTES_MAX - 100).fill({ S: "" }) });
   });
@@ -117,7 +117,7 @@ describe("a read of many items", () => {
   const batch = (node: SingleNode, Keys: readonly object[]) =>
     node.run("BatchGetItem", { RequestItems: { [TableName]: { Keys, ConsistentRead: true } } });
 
-  it("returns 16 MB of a batch in one partition, and hands back the other keys", async () => {
+  it("returns 16 MB of a batch in one partition, and the remaining keys as unprocessed", async () => {
     const node = await start();
     await putAll(node, 100, { S: "x".repeat(390_000) });
     const { Responses, UnprocessedKeys } = await batch(
@@ -128,7 +128,7 @@ describe("a read of many items", () => {
     expect(UnprocessedKeys[TableName].Keys).toEqual(range(57).map((i) => keyOf(43 + i)));
   });
 
-  it("hands back keys, too, if a transaction holds one of the items", async () => {
+  it("also returns unprocessed keys when a transaction has locked one of the items", async () => {
     const node = await start({ partitionCount: 8 });
     await putAll(node, 14, controls());
     const TransactItems = ["p", ..."abcdef"].map((pk) => ({ Delete: { TableName, Key: keyOf(1, pk) } }));
@@ -226,7 +226,7 @@ describe("a transaction whose table gets 20 indexes and a stream after its prepa
   });
 });
 
-it("fits the largest transaction with the old and new items that an archive adds", async () => {
+it("the largest transaction still fits with the old and new items that an archive adds", async () => {
   const node = await start({ partitionCount: 1, encryptAtRest: true }, { globalIndexes: indexes(2) });
   const transact = (character: string) =>
     node.run("TransactWriteItems", {

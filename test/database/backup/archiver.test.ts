@@ -70,7 +70,7 @@ async function startNode(tuning: Partial<ArchiveTuning> = {}) {
 }
 
 describe("point-in-time recovery", () => {
-  it("restores each second, from the record and from the head", async () => {
+  it("restores each second, using either the cluster's record or the head in the store", async () => {
     const t = await startNode();
     await t.put("a", "0");
     await t.enable();
@@ -103,7 +103,7 @@ describe("point-in-time recovery", () => {
     expect(await roundsIn(120)).toBe(2);
   });
 
-  it("catches up in several rounds after the store was away, and leaves no gap", async () => {
+  it("catches up in several rounds after a store outage, and leaves no gap", async () => {
     const t = await startNode({ roundBytesMax: 100 });
     await t.enable();
     t.node.objects.isAway = true;
@@ -152,7 +152,7 @@ describe("point-in-time recovery", () => {
     });
   });
 
-  it("does not bring back the window when it is turned off and on again", async () => {
+  it("starts a new window when it is turned off and on again", async () => {
     const t = await startNode();
     await t.enable();
     const before = await t.now();
@@ -179,14 +179,14 @@ describe("a backup without point-in-time recovery", () => {
   });
 });
 
-describe("many requests at once", () => {
-  it("make a backup each of one table", async () => {
+describe("many concurrent backup requests", () => {
+  it("for one table each get a backup", async () => {
     const t = await startNode();
     const pins = Array.from({ length: 50 }, (_, i) => t.archiver.pinNow(`backup-${i}`, t.table()));
     expect(await runThrough(t.clock, Promise.all(pins))).not.toContain(undefined);
   });
 
-  it("for different tables ask the partitions only a few things at a time", async () => {
+  it("for different tables send the partitions only a few requests at a time", async () => {
     const t = await startNode();
     const names = Array.from({ length: 30 }, (_, i) => `Table${i}`);
     for (const name of names) await createTable(t.node, name, "id:S");
@@ -260,7 +260,7 @@ describe("garbage collection", () => {
     expect(listed.filter((name) => /base|log\//.test(name.replace("catalog/", "")))).toEqual([]);
   });
 
-  it("does not take other files in the folder for newer heads", async () => {
+  it("does not mistake other files in the folder for newer heads", async () => {
     const t = await startNode(QUICK);
     await t.enable();
     for (const name of ["a.partial", "b.partial", "desktop.ini", "Thumbs.db"])

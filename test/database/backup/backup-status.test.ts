@@ -82,7 +82,7 @@ describe("the backup status", () => {
 describe("adopting a store (B18)", () => {
   const adopt = (node: BackupNode) => runThrough(node.clock, adoptStore(node.database.backup, signal));
 
-  it("forgets what was in the lost store, and archives the table anew", async () => {
+  it("forgets the contents of the lost store, and archives the table again", async () => {
     const node = await BackupNode.start();
     const { backupStatus: status, backup } = node.database;
     await node.put("a");

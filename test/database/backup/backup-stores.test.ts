@@ -55,7 +55,7 @@ async function listed(store: BackupStore, after?: string): Promise<string[]> {
   return names;
 }
 
-describe("objects", () => {
+describe("backup objects", () => {
   it("stay readable if the cluster lost its record, and made new keys while the volume was not mounted", async () => {
     await write(node());
     const volume = new Map(files);
@@ -79,23 +79,26 @@ describe("objects", () => {
     expect([await listed(store), await listed(store, "a/b")]).toEqual([["a/b", "a/c"], ["a/c"]]);
   });
 
-  it.each([true, false])("fail by name after any change; the cluster has a secret: %s", async (hasSecret) => {
-    const stores = node(hasSecret ? {} : { secrets: undefined });
-    await write(stores);
-    const whole = files.get("first/a/b")!;
-    const flipped = Array.from(whole, (byte, at) => whole.with(at, byte ^ 1));
-    for (const damaged of [...flipped, whole.subarray(0, -1), whole.subarray(0, 5), new Uint8Array()]) {
-      files.set("first/a/b", damaged);
-      await expect(read(stores.own(NEVER))).rejects.toMatchObject({ objectName: "a/b" });
-    }
-    files.set("first/a/renamed", whole);
-    await expect(read(stores.own(NEVER), "a/renamed")).rejects.toThrow("a/renamed is damaged");
-    await expect(read(stores.own(NEVER), "a/none")).rejects.toThrow(
-      new DamagedObjectError("a/none", "is missing"),
-    );
-    await write(stores);
-    await expect((await stores.own(NEVER)).get("a/b", NEVER, "00")).rejects.toThrow("a/b was replaced");
-  });
+  it.each([true, false])(
+    "fail by name after any change to their bytes (cluster has a secret: %s)",
+    async (hasSecret) => {
+      const stores = node(hasSecret ? {} : { secrets: undefined });
+      await write(stores);
+      const whole = files.get("first/a/b")!;
+      const flipped = Array.from(whole, (byte, at) => whole.with(at, byte ^ 1));
+      for (const damaged of [...flipped, whole.subarray(0, -1), whole.subarray(0, 5), new Uint8Array()]) {
+        files.set("first/a/b", damaged);
+        await expect(read(stores.own(NEVER))).rejects.toMatchObject({ objectName: "a/b" });
+      }
+      files.set("first/a/renamed", whole);
+      await expect(read(stores.own(NEVER), "a/renamed")).rejects.toThrow("a/renamed is damaged");
+      await expect(read(stores.own(NEVER), "a/none")).rejects.toThrow(
+        new DamagedObjectError("a/none", "is missing"),
+      );
+      await write(stores);
+      await expect((await stores.own(NEVER)).get("a/b", NEVER, "00")).rejects.toThrow("a/b was replaced");
+    },
+  );
 });
 
 describe("archive keys", () => {
@@ -138,7 +141,7 @@ describe("archive keys", () => {
     });
   });
 
-  it("get a confidential successor when a cluster is given its first secret", async () => {
+  it("are succeeded by a confidential key when a cluster gets its first secret", async () => {
     await write(node({ secrets: undefined }));
     const copied = new Map(files);
     await write(node(), "later");
@@ -182,7 +185,7 @@ describe("someone who can write to the store", () => {
 });
 
 describe("the store's id (B18)", () => {
-  it("keeps writes off a volume that vanishes, and does not report its objects as missing", async () => {
+  it("prevents writes to a volume that has vanished, and its objects are not reported as missing", async () => {
     await write(node());
     const store = await node().own(NEVER);
     files.clear();
@@ -200,7 +203,7 @@ describe("the store's id (B18)", () => {
     expect(files.size).toBe(0);
   });
 
-  it("refuses requests while a member does not see it, and records no store that only some see", async () => {
+  it("must be visible to every member before it is recorded or requests are accepted", async () => {
     let theirs = new MemoryObjectStore();
     const stores = node({
       membersWithout: async (id) => {
@@ -220,15 +223,15 @@ describe("the store's id (B18)", () => {
     await expect(stores.requireEverywhere(NEVER)).rejects.toMatchObject(refusal);
   });
 
-  it("is needed for requests, which say what is missing", async () => {
+  it("is required for requests, whose errors say if the store is unset or unreachable", async () => {
     await expect(node({ objects: undefined }).requireEverywhere(NEVER)).rejects.toThrow("set objectStore");
     objects.isAway = true;
     await expect(node().requireEverywhere(NEVER)).rejects.toMatchObject({ code: UNAVAILABLE });
   });
 });
 
-describe("other clusters", () => {
-  it("are the folders that have keys", async () => {
+describe("other clusters in the store", () => {
+  it("are found by listing the folders that have keys", async () => {
     objects.missingBuckets.add("backups");
     expect(await node().others(NEVER)).toEqual([]);
     objects.missingBuckets.clear();

@@ -36,7 +36,7 @@ function zstdBomb(windowByte: string, blocks: number): Buffer {
   return Buffer.from(`28b52ffd00${windowByte}${"02001078".repeat(blocks)}`, "hex");
 }
 
-describe.each(["GZIP", "ZSTD"] as const)("a file in %s", (type) => {
+describe.each(["GZIP", "ZSTD"] as const)("an import file compressed with %s", (type) => {
   const file = FILES[type];
 
   it("may consist of several compressed files", async () => {
@@ -52,7 +52,7 @@ describe.each(["GZIP", "ZSTD"] as const)("a file in %s", (type) => {
     await expect(textOf(type, changed)).rejects.toThrow(InvalidInput);
   });
 
-  it("is not invalid if the store fails", async () => {
+  it("is not reported as invalid when the store fails", async () => {
     const error = new ObjectStoreError("unreachable", "away");
     await expect(textOf(type, file.subarray(0, 30), error)).rejects.toBe(error);
   });
@@ -88,7 +88,7 @@ it("interrupts input that would keep the event loop busy for minutes", async () 
   expect(() => ion.parse(symbols)).toThrow(interrupted);
 });
 
-it("interrupts a short line of Ion for which the library never returns", async () => {
+it("interrupts a short line of Ion that makes the library loop forever", async () => {
   const hasty: LazyFormats = { ...LAZY_FORMATS, within: (_limitMs, work) => LAZY_FORMATS.within(50, work) };
   const ion = await newLineParser({ name: "ION", delimiter: "", header: undefined, keys: [] }, hasty);
   // The outer limit makes this test fail instead of hang.

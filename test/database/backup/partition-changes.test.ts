@@ -49,7 +49,7 @@ async function start(options: ConstructorParameters<typeof SingleNode>[0] = {}, 
 const parsed = (json: Uint8Array | undefined): unknown => json && JSON.parse(Buffer.from(json).toString());
 
 describe("a single write", () => {
-  it("leaves neither a change row nor a clock without an archive", async () => {
+  it("writes no change row and no clock if the table has no archive", async () => {
     const { node, allChanges, clocks, changes } = await start();
     await node.run("PutItem", put("a").Put);
     expect(await allChanges()).toEqual([]);
@@ -57,7 +57,7 @@ describe("a single write", () => {
     expect(changes.latestChangeSecond()).toBe(0);
   });
 
-  it.each([true, false])("leaves the new and the old item (encrypted: %s)", async (encryptAtRest) => {
+  it.each([true, false])("records the new and the old item (encrypted: %s)", async (encryptAtRest) => {
     // With pages of one byte, a page would end between the two rows of every change.
     const { node, allChanges, now, changes } = await start({ encryptAtRest, backup: { pageBytes: 1 } }, true);
     await node.run("PutItem", put("a", 1).Put);
@@ -77,7 +77,7 @@ describe("a single write", () => {
     expect(rows.some(({ value }) => Buffer.from(value).includes("balance"))).toBe(!encryptAtRest);
   });
 
-  it("gets no earlier second than an earlier write or a mark (B1, B5)", async () => {
+  it("is never timestamped before an earlier write or a mark (B1, B5)", async () => {
     const { node, allChanges, now, changes } = await start({}, false);
     await node.run("PutItem", put("a", 1).Put);
     node.clock.advance(-60_000);
@@ -94,7 +94,7 @@ describe("a single write", () => {
 });
 
 describe("a transaction", () => {
-  it("has one second in one partition, although time passes while it is evaluated", async () => {
+  it("gives all its changes in a partition the same second, even if time passes during evaluation", async () => {
     const { node, allChanges } = await start({}, false);
     vi.spyOn(node.clock, "wallMs").mockImplementation(() => (node.clock.nowMs += 1_000));
     await node.run("TransactWriteItems", { TransactItems: IDS.map((id) => put(id)) });
@@ -102,7 +102,7 @@ describe("a transaction", () => {
     expect(seconds).toEqual(IDS.map(() => seconds[0]));
   });
 
-  it("gets the highest clock of its partitions, and shows the lowest while it has locks (B2, B6)", async () => {
+  it("takes the highest clock of its partitions, and each reports its lowest lock meanwhile (B2, B6)", async () => {
     const { node, allChanges, clocks, now, changes } = await start({ partitionCount: 2 }, false);
     for (const ahead of [0, 1]) {
       const second = now + 10 + ahead;
@@ -118,14 +118,14 @@ describe("a transaction", () => {
     }
   });
 
-  it("raises the clocks even with only checks, on a table without an archive (B3)", async () => {
+  it("advances the clocks even if it has only condition checks and the table has no archive (B3)", async () => {
     const { node, clocks, now } = await start({ partitionCount: 2 });
     for (const id of IDS) await node.run("PutItem", put(id).Put);
     await node.run("TransactWriteItems", { TransactItems: IDS.map((id) => check(id)) });
     expect((await clocks()).map(({ clock }) => clock)).toEqual([now, now]);
   });
 
-  it("is whole in the archive of a table that was deleted after its prepare", async () => {
+  it("is archived in full even if the table was deleted after its prepare", async () => {
     const { node, allChanges } = await start({ partitionCount: 2 }, false);
     const TransactItems = IDS.map((id) => put(id));
     const finish = await holdBeforeDecision({ node }, () =>
@@ -138,7 +138,7 @@ describe("a transaction", () => {
   });
 });
 
-it("deletes change rows below a mark, and reports it to readers (B8)", async () => {
+it("deletes change rows below a mark, and tells readers that they are gone (B8)", async () => {
   const { node, now, changes } = await start({}, true);
   for (const id of IDS) {
     await node.run("PutItem", put(id).Put);
@@ -152,7 +152,7 @@ it("deletes change rows below a mark, and reports it to readers (B8)", async () 
   expect((await node.partitions.rows(0)).filter(({ key }) => key[0] === RecordKind.change)).toEqual([]);
 });
 
-it("scans items in pages, under the keys that their changes have, until the table is closed", async () => {
+it("scans items in pages, with the same keys as their change rows, until the table is closed", async () => {
   const { node, allChanges, changes, tableId } = await start({ backup: { pageBytes: 1_000 } }, false);
   for (let i = 0; i < 100; i++) await node.run("PutItem", put(`${i}`).Put);
   const pages = [await changes.scanItems(0, tableId)];
@@ -165,7 +165,7 @@ it("scans items in pages, under the keys that their changes have, until the tabl
   await expect(changes.scanItems(0, tableId)).rejects.toMatchObject({ code: "ResourceNotFoundException" });
 });
 
-it("drops the backlog only beyond its bound, and keeps accepting writes", async () => {
+it("drops the backlog of change rows only above its limit, and keeps accepting writes", async () => {
   const { node, allChanges, clocks, now } = await start({ partitionCount: 2 }, false);
   const { jobs } = node.database;
   const runner = jobs.runnerOf(jobs.backlog);

@@ -87,8 +87,8 @@ async function problemsOf(
   return inspection.findings.problems;
 }
 
-describe("for any history, scan and rounds", () => {
-  it("the reader returns the items of a second, and continues after any page", async () => {
+describe("reading an archive of any random history", () => {
+  it("the reader returns the items as of a given second, and can resume after any page", async () => {
     const property = fc.asyncProperty(scenarios, async (scenario) => {
       const { archive, point, expected, options } = await build(scenario);
       const pages = await collect(readPoint(archive.store, point, options));
@@ -155,7 +155,7 @@ describe("for any history, scan and rounds", () => {
   });
 });
 
-describe("an archive with a change in every second", () => {
+describe("reading an archive with a change in every second", () => {
   const span = { start: 2, end: 2, validFrom: 2, logFrom: 0 };
 
   async function archiveOf(options = {}) {
@@ -193,7 +193,7 @@ describe("an archive with a change in every second", () => {
     await expect(read(archive, early)).rejects.toThrow(/has a change without its old item/);
   });
 
-  it("a comparison finds a base that differs from the one before it and the log", async () => {
+  it("a comparison detects a base that does not match the previous base plus the log", async () => {
     const { archive, point } = await archiveOf();
     const problemsAfterScanAt = async (second: number) => {
       const base = await archive.writeBase({ start: 20, end: 20, validFrom: 20, logFrom: 20 }, () => second);

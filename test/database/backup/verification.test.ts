@@ -54,7 +54,7 @@ function stallOnce(node: ArchivedNode): () => void {
 }
 
 describe("verifying a table's window", () => {
-  it("passes, and fails by name after any object is flipped or deleted", async () => {
+  it("passes if intact, and names any object that is corrupted or deleted", async () => {
     const node = await startNode();
     const names = [
       ...node.backupObjects("/base/"),
@@ -81,7 +81,7 @@ describe("verifying a table's window", () => {
     expect(node.group.list("archive/pin/")).toEqual([]);
   });
 
-  it("finds a change that an intact log lacks, by comparing the two newest bases", async () => {
+  it("detects a change missing from an undamaged log by comparing the two newest bases", async () => {
     const node = await startNode();
     const { archiveId, bases } = node.window()[0]!;
     const segment = parseName(node.backupObjects("/log/")[1]!) as { from: number; to: number };
@@ -92,7 +92,7 @@ describe("verifying a table's window", () => {
     ]);
   });
 
-  it("keeps what it reads from the garbage collector, and is joined by a second request", async () => {
+  it("protects what it reads from garbage collection, and a second request joins the running one", async () => {
     const node = await startNode({ garbagePollMs: 1_000 });
     const { verifications, archiver } = node.database.backup;
     const resume = stallOnce(node);
@@ -105,7 +105,7 @@ describe("verifying a table's window", () => {
     await runUntil(node.clock, () => node.backupObjects("/base/").length === 0);
   });
 
-  it("waits for a store that is away, rather than reporting damage", async () => {
+  it("waits out a store outage instead of reporting damage", async () => {
     const node = await startNode();
     const { verifications } = node.database.backup;
     node.objects.isAway = true;
@@ -116,7 +116,7 @@ describe("verifying a table's window", () => {
     expect((await resultOf(node, id)).state).toBe("passed");
   });
 
-  it("is refused for a table without one", async () => {
+  it("is refused for a table without point-in-time recovery", async () => {
     const node = await ArchivedNode.start();
     await node.run("CreateTable", tableRequest("Other", "pk:S"));
     await expect(verify(node, { table: "Other" })).rejects.toThrow(
@@ -128,7 +128,7 @@ describe("verifying a table's window", () => {
 });
 
 describe("verifying a backup", () => {
-  it("fails by name for its manifest, base and log, and ignores other objects", async () => {
+  it("names a damaged manifest, base or log, and ignores other objects", async () => {
     const node = await startNode();
     const backupArn = await createBackup(node);
     const [older, newer] = node.window()[0]!.bases;

@@ -69,7 +69,7 @@ function expectLimit({ admitted }: { admitted: number }, limit = 100): void {
 describe.each([
   ["an on-demand maximum", 100],
   ["a spent burst of 300 s", 30_000],
-])("%s", (_, burstUnits) => {
+])("a capacity limit with %s", (_, burstUnits) => {
   function busy(rates: readonly number[]): Nodes {
     const nodes = new Nodes(rates.length, burstUnits);
     nodes.request(1, burstUnits);
@@ -82,7 +82,7 @@ describe.each([
     (rates) => expectLimit(busy(rates).run(5, rates)),
   );
 
-  it("holds for requests that cost much more than they paid", () => {
+  it("holds for requests that cost much more than their initial charge", () => {
     expectLimit(busy([50, 50, 50]).run(60, [50, 50, 50], 128));
   });
 
@@ -95,13 +95,13 @@ describe.each([
     expectLimit(busy([0, 400, 0]).run(10, [0, 0, 400]));
   });
 
-  it("goes on at the last rates while the keeper is silent", () => {
+  it("keeps the last granted rates while the keeper is silent", () => {
     const nodes = busy([0, 300, 30]);
     nodes.delayMs = () => undefined;
     expectLimit(nodes.run(20, [0, 300, 30]));
   });
 
-  it("is not in debt a second after the keeper was frozen", () => {
+  it("admits the full rate again a second after a frozen keeper resumes", () => {
     const nodes = busy([0, 200, 200]);
     const thawMs = nodes.clock.nowMs + 20_000;
     nodes.delayMs = () => Math.max(STEP_MS, thawMs - nodes.clock.nowMs);
@@ -123,7 +123,7 @@ describe.each([
   });
 });
 
-it("lets one node use what all have saved up, and no more", () => {
+it("lets one node use the burst capacity that all nodes have saved, and no more", () => {
   const nodes = new Nodes(3, 30_000);
   nodes.run(3, [50, 0, 20]);
   expect(nodes.run(10, [0, 400, 0], 7).refused).toBe(0);

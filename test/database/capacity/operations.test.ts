@@ -102,7 +102,7 @@ describe("an on-demand maximum of 24 units", () => {
     });
   });
 
-  it("limits concurrent requests, changes nothing when it refuses, and ends with UpdateTable", async () => {
+  it("limits concurrent requests, writes nothing when it throttles, and is removed by UpdateTable", async () => {
     const node = await nodeWith(maxima(24, 24));
     await Promise.allSettled(range(60).map((i) => node.run("PutItem", put(item(i)))));
     expect((await node.run("Scan", { TableName })).Count).toBe(24);
@@ -111,7 +111,7 @@ describe("an on-demand maximum of 24 units", () => {
   });
 });
 
-describe("batches", () => {
+describe("throttled batches", () => {
   const writes = range(10).map((i) => ({ PutRequest: { Item: key(i) } }));
 
   it("return what was refused as unprocessed", async () => {
@@ -143,7 +143,7 @@ describe("provisioned capacity", () => {
     for (const i of range(5)) await node.run("PutItem", put(item(i, 300)));
   });
 
-  it("saves up 300 seconds, and a debt must be repaid", async () => {
+  it("saves up to 300 seconds of burst capacity, and throttles until a debt is repaid", async () => {
     const node = await nodeWith(TABLE, { enforceProvisioned: true });
     expect(await untilThrottled(node, "PutItem", put(item("a", 80)))).toEqual({
       admitted: 4,
@@ -159,7 +159,7 @@ describe("provisioned capacity", () => {
     expect(await untilThrottled(node, "PutItem", put(item("b")))).toMatchObject({ admitted: 3 });
   });
 
-  it("cancels a transaction or fails a statement if other tables still have capacity", async () => {
+  it("cancels a whole transaction, but fails only the throttled table's statement in a batch", async () => {
     const node = await nodeWith(TABLE, { enforceProvisioned: true });
     const transaction = (id: string) => ({
       ClientRequestToken: id,
@@ -193,7 +193,7 @@ describe("a global index", () => {
   const INDEX_ARN = `${ARN}/index/byColor`;
   const red = put({ ...key("a"), color: { S: "red" } });
 
-  it("in debt refuses the writes of its table, but not its reads", async () => {
+  it("that has exceeded its capacity throttles writes to its table, but not reads", async () => {
     const node = await nodeWith({}, { index: maxima(4, 4) });
     // Writes that do not change the index cost it nothing.
     for (const i of range(10)) await node.run("PutItem", put(key(i)));
@@ -216,7 +216,7 @@ describe("a global index", () => {
     });
   });
 
-  it("has its own message for provisioned writes", async () => {
+  it("has its own throttling message for provisioned writes", async () => {
     const table = { BillingMode: "PROVISIONED", ...provisioned(100) };
     const node = await nodeWith(table, { enforceProvisioned: true, index: provisioned(1) });
     await node.run("PutItem", put({ ...item("a", 350), color: { S: "red" } }));
@@ -229,7 +229,7 @@ describe("a global index", () => {
   });
 });
 
-it("charges a local index to its table", async () => {
+it("charges a local index's capacity to its table", async () => {
   const node = new SingleNode();
   await createTable(node, TableName, "pk:S sk:S", {
     localIndexes: ["byColor color:S ALL"],
@@ -240,7 +240,7 @@ it("charges a local index to its table", async () => {
   expect(await node.error("PutItem", write("3"))).toEqual(refusal("TableWrite"));
 });
 
-it("expires items for free, even while the table is in debt", async () => {
+it("expires items without consuming capacity, even while the table is throttled", async () => {
   const node = await nodeWith(maxima(5, 1));
   const expiry = { id: FIRST_DERIVED_ID, attribute: "due", state: "active" } as const;
   await node.tables.change(TableName, ({ table }) =>

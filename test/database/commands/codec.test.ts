@@ -177,8 +177,8 @@ function plain(value: unknown): unknown {
   return Object.fromEntries(members.map(([name, content]) => [name, plain(content)]));
 }
 
-describe("the bytes of", () => {
-  it("commands", () => {
+describe("the command codec", () => {
+  it("round-trips commands", () => {
     fc.assert(
       fc.property(command, (one) => {
         expect(plain(decodeCommand(encodeCommand(one)))).toEqual(plain(one));
@@ -186,7 +186,7 @@ describe("the bytes of", () => {
     );
   });
 
-  it("read requests", () => {
+  it("round-trips read requests", () => {
     fc.assert(
       fc.property(request, (one) => {
         expect(plain(decodeReadRequest(encodeReadRequest(one)))).toEqual(plain(one));
@@ -194,7 +194,7 @@ describe("the bytes of", () => {
     );
   });
 
-  it("results of writes", () => {
+  it("round-trips write results", () => {
     fc.assert(
       fc.property(result, (one) => {
         expect(plain(decodeWriteResult(encodeWriteResult(one)))).toEqual(plain(one));
@@ -202,7 +202,7 @@ describe("the bytes of", () => {
     );
   });
 
-  it("nothing are refused", () => {
+  it("refuses unknown kinds and truncated input", () => {
     expect(() => decodeCommand(Uint8Array.of(99))).toThrow("unknown database command");
     expect(() => decodeReadRequest(Uint8Array.of(99))).toThrow("unknown read request");
     expect(() => decodeWriteResult(Uint8Array.of(99))).toThrow("unknown write result");

@@ -119,7 +119,7 @@ function pathsOf(operation: string, members: Members, parent: readonly string[] 
 }
 
 describe("the operations of the SDK", () => {
-  it("are each listed once, and exactly those that are built as working", () => {
+  it("are each listed once, and marked as working exactly if they are implemented", () => {
     const rows = rowsUnder("Operations");
     expect(rows.map(([name]) => name).sort()).toEqual([...SDK_REQUESTS.keys()].sort());
     expect(rows.flatMap(([name, state]) => (state === "works" ? [name] : [])).sort()).toEqual(
@@ -127,7 +127,7 @@ describe("the operations of the SDK", () => {
     );
   });
 
-  it("are refused unless they are built", async () => {
+  it("are refused unless they are implemented", async () => {
     const node = new SingleNode();
     for (const name of [...SDK_REQUESTS.keys()].filter((one) => !BUILT.includes(one)))
       expect((await node.error(name, {})).code).toBe("UnknownOperationException");
@@ -135,7 +135,7 @@ describe("the operations of the SDK", () => {
 });
 
 describe.each(BUILT)("the parameters of %s", (operation) => {
-  it("have samples that are valid and do the same every time", async () => {
+  it("have samples that are valid and deterministic", async () => {
     for (const sample of samplesWith(operation, [])) {
       const { error, observed } = await outcomeOf(sample);
       expect(error?.message ?? "").toMatch(
@@ -145,7 +145,7 @@ describe.each(BUILT)("the parameters of %s", (operation) => {
     }
   });
 
-  it("work, are refused or have no effect, as the page says", async () => {
+  it("work, are refused or have no effect, as the compatibility page says", async () => {
     const { named, refused, withoutEffect } = documented(operation);
     const [found, said]: Json[] = [{}, {}];
     const paths = pathsOf(operation, SDK_REQUESTS.get(operation)!);
@@ -187,7 +187,7 @@ function missingFrom(known: unknown, json: unknown, path = ""): readonly string[
 describe.each(Object.keys(databaseMethods) as UnaryOperation[])("%s over gRPC", (operation) => {
   const { request, response } = conversionOf(operation);
 
-  it("passes every field on as a member that the operation reads", () => {
+  it("maps every request field to a member that the operation reads", () => {
     const type = (service.get(operation) as protobuf.Method).resolvedRequestType!;
     const { shape } = OPERATIONS.find(({ name }) => name === operation)!;
     expect(unknownMembers(shape, request.toJson(filled(type)))).toEqual([]);

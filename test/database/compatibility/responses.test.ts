@@ -25,7 +25,7 @@ it("refuses an incomplete ShardFilter", async () => {
     );
 });
 
-it("checks all expressions of a transaction before its tables, without a prefix", async () => {
+it("validates a transaction's expressions before its tables, and adds no prefix to the error", async () => {
   const [missing, ExpressionAttributeNames] = [{ TableName: "missing", Key }, { "#n": "n" }];
   const unused = { TableName, Key, ExpressionAttributeNames };
   const expected = "Value provided in ExpressionAttributeNames unused in expressions: keys: {#n}";
@@ -35,7 +35,7 @@ it("checks all expressions of a transaction before its tables, without a prefix"
   expect(await message("TransactGetItems", { TransactItems: reads })).toBe(expected);
 });
 
-it("does not delete a table while an index is built", async () => {
+it("refuses to delete a table while an index is being built", async () => {
   await node.database.stop();
   await node.run("UpdateTable", { ...NEW_INDEX, AttributeDefinitions: [H] });
   expect((await node.error("DeleteTable", { TableName })).code).toBe("ResourceInUseException");
@@ -46,7 +46,7 @@ it("leaves the schema out of the response to DeleteTable", async () => {
   expect(Object.keys(TableDescription).join()).not.toMatch(/Creation|KeySchema|Definitions|Indexes/);
 });
 
-it("says that an update emptied an index key", async () => {
+it("reports an update that sets an index key to an empty value", async () => {
   const update = {
     TableName,
     Key,
@@ -58,7 +58,7 @@ it("says that an update emptied an index key", async () => {
   );
 });
 
-it("says which revision a policy has", async () => {
+it("names the policy's revision in the error", async () => {
   const ResourceArn = (await node.run("DescribeTable", { TableName })).Table.TableArn;
   const refusal = (ExpectedRevisionId: string) =>
     message("DeleteResourcePolicy", { ResourceArn, ExpectedRevisionId });
@@ -74,7 +74,7 @@ it("says which revision a policy has", async () => {
   );
 });
 
-it("shows the start key of a Query that has only one item", async () => {
+it("quotes the invalid start key of a Query that can match only one item", async () => {
   const query = { TableName, KeyConditionExpression: "p = :p", ExpressionAttributeValues: { ":p": Key.p } };
   expect(await message("Query", { ...query, ExclusiveStartKey: Key })).toBe(
     "The provided exclusive start key is invalid: ExclusiveStartKey: {p=AttributeValue: {S:a}}",
@@ -107,7 +107,7 @@ it.each([
   ["{'q': 2e126}", "supported range under root.q"],
   ["[1, 2e126]", "supported range under root[1]"],
   ["<<'x', 'x'>>", "Input collection [x, x] contains duplicates."],
-])("reports the literal %s", async (value, end) => {
+])("refuses the literal %s with DynamoDB's message", async (value, end) => {
   const Statement = `INSERT INTO one VALUE {'p': 'a', 'v': ${value}}`;
   expect((await message("ExecuteStatement", { Statement })).slice(-end.length)).toBe(end);
 });
@@ -116,7 +116,7 @@ it.each([
   ["2e2147483648", /^The parameter cannot be converted to a numeric value: 2e2147483648$/],
   ["1e2147483647", /Number underflow/],
   ["1e2147483646", /Number overflow/],
-])("reports the PartiQL parameter %s", async (N, expected) => {
+])("refuses the PartiQL parameter %s with DynamoDB's message", async (N, expected) => {
   for (const value of [{ N }, { L: [{ NS: [N] }] }]) {
     const statement = { Statement: "INSERT INTO one VALUE {'p': 'a', 'v': ?}", Parameters: [value] };
     expect(await message("ExecuteStatement", statement)).toMatch(expected);

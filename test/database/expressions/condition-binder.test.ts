@@ -156,7 +156,7 @@ describe("refusing a condition", () => {
     );
   });
 
-  it("ends cleanly on thousands of parentheses", () => {
+  it("fails cleanly on thousands of parentheses", () => {
     expect(refusal(() => condition("(".repeat(4096)))).toContain("Invalid ConditionExpression");
     expect(refusal(() => condition("a(".repeat(2048)))).toContain("Invalid ConditionExpression");
     expect(refusal(() => condition(`${"(".repeat(2000)}a=b${")".repeat(2000)}`))).toContain(
@@ -187,7 +187,7 @@ describe("accepting a condition", () => {
     expect(refusal(() => condition(text))).toBe("accepted");
   });
 
-  it("takes 4,096 bytes, 300 operators and 100 candidates", () => {
+  it("allows 4,096 bytes, 300 operators and 100 IN operands", () => {
     const name = "n".repeat(4096 - " = b".length);
     expect(refusal(() => condition(`${name} = b`))).toBe("accepted");
     const operators = `${Array.from({ length: 150 }, () => "a<b").join(" OR ")}`;

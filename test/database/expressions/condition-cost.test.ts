@@ -10,7 +10,7 @@ const contains = (a: AttributeValue, b: AttributeValue): boolean => evaluateCond
 const TYPES = [(S: string) => ({ S }), (text: string) => ({ B: Buffer.from(text).toString("base64") })];
 afterEach(() => vi.restoreAllMocks());
 
-it.each(TYPES)("contains finds long parts without the built-in search (%#)", (value) => {
+it.each(TYPES)("contains() finds long substrings without the built-in search (%#)", (value) => {
   const texts = (maxLength: number) =>
     fc.string({
       unit: fc.constantFrom("a".repeat(70), `${"a".repeat(69)}é`),
@@ -32,7 +32,7 @@ it.each(TYPES)("contains finds long parts without the built-in search (%#)", (va
   expect(searches.map(({ mock }) => mock.calls.length)).toEqual(before);
 });
 
-it("contains counts the members of a map once, not for each element of the list", () => {
+it("contains() counts the members of a map once, not once per list element", () => {
   const ownKeys = vi.fn(Reflect.ownKeys);
   const part = { L: [{ M: { m: { M: new Proxy<Item>({ x: { N: "1" } }, { ownKeys }) } } }] };
   expect(contains({ L: Array(100).fill({ L: [{ M: { m: { M: {} } } }] }) }, part)).toBe(false);

@@ -87,7 +87,7 @@ describe("evaluating a condition", () => {
     expect(holds(text, item, { ...(values && { values }) })).toBe(expected);
   });
 
-  it("finds no attributes in an item that does not exist, nor in what every object has", () => {
+  it("finds no attributes in a missing item, and none inherited from Object.prototype", () => {
     expect(holds("attribute_not_exists(a)", undefined)).toBe(true);
     expect(
       holds(

@@ -40,7 +40,7 @@ describe("a key condition expression", () => {
     expect(keyConditionOf(keyTermsOf(keyCondition(text, used(text))), schema)).toEqual(expected);
   });
 
-  it("looks for prefixes of strings", () => {
+  it("supports begins_with on strings", () => {
     const strings: CompositeKeySchema = {
       partition: [{ name: "pk", type: "S" }],
       sort: [{ name: "sk", type: "S" }],
@@ -109,7 +109,7 @@ describe("a key condition expression", () => {
     );
   });
 
-  it("is refused as an expression first", () => {
+  it("reports expression errors before key errors", () => {
     expect(refusal(() => keyCondition("pk = "))).toBe(
       'Invalid KeyConditionExpression: Syntax error; token: "<EOF>", near: "="',
     );
@@ -123,7 +123,7 @@ describe("a key condition expression", () => {
 });
 
 describe("KeyConditions", () => {
-  it("say the same in the old way", () => {
+  it("produce the same key condition as an expression", () => {
     const terms = keyTermsFromConditions({
       sk: { ComparisonOperator: "BETWEEN", AttributeValueList: [{ N: "1.0" }, two] },
       pk: { ComparisonOperator: "EQ", AttributeValueList: [a] },

@@ -33,8 +33,8 @@ function compared(name: string, operator: string, ...values: unknown[]): boolean
   return expected({ [name]: { ComparisonOperator: operator, AttributeValueList: values } });
 }
 
-describe("Expected", () => {
-  it("asks for a value, or for none", () => {
+describe("the legacy Expected parameter", () => {
+  it("requires an attribute to have a value, or to be absent", () => {
     expect(expected({ n: { Value: { N: "5.0" } } })).toBe(true);
     expect(expected({ n: { Exists: true, Value: { N: "6" } } })).toBe(false);
     expect(expected({ x: { Exists: false } })).toBe(true);
@@ -43,7 +43,7 @@ describe("Expected", () => {
     expect(expected({}, undefined, undefined)).toBe(true);
   });
 
-  it("compares", () => {
+  it("supports comparison operators", () => {
     expect(compared("n", "EQ", { N: "5" })).toBe(true);
     expect(compared("l", "EQ", { L: [{ N: "1" }] })).toBe(true);
     expect(compared("x", "EQ", { N: "5" })).toBe(false);
@@ -124,7 +124,7 @@ describe("Expected", () => {
 });
 
 describe("QueryFilter and ScanFilter", () => {
-  it("filter as Expected compares", () => {
+  it("use the same comparisons as Expected", () => {
     const filter = {
       s: { ComparisonOperator: "BEGINS_WITH", AttributeValueList: [{ S: "he" }] },
       x: { ComparisonOperator: "NULL" },
@@ -161,7 +161,7 @@ describe("AttributeUpdates", () => {
     });
   });
 
-  it("makes an item even of nothing, but not by deleting", () => {
+  it("creates a missing item even with no updates, but not with only deletions", () => {
     const key: Item = { pk: { S: "k" } };
     expect(applyUpdate(updateFromAttributeUpdates({}), undefined, key).item).toEqual(key);
     expect(
@@ -184,14 +184,14 @@ describe("AttributeUpdates", () => {
     expect(refusal(() => updateFromAttributeUpdates({ a: update }))).toBe(message);
   });
 
-  it("refuses to add to another type", () => {
+  it("refuses ADD on an attribute of another type", () => {
     const update = updateFromAttributeUpdates({ s: { Action: "ADD", Value: { N: "1" } } });
     expect(refusal(() => applyUpdate(update, item, item))).toBe("Type mismatch for attribute to update");
   });
 });
 
 describe("AttributesToGet", () => {
-  it("names attributes, once each", () => {
+  it("selects the named attributes, and refuses duplicates", () => {
     expect(project(projectionFromAttributesToGet(["n", "x", "l"]), item)).toEqual({
       n: item["n"],
       l: item["l"],
@@ -202,13 +202,13 @@ describe("AttributesToGet", () => {
   });
 });
 
-describe("mixing expressions with the parameters before them", () => {
+describe("mixing expressions with legacy parameters", () => {
   const query = {
     expressions: ["ProjectionExpression", "FilterExpression", "KeyConditionExpression"],
     legacy: ["AttributesToGet", "QueryFilter", "ConditionalOperator", "KeyConditions"],
   };
 
-  it("is refused, with both named", () => {
+  it("is refused with an error that names both", () => {
     expect(
       refusal(() =>
         refuseMixedParameters({ ProjectionExpression: "a", QueryFilter: {}, AttributesToGet: [] }, query),
@@ -232,7 +232,7 @@ describe("mixing expressions with the parameters before them", () => {
   });
 });
 
-it("evaluates more conditions than the stack has room for, to the last one", () => {
+it("evaluates every condition of a list that is long enough to overflow the stack", () => {
   const many = Object.fromEntries(Array.from({ length: 30_000 }, (_, i) => [`a${i}`, { Exists: false }]));
   expect([expected(many), expected({ ...many, n: { Exists: false } })]).toEqual([true, false]);
 });

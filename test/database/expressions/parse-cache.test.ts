@@ -10,7 +10,7 @@ describe("the cache of parsed expressions", () => {
     );
   });
 
-  it("keeps kinds apart, since their messages differ", () => {
+  it("caches each kind of expression separately, since their error messages differ", () => {
     const kinds = [
       parseCondition("a = :v", "ConditionExpression"),
       parseCondition("a = :v", "FilterExpression"),
@@ -19,7 +19,7 @@ describe("the cache of parsed expressions", () => {
     expect(kinds).toEqual(["ConditionExpression", "FilterExpression", "KeyConditionExpression"]);
   });
 
-  it("is bounded, forgets what was used longest ago, and keeps no failures", () => {
+  it("is bounded, evicts the least recently used entry, and does not cache failures", () => {
     let parsed = 0;
     const cache = new ParseCache((text) => {
       parsed++;

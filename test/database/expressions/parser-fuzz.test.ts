@@ -87,12 +87,12 @@ function runAll(source: string, item: Item): void {
 }
 
 describe("fuzzing the parsers", () => {
-  it("accepts or refuses every text", () => {
+  it("either parses or cleanly refuses any text", () => {
     fc.assert(fc.property(text, arbitraryItem, runAll), runsFor(60_000, 4_000));
     expect(accepted).toBeGreaterThan(100);
   });
 
-  it("takes time in proportion to the length of a hostile text", () => {
+  it("takes linear time on hostile input", () => {
     for (const part of [
       "(",
       "NOT ",

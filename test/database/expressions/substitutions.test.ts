@@ -10,7 +10,7 @@ import {
 import { isReservedWord, RESERVED_WORDS } from "../../../database/expressions/reserved-words.js";
 import { refusal } from "./request.js";
 
-describe("the substitutions of a request", () => {
+describe("expression attribute names and values", () => {
   it.each<[names: unknown, values: unknown, message: string]>([
     [{}, {}, "ExpressionAttributeNames must not be empty"],
     [{ a: "a" }, {}, 'ExpressionAttributeNames contains invalid key: Syntax error; key: "a"'],
@@ -39,11 +39,11 @@ describe("the substitutions of a request", () => {
       undefined,
       "Attribute name is too large, must be less than 65536 bytes for key #a",
     ],
-  ])("refuses %j, %j", (names, values, message) => {
+  ])("are refused if invalid: %j, %j", (names, values, message) => {
     expect(refusal(() => new Substitutions(names, values))).toBe(message);
   });
 
-  it("bounds aliases and what they stand for", () => {
+  it("have size limits on both the placeholder and what it stands for", () => {
     expect(refusal(() => new Substitutions({ [`#${"a".repeat(254)}`]: "a" }))).toBe("accepted");
     expect(refusal(() => new Substitutions({ [`#${"a".repeat(255)}`]: "a" }))).toContain("too long");
     const many = Object.fromEntries(
@@ -54,7 +54,7 @@ describe("the substitutions of a request", () => {
     );
   });
 
-  it("finds wrong JSON types before anything else", () => {
+  it("are checked for wrong JSON types first", () => {
     for (const values of [
       { b: {}, ":c": { S: 1 } },
       { ":a": { SS: [] }, ":c": { S: 1 } },
@@ -70,11 +70,11 @@ describe("the substitutions of a request", () => {
     expect(() => new Substitutions({ "#a": 1 })).toThrow("NUMBER_VALUE cannot be converted to String");
   });
 
-  it("normalises values", () => {
+  it("have their values normalized", () => {
     expect(new Substitutions(undefined, { ":a": { N: "1e2" } }).values).toEqual({ ":a": { N: "100" } });
   });
 
-  it("refuses what no expression of the request has used, also in branches that need not be evaluated", () => {
+  it("are refused if unused, and count as used even in branches that are not evaluated", () => {
     const values = { ":a": { N: "1" }, ":b": { N: "2" }, ":c": { N: "3" } };
     const substitutions = new Substitutions({ "#x": "x", "#y": "y" }, values);
     bindUpdate(parseUpdate("SET #x = :a"), substitutions);
@@ -89,7 +89,7 @@ describe("the substitutions of a request", () => {
     expect(refusal(() => substitutions.assertAllUsed())).toBe("accepted");
   });
 
-  it("binds the same from trusted maps, without looking at them", () => {
+  it("bind the same way from trusted maps, which skip validation", () => {
     const checked = new Substitutions({ "#a": "a" }, { ":v": { N: "1.0" } });
     const trusted = Substitutions.trusted(checked.names, checked.values);
     const expression = parseCondition("#a = :v AND size(b) BETWEEN :v AND c", "ConditionExpression");
@@ -100,7 +100,7 @@ describe("the substitutions of a request", () => {
 });
 
 describe("reserved words", () => {
-  it("are 573, in any case", () => {
+  it("include all 573 words, and match case-insensitively", () => {
     expect(RESERVED_WORDS.size).toBe(573);
     for (const word of ["ABORT", "status", "Name", "ttl", "ZONE", "_id"]) {
       expect(isReservedWord(word), word).toBe(word !== "_id");

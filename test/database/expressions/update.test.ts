@@ -131,7 +131,7 @@ describe("updating an item", () => {
       { ":v": n(2), ":zero": n(0) },
     ],
     [
-      "takes the fallback only when there is nothing",
+      "uses the fallback only when the attribute is missing",
       "SET a = if_not_exists(b, c)",
       { b: n(1) },
       { a: n(1), b: n(1) },
@@ -174,7 +174,7 @@ describe("updating an item", () => {
       { ":a": n(5), ":b": n(6), ":c": n(3), ":d": n(4) },
     ],
     [
-      "means old positions when it removes",
+      "uses the old list positions when it removes",
       "REMOVE a[1] SET a[3] = :v",
       { a: list(2, 3, 4, 5, 6, 7) },
       { a: list(2, 4, 17, 6, 7) },
@@ -188,13 +188,13 @@ describe("updating an item", () => {
       { a: { M: {} }, c: list() },
     ],
     [
-      "ignores leaves that are not there",
+      "ignores removals of missing leaves",
       "REMOVE a.y, b[7], c",
       { a: { M: {} }, b: list(1) },
       { a: { M: {} }, b: list(1) },
     ],
     [
-      "adds to numbers, also those not there",
+      "adds to numbers, including missing ones",
       "ADD a :v, b :v",
       { a: n(1) },
       { a: n(3), b: n(2) },
@@ -208,7 +208,7 @@ describe("updating an item", () => {
       { ":v": { SS: ["y", "z"] } },
     ],
     [
-      "takes from sets",
+      "deletes from sets",
       "DELETE a :v, b :v",
       { a: { NS: ["1", "2"] } },
       { a: { NS: ["1"] } },
@@ -235,7 +235,7 @@ describe("updating an item", () => {
     expect(item).toEqual(copy);
   });
 
-  it("keeps dots in aliased names, and names of Object.prototype", () => {
+  it("handles aliased names that contain dots or are members of Object.prototype", () => {
     const names = { "#a": "a.b", "#p": "__proto__", "#c": "constructor" };
     const { item } = update(
       "SET #a = :v, #p = :v, m.#p = #c",
@@ -289,7 +289,7 @@ describe("updating an item", () => {
 });
 
 describe("updating an item that does not exist", () => {
-  it("begins with the key", () => {
+  it("starts from an item with only the key", () => {
     expect(update("SET a = :v", undefined, { values: { ":v": n(1) } }).item).toEqual({ ...key, a: n(1) });
     expect(update("ADD a :v", undefined, { values: { ":v": n(1) } }).item).toEqual({ ...key, a: n(1) });
     expect(update("SET a = :v REMOVE x.y", undefined, { values: { ":v": n(1) } }).item).toEqual({
@@ -298,7 +298,7 @@ describe("updating an item that does not exist", () => {
     });
   });
 
-  it("makes none when it only takes away", () => {
+  it("creates no item if the update only removes", () => {
     for (const text of ["REMOVE a", "REMOVE x.y, z[0]"]) {
       const { item, updatedOld, updatedNew } = update(text, undefined);
       expect([item, updatedOld(), updatedNew()]).toEqual([undefined, undefined, undefined]);
@@ -306,7 +306,7 @@ describe("updating an item that does not exist", () => {
     expect(update("DELETE a :v", undefined, { values: { ":v": { SS: ["a"] } } }).item).toBeUndefined();
   });
 
-  it("finds nothing in it but the key", () => {
+  it("sees only the key attributes", () => {
     const [name] = Object.keys(key);
     expect(update(`SET a = ${name}`, undefined).item).toEqual({ ...key, a: key[name!] });
     expect(update(`SET a = if_not_exists(a, ${name})`, undefined).item).toEqual({ ...key, a: key[name!] });
@@ -315,7 +315,7 @@ describe("updating an item that does not exist", () => {
   });
 });
 
-describe("what an update shows", () => {
+describe("the updated attributes that an update returns", () => {
   const item: Item = { ...key, a: { M: { b: { S: "dog" }, c: list(1, 2, 3) } }, d: { S: "cat" } };
 
   function shown(text: string, values?: Record<string, unknown>): [Item | undefined, Item | undefined] {
@@ -323,7 +323,7 @@ describe("what an update shows", () => {
     return [updated.updatedOld(), updated.updatedNew()];
   }
 
-  it("shows only the parts that its paths lead to", () => {
+  it("include only the parts that its paths refer to", () => {
     expect(shown("SET d = :v, e = :v", { ":v": n(1) })).toEqual([{ d: { S: "cat" } }, { d: n(1), e: n(1) }]);
     expect(shown("SET a.c[1] = :v, a.b = :v", { ":v": n(8) })).toEqual([
       { a: { M: { c: list(2), b: { S: "dog" } } } },
@@ -333,14 +333,14 @@ describe("what an update shows", () => {
     expect(shown("REMOVE d")).toEqual([{ d: { S: "cat" } }, undefined]);
   });
 
-  it("looks at the old indexes in the new list, as the service does", () => {
+  it("use the old list indexes on the new list, as DynamoDB does", () => {
     expect(shown("SET a.c[100] = :v", { ":v": n(9) })).toEqual([undefined, undefined]);
     expect(shown("REMOVE a.c[1]")).toEqual([{ a: { M: { c: list(2) } } }, { a: { M: { c: list(3) } } }]);
     expect(shown("REMOVE a.c[1], a.c[3]")[0]).toEqual({ a: { M: { c: list(2) } } });
   });
 });
 
-it("gives up on an update that is too large before it has worked out all actions", () => {
+it("refuses an oversized update before it has evaluated all its actions", () => {
   const copies = Array.from({ length: 100 }, (_, i) => `b${i} = list_append(a, a)`);
   const bound = bindUpdate(
     parseUpdate(`SET ${copies.join()}, c = nothere`),

@@ -41,7 +41,7 @@ it("refuses a filter or condition that needs too much work for one item", async 
   expect(await node.run("Scan", { TableName, Select: "COUNT" })).toMatchObject({ Count: 1 });
 });
 
-it("ends a page early when the work adds up", async () => {
+it("ends a page early when its work budget is spent", async () => {
   const node = await withItems(4);
   const page = { ScannedCount: 2, LastEvaluatedKey: keyOf(1) };
   expect(await node.run("Query", query(20))).toMatchObject(page);
@@ -96,7 +96,7 @@ it("accepts a transaction on 4 MB of text with many commas", async () => {
   await node.run("TransactWriteItems", { TransactItems });
 });
 
-it("stops copying lists as soon as the new values exceed an item", async () => {
+it("stops copying lists as soon as the new values exceed the item size limit", async () => {
   const node = await withValue(1, { L: Array(110_000).fill({ NULL: true }) });
   const copies = range(100).map((i) => `b${i} = list_append(a,a)`);
   const concat = vi.spyOn(Array.prototype, "concat");
@@ -106,7 +106,7 @@ it("stops copying lists as soon as the new values exceed an item", async () => {
   expect(concat.mock.results.filter(({ value }) => value.length > 100_000)).toHaveLength(1);
 });
 
-it.each(["ADD", "DELETE"])("counts the members of sets in %s", async (action) => {
+it.each(["ADD", "DELETE"])("charges the members of sets to the work budget in %s", async (action) => {
   const NS = range(40_000).map(String);
   const node = await withValue(1, { NS });
   const update = {
@@ -145,22 +145,25 @@ it.each<[string, object, number]>([
   // Each item is parsed twice, once by the replica and once by the coordinator.
   ["BatchExecuteStatement", { Statements: selects("a.L[0]") }, 2],
   ["BatchExecuteStatement", { Statements: selects("*") }, 0],
-])("lets others run between items that are slow to parse: %s (%#)", async (operation, input, perTurn) => {
-  const node = await withValue(4, { M: { L: { L: [{ S: "slow" }] } } });
-  const expected = await node.run(operation, structuredClone(input));
-  let [inTurn, most] = [0, 0];
-  const { parse } = JSON;
-  const spy = vi.spyOn(JSON, "parse").mockImplementation((text: string) => {
-    if (text.includes("slow")) {
-      node.clock.nowMs += TIME_SLICE_MS;
-      if (inTurn++ === 0) setImmediate(() => (inTurn = 0));
-      most = Math.max(most, inTurn);
-    }
-    return parse(text);
-  });
-  onTestFinished(() => spy.mockRestore());
-  const response = await node.database.execute(operation, structuredClone(input), {});
-  // Allow one extra parse in the first turn, because the initial attempt to read from the cache is counted separately.
-  expect(most).toBeLessThanOrEqual(perTurn && perTurn + 1);
-  expect(parse(Buffer.from(response).toString())).toEqual(expected);
-});
+])(
+  "yields to other work between items that are slow to parse: %s (%#)",
+  async (operation, input, perTurn) => {
+    const node = await withValue(4, { M: { L: { L: [{ S: "slow" }] } } });
+    const expected = await node.run(operation, structuredClone(input));
+    let [inTurn, most] = [0, 0];
+    const { parse } = JSON;
+    const spy = vi.spyOn(JSON, "parse").mockImplementation((text: string) => {
+      if (text.includes("slow")) {
+        node.clock.nowMs += TIME_SLICE_MS;
+        if (inTurn++ === 0) setImmediate(() => (inTurn = 0));
+        most = Math.max(most, inTurn);
+      }
+      return parse(text);
+    });
+    onTestFinished(() => spy.mockRestore());
+    const response = await node.database.execute(operation, structuredClone(input), {});
+    // Allow one extra parse in the first turn, because the initial attempt to read from the cache is counted separately.
+    expect(most).toBeLessThanOrEqual(perTurn && perTurn + 1);
+    expect(parse(Buffer.from(response).toString())).toEqual(expected);
+  },
+);

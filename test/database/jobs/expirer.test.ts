@@ -95,13 +95,13 @@ describe("the expirer", () => {
     expect(one.job.expiredItems).toBe(2);
   });
 
-  it("deletes in one round whatever number of items is due", async () => {
+  it("deletes all due items in one round, however many there are", async () => {
     for (let id = 0; id < 300; id++) await put(id, { N: String(nowSecond - id) });
     await expirer().poll();
     expect(await left()).toEqual([]);
   });
 
-  it("leaves a partition that refuses commands until the next round", async () => {
+  it("skips a partition that refuses commands until the next round", async () => {
     for (let id = 0; id < 300; id++) await put(id, { N: String(nowSecond - 1) });
     let refused = 0;
     node.partitions.intercept = (kind, partition) => {
@@ -137,7 +137,7 @@ describe("the expirer", () => {
     expect(node.logged).toMatchObject([{ job: "expiry", code: "ThrottlingException" }]);
   });
 
-  it("goes on with other tables where one of them is refused, as when its indexes are behind", async () => {
+  it("continues with other tables when one is refused, such as when its indexes are behind", async () => {
     await expiringTable("Others");
     const tableId = node.tables.usable(TableName).id;
     const Item = (id: number) => ({ pk: { S: `${id}` }, ttl: { N: String(nowSecond) } });
@@ -160,7 +160,7 @@ describe("the expirer", () => {
   const itemsIn = async (partition: number) =>
     (await node.partitions.rows(partition)).filter(({ key }) => key[0] === RecordKind.item).length;
 
-  it("does not hold up other partitions for one that has no majority, and sends that one little", async () => {
+  it("sends few commands to a partition without a majority, and does not hold up the others", async () => {
     for (const name of ["More", "Others"]) await expiringTable(name);
     for (const name of [TableName, "More", "Others"])
       for (let id = 0; id < 100; id++) {
@@ -219,7 +219,7 @@ describe("the expirer", () => {
     expect(most).toBe(64);
   });
 
-  it("reads nothing while no table has expiry, and where another replica is responsible", async () => {
+  it("reads nothing if no table has expiry, or if another replica is responsible", async () => {
     await expirer({ isFirstReplica: () => false }).poll();
     await expirer({ tables: { expiring: () => [] } as never }).poll();
     expect(reads).toBe(0);

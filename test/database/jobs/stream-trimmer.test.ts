@@ -31,7 +31,7 @@ describe("the trimmer of streams", () => {
   });
   afterEach(() => client.stop());
 
-  it("deletes what is older than 24 hours, and says so to whoever asks for it", async () => {
+  it("deletes records older than 24 hours, and tells readers that they were trimmed", async () => {
     for (let hour = 0; hour < 10; hour++) {
       await put(2 * hour);
       await put(2 * hour + 1);
@@ -62,7 +62,7 @@ describe("the trimmer of streams", () => {
     expect(next.Records).toHaveLength(12);
   });
 
-  it("leaves the decision to the partition's agreed time", async () => {
+  it("goes by the partition's agreed time, not its own clock", async () => {
     await put(1);
     const ahead = Object.assign(Object.create(client.node.clock), {
       wallMs: () => client.node.clock.wallMs() + 48 * HOUR_MS,
@@ -83,7 +83,7 @@ describe("the trimmer of streams", () => {
     expect(await valuesLeft()).toEqual([]);
   });
 
-  it("tells a replica that its records cannot be read, and goes on with the others", async () => {
+  it("reports unreadable records to their replica, and continues with the other partitions", async () => {
     for (const pk of ["a", "b", "c", "d", "e", "f"]) await client.put("Things", pk);
     client.node.clock.advance(25 * HOUR_MS);
     const { partitions } = client.node;
@@ -125,7 +125,7 @@ describe("the trimmer of streams", () => {
     expect(Table.LatestStreamArn).toBeUndefined();
   });
 
-  it("runs by itself until it is stopped", async () => {
+  it("runs periodically until it is stopped", async () => {
     await put(1);
     client.node.database.start();
     client.node.clock.advance(25 * HOUR_MS);

@@ -29,7 +29,7 @@ test("requests for items make background work yield, but waiting for a table doe
   expect(background.isYielding).toBe(true);
 });
 
-test("an index is filled and a deleted table is swept in steps", async () => {
+test("backfilling an index and sweeping a deleted table run as background steps", async () => {
   const index = {
     IndexName: "byColor",
     KeySchema: [{ AttributeName: "color", KeyType: "HASH" }],

@@ -218,7 +218,7 @@ describe("after a global index was deleted", () => {
   });
 });
 
-test("a description waits for the catalog and for the caller's key at the same time", async () => {
+test("describing a table waits for the catalog and the caller's access key concurrently", async () => {
   const confirm = vi.fn(() => undefined);
   const response = staleCoordinator()(
     "ListTables",

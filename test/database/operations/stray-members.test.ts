@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 
-it("ignores the expressions of other operations", async () => {
+it("an operation ignores expression parameters that belong to other operations", async () => {
   const node = new SingleNode();
   const [TableName, Item] = ["Things", { id: { S: "a" } }];
   await createTable(node, TableName, "id:S");

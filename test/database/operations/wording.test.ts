@@ -52,7 +52,7 @@ const startingAt = (ExclusiveStartKey: object) => ({ ExclusiveStartKey });
 type Case = readonly [operation: string, input: Record<string, unknown>, message: string];
 
 const CASES: Readonly<Record<string, readonly Case[]>> = {
-  "whatever is wrong with a write's request is counted": [
+  "errors in a write request start with the count of validation errors": [
     [
       "PutItem",
       { Item: { ...pk, v: { N: "b" } } },
@@ -84,7 +84,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       `${ONE}${INVALID}Value must be provided when Exists is true for Attribute: a`,
     ],
   ],
-  "what a read, a table or an item refuses is not": [
+  "errors from a read, a table or an item have no count of validation errors": [
     ["GetItem", { Key: { pk: { N: "b" } } }, "The parameter cannot be converted to a numeric value: b"],
     [
       "Query",
@@ -98,7 +98,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
     ],
     ["PutItem", { Item: { v: { S: "a" } } }, `${INVALID}Missing the key pk in the item`],
   ],
-  "of several violated constraints, a write lists those of one step": [
+  "a write lists only the violated constraints of one validation step": [
     ["PutItem", { ...item, TableName: "", ReturnConsumedCapacity: "X" }, `${ONE}${EMPTY_TABLE_NAME}`],
     [
       "PutItem",
@@ -204,7 +204,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       `${ONE}Number overflow. Attempting to store a number with magnitude larger than supported range`,
     ],
   ],
-  "an update sets no more than an item can hold, though it keeps none of it": [
+  "an update's values must fit in an item, even if none is stored": [
     [
       "UpdateItem",
       {
@@ -294,7 +294,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       "The provided exclusive start key is invalid: ExclusiveStartKey: {pk=AttributeValue: {S:a}}",
     ],
   ],
-  "batches name their tables": [
+  "batches with an invalid table name or no tables": [
     [
       "BatchGetItem",
       { RequestItems: { "bad!": { Keys: [pk] } }, ReturnConsumedCapacity: "X" },
@@ -311,7 +311,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       `${ONE}Value at 'RequestItems' failed to satisfy constraint: Member must have length greater than or equal to 1`,
     ],
   ],
-  "names are measured in characters, but for those of tables in requests about tables": [
+  "names are measured in characters, except table names in table operations": [
     ["PutItem", { ...item, TableName: emoji.repeat(2) }, `${ONE}${badName(emoji.repeat(2), TOO_SHORT)}`],
     ["GetItem", { ...key, TableName: emoji.repeat(128) }, `${ONE}${badName(emoji.repeat(128), PATTERN)}`],
     [

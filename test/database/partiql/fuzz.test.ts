@@ -57,7 +57,7 @@ describe("fuzzing statements", () => {
     await createTable(node, "Things", "pk:S sk:N", { globalIndexes: ["by-group group:S - ALL"] });
   });
 
-  it("runs or refuses every one", async () => {
+  it("either runs or cleanly refuses any statement", async () => {
     let ran = 0;
     await fc.assert(
       fc.asyncProperty(statement, parameters, async (Statement, values) => {
@@ -76,7 +76,7 @@ describe("fuzzing statements", () => {
     expect(ran).toBeGreaterThan(RUNS / 50);
   });
 
-  it("takes time in proportion to the length of a hostile text", async () => {
+  it("takes linear time on hostile input", async () => {
     for (const part of [
       "(",
       "NOT ",

@@ -7,7 +7,7 @@ import { writeActionOf, type WriteAction } from "../../../database/partiql/write
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 
-describe("a writing statement as an action", async () => {
+describe("converting a write statement to a transaction action", async () => {
   const node = new SingleNode();
   await createTable(node, "Things", "pk:S sk:N");
   const table = node.tables.usable("Things");

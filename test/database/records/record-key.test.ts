@@ -20,7 +20,7 @@ const indexAddress = fc
   .map(([item, indexId, indexSortKey]) => ({ ...item, indexId, indexSortKey }));
 
 describe("storage keys", () => {
-  it("tell what they were made of", () => {
+  it("can be decoded into their parts", () => {
     fc.assert(
       fc.property(address, indexAddress, (item, entry) => {
         expect(addressOfItemKey(itemKey(item))).toEqual(item);
@@ -41,7 +41,7 @@ describe("storage keys", () => {
     );
   });
 
-  it("lie in the range of their token and of their table, and of no other", () => {
+  it("fall within the key range of their own token and table, and no other", () => {
     fc.assert(
       fc.property(address, uint32, uint32, (item, a, b) => {
         const [first, last] = a < b ? [a, b] : [b, a];

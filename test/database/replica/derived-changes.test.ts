@@ -44,7 +44,7 @@ describe("a table's derived data", () => {
     await node.tables.change("Things", ({ table }) => ({ ...table, derived: DERIVED }));
   });
 
-  it("get a global index's row where the item has all keys, and lose it with one of them", async () => {
+  it("has a global index row while the item has all index keys, and loses it when one is removed", async () => {
     const keys = { color: { S: "red" }, size: { N: "1" }, day: { S: "monday" } };
     await put(thing({ ...keys, more: { S: "x" } }));
     await node.feed();
@@ -58,7 +58,7 @@ describe("a table's derived data", () => {
     expect(await rowsOf(RecordKind.outbox)).toEqual([]);
   });
 
-  it("get a stream record for each change of value, and none for another order of attributes", async () => {
+  it("gets a stream record for each change of value, but none if attributes are only reordered", async () => {
     await put(thing({ a: { N: "1" }, b: { N: "2" } }));
     await put(thing({ b: { N: "2" }, a: { N: "1" } }));
     await node.run("DeleteItem", { TableName: "Things", Key: thing({}) });
@@ -71,7 +71,7 @@ describe("a table's derived data", () => {
     ]);
   });
 
-  it("get an expiry row for the time that the item has now", async () => {
+  it("has an expiry row for the item's current expiry time", async () => {
     await put(thing({ ttl: { N: "1800000000" } }));
     await put(thing({ ttl: { N: "1900000000" } }));
     expect(await rowsOf(RecordKind.expiry)).toHaveLength(1);
@@ -79,7 +79,7 @@ describe("a table's derived data", () => {
     expect(await rowsOf(RecordKind.expiry)).toEqual([]);
   });
 
-  it("are not fed by a partition that has not adopted them", async () => {
+  it("is not written by a partition that has not adopted it", async () => {
     await createTable(node, "Others", "pk:S");
     const other = (more: object) => node.run("PutItem", { TableName: "Others", Item: thing(more) });
     await other({ ttl: { N: "1" } });

@@ -9,7 +9,7 @@ import { createTable } from "../../support/tables.js";
 
 const TableName = "Things";
 
-it("feeds a stream again with the next write, although it has lost that it adopted it", async () => {
+it("a partition that lost its record of adopting a stream feeds it again on the next write", async () => {
   const node = new SingleNode({ partitionCount: 1 });
   const put = (value: string) =>
     node.run("PutItem", { TableName, Item: { pk: { S: "a" }, v: { S: value } } });

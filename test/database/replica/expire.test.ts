@@ -63,7 +63,7 @@ describe("an expired item", () => {
     expect(changes).toMatchObject([{ token, second: nowSecond, item: undefined }]);
   });
 
-  it("is deleted, by the service as its stream says, and its expiry row with it", async () => {
+  it("is deleted with its expiry row, and the stream attributes the deletion to the service", async () => {
     await put(String(nowSecond - 1));
     expect(await expire(nowSecond - 1)).toBe("written");
     expect(await isThere()).toBe(false);
@@ -75,7 +75,7 @@ describe("an expired item", () => {
     expect(heads.map(({ byService }) => byService)).toEqual([false, true]);
   });
 
-  it("is deleted at the second that a fraction falls in", async () => {
+  it("is deleted in the second that its fractional expiry time falls in", async () => {
     await put(`${nowSecond - 1}.75`);
     expect(await expire(nowSecond - 1)).toBe("written");
   });
@@ -86,14 +86,14 @@ describe("an expired item", () => {
     expect(await isThere()).toBe(true);
   });
 
-  it("stays until the agreed time has reached its own (X16)", async () => {
+  it("stays until the agreed time reaches its expiry time (X16)", async () => {
     await put(String(nowSecond + 1));
     expect(await expire(nowSecond + 1)).toBe("refused");
     node.clock.nowMs += 1_000;
     expect(await expire(nowSecond + 1)).toBe("written");
   });
 
-  it("stays when its table's expiry was disabled, or is another one by now", async () => {
+  it("stays if its table's expiry was disabled or replaced meanwhile", async () => {
     await put(String(nowSecond - 1));
     expect(await expire(nowSecond - 1, EXPIRY + 2)).toBe("conditionFailed");
     await attach("closing");

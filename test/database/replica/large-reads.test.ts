@@ -32,7 +32,7 @@ it("a page with a high Limit does not read that many large rows", async () => {
   expect(scan.mock.calls.map(([, { limit }]) => limit)).toEqual([100]);
 });
 
-it("a page without a filter takes several turns", async () => {
+it("a large page is read over several event loop turns, even without a filter", async () => {
   const node = await nodeWithItems(50, 20_000);
   const open = ValueKey.prototype.open;
   let [inTurn, most] = [0, 0];
@@ -55,7 +55,7 @@ it.each([
   ["Scan", { TableName, Select: "COUNT" }],
   ["Query", { ...QUERY, Select: "COUNT" }],
   ["ExecuteStatement", { Statement: "SELECT sk FROM Things" }],
-])("%s reports the bytes that it read, though it returns few", async (operation, input) => {
+])("%s reports all the bytes that it read, even if it returns few", async (operation, input) => {
   const node = await nodeWithItems(10, 20_000);
   const work = { readBytes: 0 };
   await node.run(operation, input, { work });

@@ -50,7 +50,7 @@ describe("reads from memory", () => {
     expect(open).not.toHaveBeenCalled();
   });
 
-  it("an opened row is not taken for its next version, nor shown once the table's keys are gone", async () => {
+  it("a cached decrypted row is not served after an update, or once the table's keys are gone", async () => {
     const node = await nodeWithItems();
     const query = { ...QUERY, IndexName: "global", Limit: 1 };
     await node.run("Query", query);

@@ -20,7 +20,7 @@ it("a write whose sealed index rows would not fit in a message between nodes is 
   expect([await put(false, "\u0001"), await put(true, "x")]).toEqual([{}, {}]);
 });
 
-it("a count decrypts no item, and an update no partition key", async () => {
+it("a count decrypts no item, and an update does not decrypt the partition key", async () => {
   const node = new SingleNode({ partitionCount: 1, cacheBytes: 0 });
   await createTable(node, TableName, "pk:S");
   await node.run("PutItem", { TableName, Item: Key });

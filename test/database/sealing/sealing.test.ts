@@ -116,8 +116,8 @@ async function prepare(pk: string): Promise<Uint8Array> {
 
 beforeEach(() => start());
 
-describe("rotation", () => {
-  it("affects new writes; a reseal rewrites the others and changes nothing else", async () => {
+describe("key rotation", () => {
+  it("applies to new writes, and a reseal rewrites older rows without changing anything else", async () => {
     for (let i = 0; i < 40; i++) await put(`k${i}`, "x".repeat(40_000));
     await node.feed();
     expect(await rotation.rotate(TableName)).toEqual({ keyId: 2, otherKeys: 1 });
@@ -166,7 +166,7 @@ describe("rotation", () => {
     expect(await node.run("GetItem", { TableName, Key: keyOf("a") })).toEqual({ Item: itemOf("a") });
   });
 
-  it("of the cluster secret asks the system group nothing about tables that are done", async () => {
+  it("of the cluster secret does not query the system group for tables that are already rewrapped", async () => {
     const refresh = vi.spyOn(node.group, "refresh");
     expect(await rotation.rewrap()).toBe(0);
     expect(refresh).toHaveBeenCalledOnce();
@@ -184,7 +184,7 @@ describe("rotation", () => {
 });
 
 describe("a node", () => {
-  it("that has not learned of a key waits", async () => {
+  it("waits for a table key that it has not learned of yet", async () => {
     const [lagging, earlier] = [frozenCatalog(), table()];
     await rotation.rotate(TableName);
     await put("b");
@@ -210,7 +210,7 @@ describe("a node", () => {
     expect(Buffer.from(openResult(earlier, command, result)).toString()).toContain("{}");
   });
 
-  it("that lacks the secret waits until it has it", async () => {
+  it("waits for a cluster secret that it does not have yet", async () => {
     const [other, all] = [frozenCatalog(), node.secrets.all];
     node.secrets.replace([new ClusterSecret()]);
     await expect(read(other, "a")).rejects.toThrow(`it needs the cluster secret ${all[0]!.fingerprint}`);
@@ -220,7 +220,7 @@ describe("a node", () => {
     expect(await evaluate(other, encodeCommand(update("b")))).toBe("write");
   });
 
-  it("tells a table that is new from one that is gone, and finishes transactions on the latter", async () => {
+  it("distinguishes a new table from a deleted one, and finishes transactions on the deleted one", async () => {
     const gone = { byId: () => undefined, hasIssued: () => true };
     await expect(read({ ...gone, hasIssued: () => false }, "a")).rejects.toMatchObject({
       code: "ServiceUnavailable",
@@ -267,7 +267,7 @@ describe("a row on disk", () => {
   });
 });
 
-it("tokens keep their partition, and the rest of them is keyed and even", () => {
+it("an encrypted table's tokens keep their partition bits, and the other bits are keyed and uniform", () => {
   const counts = new Array<number>(8).fill(0);
   let same = 0;
   for (let i = 0; i < 4_000; i++) {

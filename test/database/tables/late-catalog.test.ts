@@ -65,7 +65,7 @@ function stallCatalog(): () => void {
   };
 }
 
-test("a late copy never shows a change without the earlier ones", async () => {
+test("a lagging copy of the catalog never shows a change without the earlier ones", async () => {
   const tag = (Key: string) =>
     run(n2, "TagResource", {
       ResourceArn: `arn:aws:dynamodb:us-east-1:000000000000:table/${TableName}`,
@@ -144,7 +144,7 @@ test("UntagResource removes a tag that its node has not heard of yet", async () 
   expect(tags()).toEqual([]);
 });
 
-describe("a node that cannot read its copy in time", () => {
+describe("a node that cannot read its copy of the catalog in time", () => {
   const protect = (node: SimulatedNode, DeletionProtectionEnabled: boolean) => {
     const { database } = node;
     const response = database.execute("UpdateTable", { TableName, DeletionProtectionEnabled }, {});
@@ -173,7 +173,7 @@ describe("a node that cannot read its copy in time", () => {
   });
 });
 
-describe("a node that has not heard of the last change does not refuse", () => {
+describe("a node with a stale catalog", () => {
   const PROTECTED = { TableName, DeletionProtectionEnabled: true };
 
   /** Runs `change` on another node, then sends a request to n1, which only sees the change a second later. */
@@ -189,7 +189,7 @@ describe("a node that has not heard of the last change does not refuse", () => {
 
   beforeEach(() => run(n2, "CreateTable", TABLE));
 
-  test("to delete a table that is no longer protected", async () => {
+  test("deletes a table that is no longer protected", async () => {
     await run(n2, "UpdateTable", PROTECTED);
     const unprotect = () => run(n2, "UpdateTable", { ...PROTECTED, DeletionProtectionEnabled: false });
     expect(await sendAfter(unprotect, "DeleteTable", { TableName })).toMatchObject({
@@ -197,7 +197,7 @@ describe("a node that has not heard of the last change does not refuse", () => {
     });
   });
 
-  test("to create a table under a name that is free again", async () => {
+  test("creates a table under a name that is free again", async () => {
     const drop = () => run(n2, "DeleteTable", { TableName }).then(untilForgotten);
     expect(await sendAfter(drop, "CreateTable", TABLE)).toMatchObject({
       TableDescription: { TableStatus: "CREATING" },
@@ -240,7 +240,7 @@ describe.each([
     expect(n1.tables.all()).toEqual([]);
   });
 
-  test("takes no table for deleted, and knows no user without all its policies", async () => {
+  test("does not treat a table as deleted, or authorize a user before it has all the user's policies", async () => {
     const { tables } = n1;
     const identities = new IdentityCatalog(n1.services.systemGroup);
     // n1 must not report the id as issued. Feeds, backfills and transactions drop the rows of a missing table only if

@@ -61,12 +61,12 @@ describe("a catalog that has lost its newest entries", () => {
     clearInterval(time);
   });
 
-  it("takes writes again, and partitions adopt what it has", async () => {
+  it("accepts writes again, and partitions adopt its current revision", async () => {
     await put(11);
     await expect.poll(() => derivedDataOf(table()).adopted).toBe(derivedDataOf(table()).revision);
   });
 
-  it("fills a new index, and shows no rows of the lost one in it", async () => {
+  it("backfills a new index without showing rows of the lost index", async () => {
     await createIndex("size");
     await untilActive();
     const { id } = derivedDataOf(table()).globalIndexes[0]!;

@@ -101,14 +101,14 @@ describe("the table catalog", () => {
     expect(node.tables.all()).toEqual([]);
   });
 
-  it("does not take a table for deleted that it has only heard counted", async () => {
+  it("does not treat a table as deleted if it has seen only the id counter and not the table", async () => {
     await createTable(node, "abc", "id:S");
     const { id } = node.tables.usable("abc");
     node.group.version = 0;
     expect(new TableCatalog(node.group).hasIssued(id)).toBe(false);
   });
 
-  it("closes a partition for many deleted tables by one write", async () => {
+  it("closes many deleted tables in a partition with one write", async () => {
     const closer = new TableCloser(node.partitions);
     let writes = 0;
     node.partitions.intercept = () => writes++;

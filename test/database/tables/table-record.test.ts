@@ -19,7 +19,7 @@ function rewrite(members: object): Promise<unknown> {
   return node.group.compareAndSet([{ key, expectedVersion: record.version, value }]);
 }
 
-it("a malformed record is refused with its name and the member at fault", async () => {
+it("a malformed table record is refused with its name and the invalid member", async () => {
   const problem = /record table\/abc is malformed: key\.partition\.type: /;
   await expect(rewrite({ key: { partition: { name: "id", type: "BOOL" } } })).rejects.toThrow(problem);
   expect(() => new TableCatalog(node.group)).toThrow(problem);
@@ -32,7 +32,7 @@ it("a definition that no node could read back is never committed", async () => {
   expect(node.group.version).toBe(version);
 });
 
-it("a change keeps what a newer release has added", async () => {
+it("changing a table record keeps the fields that a newer release has added", async () => {
   const added = { replicas: ["eu"], throughput: { readUnits: 0, writeUnits: 0, burst: 5 } };
   await rewrite(added);
   await node.run("UpdateTable", { TableName: "abc", DeletionProtectionEnabled: true });

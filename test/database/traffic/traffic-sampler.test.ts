@@ -5,7 +5,7 @@ import { SEED } from "../../harness/mode.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 
-describe("the sampler", () => {
+describe("the traffic sampler", () => {
   async function start() {
     const node = new SingleNode();
     await createTable(node, "chat", "id:S");
@@ -38,7 +38,7 @@ describe("the sampler", () => {
     },
   );
 
-  it("is not fooled by a key that comes at the rate of sampling (H1)", async () => {
+  it("is not fooled by a key that recurs at the sampling rate (H1)", async () => {
     const { sampler, run } = await start();
     run(10, 20_000, 16);
     expect(sampler.report().keys[0]!.reads / 20_000).toBeCloseTo(1 / 16, 1);

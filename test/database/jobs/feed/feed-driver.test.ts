@@ -55,7 +55,7 @@ describe("the feed of global indexes", () => {
   });
   afterEach(() => node.feedRunner.stop());
 
-  it("shows writes without a timer, and deletes what was applied a second later", async () => {
+  it("delivers writes without waiting for a timer, and deletes applied outbox rows a second later", async () => {
     for (let i = 0; i < 20; i++) await put(`id${i}`, `color${i}`);
     await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(20);
     expect(node.feeding.counters.rows).toBe(20);
@@ -76,7 +76,7 @@ describe("the feed of global indexes", () => {
     expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(1);
   });
 
-  it("goes on while a target is away, refuses what would wait for it once 4 MiB do, and catches up", async () => {
+  it("continues while a target is down, refuses writes for it once 4 MiB are queued, and catches up", async () => {
     let awayIds = 0;
     const text = "x".repeat(390_000);
     await put("first", "red");
@@ -125,7 +125,7 @@ describe("the feed of global indexes", () => {
     await put(ids[0]!, "red", "again");
   });
 
-  it("deletes what a target had taken from another leader, however late it is read", async () => {
+  it("deletes outbox rows that a target already got from another leader, however late it reads them", async () => {
     const count = 400;
     for (let i = 0; i < count; i++) await put(`id${i}`, "red", "x".repeat(10_000));
     await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(count);
@@ -157,7 +157,7 @@ describe("the feed of global indexes", () => {
     expect(await rowsOf(RecordKind.outbox)).toHaveLength(0);
   });
 
-  it("makes somebody propose for a partition whose changes wait", async () => {
+  it("triggers an election in a leaderless partition that has changes waiting", async () => {
     node.partitions.isProposing = false;
     await put("a", "red");
     const writes: number[] = [];
@@ -175,7 +175,7 @@ describe("the feed of global indexes", () => {
     await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(1);
   });
 
-  it("believes nothing that it read while its replica was being replaced, and reads again afterwards", async () => {
+  it("discards what it read while its replica was being replaced, and reads again afterwards", async () => {
     // Notify the driver without passing the new rows, as happens after a transfer.
     node.partitions.onOutbox = (partition) => node.feeding.notice(partition);
     const scans = node.partitions.localPartitions().map(({ view }) =>

@@ -79,7 +79,7 @@ describe("a feeder", () => {
     expect(feeder.waitingSinceMs).toBe(0);
   });
 
-  it("sends each target its changes, oldest first, and says up to where there are no others", () => {
+  it("sends each target its changes, oldest first, with the position up to which they are complete", () => {
     source.change(at(1), 3);
     source.change(at(2), 4);
     source.change(at(3), 3);
@@ -93,7 +93,7 @@ describe("a feeder", () => {
     ]);
   });
 
-  it("has one run in flight to a target, and gathers what comes meanwhile", () => {
+  it("keeps one run in flight per target, and queues the changes that arrive meanwhile", () => {
     source.change(at(1), 3);
     expect(source.runs().size).toBe(1);
     source.change(at(2), 3);
@@ -103,7 +103,7 @@ describe("a feeder", () => {
     expect(indexesOf(source.runs().get(3))).toEqual([2, 3]);
   });
 
-  it("sends a run that failed again, with whatever has come since", () => {
+  it("resends a failed run, together with any newer changes", () => {
     source.change(at(1), 3);
     source.runs();
     source.change(at(2), 3);
@@ -142,7 +142,7 @@ describe("a feeder", () => {
     expect(run.upTo).toEqual(at(3));
   });
 
-  it("goes on for others while a target is away, and then reads again what it passed over", () => {
+  it("keeps feeding other targets while one is down, and later rereads the rows it skipped", () => {
     const away = 3;
     const sent = new Map<number, number[]>([
       [3, []],
@@ -171,7 +171,7 @@ describe("a feeder", () => {
     expect(source.rows).toEqual([]);
   });
 
-  it("does not slow down for others, however much waits for targets that are away", () => {
+  it("does not slow down for healthy targets, however much is queued for targets that are down", () => {
     const away = [10, 11, 12, 13, 14, 15];
     let index = 0;
     for (let i = 0; i < 30; i++) for (const target of away) source.change(at(++index), target, 10_000);
@@ -199,7 +199,7 @@ describe("a feeder", () => {
     expect([...taken.values()]).toEqual(away.map(() => 30));
   });
 
-  describe("with rows that can wait", () => {
+  describe("with deferred rows", () => {
     const targets = () => [...source.runs().keys()];
 
     beforeEach(() => {
@@ -207,7 +207,7 @@ describe("a feeder", () => {
       expect(targets()).toEqual([3]);
     });
 
-    it("gives the next turn to the target that has waited longest", () => {
+    it("serves the target that has waited longest next", () => {
       for (const target of [3, 4, 5]) source.change(at(2), target, 100, true);
       expect(targets()).toEqual([]);
       source.feeder.acknowledged(3, at(1), 0);
@@ -222,7 +222,7 @@ describe("a feeder", () => {
       expect(targets()).toEqual([]);
     });
 
-    it("does not wait again for a target that has failed", () => {
+    it("retries a failed target without deferring it again", () => {
       source.feeder.failed(3);
       expect(targets()).toEqual([4, 3]);
       source.feeder.acknowledged(4, at(1), 0);
@@ -234,13 +234,13 @@ describe("a feeder", () => {
       expect(targets()).toEqual([4]);
     });
 
-    it("does not keep a full run waiting", () => {
+    it("sends a full run without waiting", () => {
       for (const index of [2, 3]) source.change(at(index), 5, 300_000, true);
       expect(targets()).toEqual([5]);
     });
   });
 
-  it("sends everything in order, whatever pages it reads and whoever fails", () => {
+  it("sends everything in order, whatever pages it reads and whichever targets fail", () => {
     let seed = 1;
     const next = (bound: number): number => {
       seed = (seed * 48_271) % 2_147_483_647;

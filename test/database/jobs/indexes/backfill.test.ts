@@ -80,7 +80,7 @@ describe("filling an index from large items", () => {
     expect(Math.max(...named)).toBeLessThanOrEqual(4);
   });
 
-  it("asks with one item, and less and less often, while the outbox is full", async () => {
+  it("retries with one item at a time, and backs off, while the outbox is full", async () => {
     isFull = true;
     await fill("ALL");
     expect(named.slice(1)).toEqual(Array(9).fill(1));

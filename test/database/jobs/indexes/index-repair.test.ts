@@ -85,13 +85,13 @@ describe("the repair of indexes", () => {
     clearInterval(time);
   });
 
-  it("writes nothing into an index that is right", async () => {
+  it("writes nothing to an index that is correct", async () => {
     await repair(table().id);
     expect(job.wrongRows).toBe(0);
     expect(node.feeding.counters.rows).toBe(270);
   });
 
-  it("finds no fault in what is on its way to the index", async () => {
+  it("does not count changes that are still in flight to the index as errors", async () => {
     const { partitions } = node;
     const write = partitions.write.bind(partitions);
     let fences = 0;
@@ -116,7 +116,7 @@ describe("the repair of indexes", () => {
     expect(await shown(RecordKind.globalIndex)).toContainEqual(expect.stringContaining("changed"));
   });
 
-  it("makes rows that were lost, and counts them when there was no recovery", async () => {
+  it("recreates lost rows, and counts them as errors if there was no recovery", async () => {
     const count = await lose(RecordKind.globalIndex);
     await repair(table().id);
     expect(job.wrongRows).toBe(count);
@@ -124,7 +124,7 @@ describe("the repair of indexes", () => {
     expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(270);
   });
 
-  it("deletes rows of items that were lost, by itself after a recovery", async () => {
+  it("starts automatically after a recovery, and deletes the rows of lost items", async () => {
     await lose(RecordKind.item);
     for (let partition = 0; partition < PARTITIONS; partition += 2) {
       const keys = [statisticsKey(table().id)];
@@ -138,7 +138,7 @@ describe("the repair of indexes", () => {
     expect(await shown(RecordKind.globalIndex)).toEqual(items);
   });
 
-  it("repairs an index, too, that it learns of only at the end", async () => {
+  it("also repairs an index that it learns of only at the end", async () => {
     const old = table();
     await node.run("UpdateTable", {
       TableName: "Things",
@@ -161,7 +161,7 @@ describe("the repair of indexes", () => {
     expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(2 * 270);
   });
 
-  it("goes on where it was when a step has failed", async () => {
+  it("resumes where it left off after a step fails", async () => {
     const { partitions } = node;
     const read = partitions.read.bind(partitions);
     let pages = 0;

@@ -68,7 +68,7 @@ describe("the schema changer", () => {
     clearInterval(time);
   });
 
-  it("fills a new index from the items that are there, while others are written", async () => {
+  it("backfills a new index from the existing items while others are being written", async () => {
     for (let i = 0; i < 1_500; i++) await put(i, `color${i % 50}`);
     await createIndex();
     for (let i = 0; i < 500; i++) {
@@ -81,7 +81,7 @@ describe("the schema changer", () => {
     expect(await shown(RecordKind.globalIndex)).toEqual(await shown(RecordKind.item));
   });
 
-  it("spends few log entries on the rows of a fill, and holds back none once the index is active", async () => {
+  it("batches backfill rows into few log entries, and stops deferring rows once the index is active", async () => {
     const ids = Array.from({ length: 12_000 }, (_, id) => id).filter(
       (id) => partitionOfToken(tokenOf(Buffer.from(`id${id}`)), PARTITIONS) === 0,
     );
@@ -139,7 +139,7 @@ describe("the schema changer", () => {
     expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(1);
   });
 
-  it("sweeps a deleted index, and forgets it then", async () => {
+  it("deletes the rows of a deleted index, and then forgets the index", async () => {
     for (let i = 0; i < 100; i++) await put(i, "red");
     await createIndex();
     await expect.poll(indexState).toBe("active");
@@ -198,7 +198,7 @@ describe("the schema changer", () => {
     expect(await rowsOf(RecordKind.expiry)).toEqual([]);
   });
 
-  it("takes over what another node has left behind", async () => {
+  it("takes over a change that another node left unfinished", async () => {
     await node.database.stop();
     node.feedRunner.start();
     for (let i = 0; i < 100; i++) await put(i, "red");

@@ -79,7 +79,7 @@ it.each([
   },
 );
 
-it("checks only its own tasks with isDue, and continues after a check has failed", async () => {
+it("calls isDue only for its own tasks, and continues after a check has failed", async () => {
   const checked: number[] = [];
   const ran: number[] = [];
   await start({
@@ -95,7 +95,7 @@ it("checks only its own tasks with isDue, and continues after a check has failed
   expect(node.logged).toMatchObject([{ task: "partition 0" }]);
 });
 
-it("limits the tasks that it finds, but not those that it is told to run now", async () => {
+it("limits how many polled tasks run at once, but not tasks that it is told to run now", async () => {
   const running: number[] = [];
   const runner = start({
     concurrency: 2,

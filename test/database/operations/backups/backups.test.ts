@@ -20,7 +20,7 @@ describe("CreateBackup", () => {
     expect(await node.idsIn(arn)).toEqual(["before"]);
   });
 
-  it("makes one backup for all attempts at one operation, and another for the next", async () => {
+  it("creates one backup for all retries of an operation, and another for the next operation", async () => {
     const node = await BackupNode.start();
     const attempt = () => node.startBackup("same", TableName, { operationId: "one" });
     const first = attempt();
@@ -32,7 +32,7 @@ describe("CreateBackup", () => {
     expect(await node.list()).toHaveLength(2);
   });
 
-  it("refuses a bad name, a missing table, and a store that is absent or away", async () => {
+  it("refuses a bad name, a missing table, and a store that is unconfigured or unreachable", async () => {
     const [node, alone] = [await BackupNode.start(), await BackupNode.start({ objects: undefined })];
     const codeOf = async (on: BackupNode, more = {}) =>
       (await on.error("CreateBackup", { TableName, BackupName: "name", ...more })).code;
@@ -113,7 +113,7 @@ describe("DescribeBackup", () => {
   });
 
   it.each(["DescribeBackup", "DeleteBackup"])(
-    "%s refuses ARNs that are not a backup's",
+    "%s refuses ARNs that are not backup ARNs",
     async (operation) => {
       const node = await BackupNode.start();
       const arn = await node.backUp();
@@ -127,7 +127,7 @@ describe("DescribeBackup", () => {
   );
 });
 
-it.each([Infinity, -1e308])("a time of %d is the client's error", async (time) => {
+it.each([Infinity, -1e308])("a time of %d is refused as a client error", async (time) => {
   const { database } = await BackupNode.start();
   for (const [operation, input] of [
     [
@@ -161,7 +161,7 @@ it("ListBackups filters by table, time and type, and continues after a deleted b
 });
 
 describe("DeleteBackup", () => {
-  it("is refused while the backup is created or read", async () => {
+  it("is refused while the backup is being created or read", async () => {
     const node = await BackupNode.start();
     const { backups } = node.database.backup;
     const release = node.holdWrites("/backups/");
@@ -219,7 +219,7 @@ describe("DeleteBackup", () => {
 });
 
 describe("continuous backups", () => {
-  it("are turned on for 35 days or fewer, and can be turned off while the store is away", async () => {
+  it("are turned on for 35 days or fewer, and can be turned off during a store outage", async () => {
     const node = await BackupNode.start();
     const described = (PointInTimeRecoveryStatus: string, more = {}) => ({
       ContinuousBackupsStatus: "ENABLED",
@@ -242,7 +242,7 @@ describe("continuous backups", () => {
     });
   });
 
-  it("of an idle table advance when they are described, but not faster than under writes", async () => {
+  it("advance an idle table's restorable time when described, with no more rounds than under writes", async () => {
     const node = await BackupNode.start();
     await node.enableRecovery();
     await runFor(node.clock, 20_000);

@@ -15,7 +15,7 @@ async function withRecovery(): Promise<BackupNode> {
 
 const untilGone = (node: BackupNode) => node.until(() => node.tables.byName(TableName) === undefined);
 
-it("a table with recovery stays DELETING until its system backup is stored", async () => {
+it("a table with point-in-time recovery stays DELETING until its system backup is stored", async () => {
   const node = await withRecovery();
   const release = node.holdWrites("/backups/");
   await node.run("DeleteTable", { TableName });
@@ -58,7 +58,7 @@ it("a system backup cannot be deleted, and expires after 35 days, but not when t
   expect(await node.list()).toEqual([]);
 });
 
-it("system backups, which nobody can delete, do not use up the limit on backups", async () => {
+it("system backups, which nobody can delete, do not count toward the limit on backups", async () => {
   const node = await BackupNode.start();
   const { backups } = node.database.backup;
   const entry = backups.byArn(await node.backUp())!;
@@ -81,7 +81,7 @@ it("a table that is deleted right after recovery was turned on still gets its ba
   expect(await node.idsIn((await node.list())[0]!.BackupArn)).toEqual(["only"]);
 });
 
-it("a table without recovery waits for the backup in progress, and gets no other", async () => {
+it("deleting a table without recovery waits for a running backup, and makes no system backup", async () => {
   const node = await BackupNode.start();
   await node.put("only");
   const release = node.holdWrites("/log/");
@@ -106,7 +106,7 @@ async function deletedDuringOutage(): Promise<BackupNode> {
   return node;
 }
 
-it("if the archive ends first, the table is copied again", async () => {
+it("a deleted table is copied again if its archive ends before its last backup", async () => {
   const node = await deletedDuringOutage();
   await node.dropBacklog();
   await runFor(node.clock, 120_000);
@@ -116,7 +116,7 @@ it("if the archive ends first, the table is copied again", async () => {
   expect(await node.idsIn((await available(node))[0]!.BackupArn)).toEqual(["early", "late"]);
 });
 
-it("an operator can end the wait for the store, and keeps the last restorable time", async () => {
+it("an operator can skip a deleted table's last backup, and the last restorable time is kept", async () => {
   const node = await deletedDuringOutage();
   const [waiting] = node.database.backupStatus.deleting();
   expect(waiting!.waitsFor).toBe("its last backup to be written to the object store");
@@ -147,14 +147,17 @@ const DAMAGE = ["/log/", "/base/"].flatMap((part) =>
   (["missing", "altered"] as const).map((how) => [part, how] as const),
 );
 
-it.each(DAMAGE)("the rows stay until a backup can be read, if an object in %s is %s", async (part, how) => {
-  const node = await withDamage(part, how);
-  await node.run("DeleteTable", { TableName });
-  await untilGone(node);
-  const backups = await available(node);
-  expect(backups).toHaveLength(1);
-  expect(await node.idsIn(backups[0]!.BackupArn)).toEqual(["early", "late"]);
-});
+it.each(DAMAGE)(
+  "a deleted table still gets a readable backup if an object in %s is %s",
+  async (part, how) => {
+    const node = await withDamage(part, how);
+    await node.run("DeleteTable", { TableName });
+    await untilGone(node);
+    const backups = await available(node);
+    expect(backups).toHaveLength(1);
+    expect(await node.idsIn(backups[0]!.BackupArn)).toEqual(["early", "late"]);
+  },
+);
 
 it.each(DAMAGE)(
   "a new backup does not build on an object in %s that is known to be %s",
@@ -174,7 +177,7 @@ it("a backup fails if an object is missing, and the next one succeeds", async ()
   expect(await node.idsIn(await node.backUp())).toEqual(["early", "late"]);
 });
 
-it("the status promises no restorable time that is known to be damaged", async () => {
+it("the status never reports a restorable time that is known to be damaged", async () => {
   const node = await withDamage("/log/", "missing");
   node.holdWrites("/base/");
   await node.run("DeleteTable", { TableName });

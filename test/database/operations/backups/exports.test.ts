@@ -67,7 +67,7 @@ async function scan(node: ArchivedNode, name = TableName): Promise<Item[]> {
 }
 
 describe("a full export", () => {
-  it("has DynamoDB's files, and every write acknowledged before the request", async () => {
+  it("has DynamoDB's file layout, and every write acknowledged before the request", async () => {
     const node = await ArchivedNode.start([item("a", "1")]);
     await node.put(item("b", "1"));
     const begun = await begin(node, { S3Prefix: "daily", ClientToken: "token" });
@@ -122,7 +122,7 @@ describe("a full export", () => {
     expect(node.group.list("archive/pin/")).toEqual([]);
   });
 
-  it("can be of an earlier time, or of one that no round has reached yet", async () => {
+  it("can be for an earlier time, or for a time that is not archived yet", async () => {
     const node = await ArchivedNode.start();
     const before = await node.archive();
     await node.put(item("a", "1"));
@@ -154,7 +154,7 @@ describe("a full export", () => {
     ]);
   });
 
-  it.each(["DYNAMODB_JSON", "ION"])("in %s imports exactly", async (format) => {
+  it.each(["DYNAMODB_JSON", "ION"])("in %s can be imported back without changes", async (format) => {
     const samples = fc.sample(arbitraryItem, { numRuns: 150, seed: SEED });
     const node = await ArchivedNode.start(samples.map((sample, i) => ({ ...sample, pk: { S: String(i) } })));
     const { description } = await exported(node, { ExportFormat: format });
@@ -179,7 +179,7 @@ describe("a full export", () => {
 });
 
 describe("an incremental export", () => {
-  it("has each changed item once, with the images of its view", async () => {
+  it("has each changed item once, with the images that its view type asks for", async () => {
     const node = await ArchivedNode.start(
       ["updated", "deleted", "rewritten", "untouched"].map((pk) => item(pk, "old")),
     );
@@ -235,7 +235,7 @@ describe("an incremental export", () => {
     ]);
   });
 
-  it("reproduces the table together with a full export, also across new bases", async () => {
+  it("reproduces the table when applied to a full export, even across new bases", async () => {
     const node = await ArchivedNode.start([], { baseLogBytes: 1 });
     const writes = fc.sample(fc.tuple(fc.nat(30), fc.option(fc.string(), { freq: 3 })), {
       numRuns: 200,
@@ -266,7 +266,7 @@ describe("an incremental export", () => {
   });
 });
 
-describe("the job of an export", () => {
+describe("an export job", () => {
   it("is taken over, and its former owner changes nothing when it wakes up", async () => {
     // Control characters take six bytes each in JSON, so few items fill two files.
     const items = Array.from({ length: 9 }, (_, i) => item(String(i), "\u0001".repeat(400_000)));
@@ -329,7 +329,7 @@ describe("the job of an export", () => {
   });
 });
 
-describe("requests", () => {
+describe("export requests", () => {
   it("that are invalid change nothing", async () => {
     const node = await ArchivedNode.start();
     await node.run("CreateTable", tableRequest("Other", "pk:S"));
@@ -386,7 +386,7 @@ describe("requests", () => {
   });
 
   it.each(["aws:ResourceAccount", "s3:ResourceAccount"])(
-    "go to no foreign bucket if %s forbids it",
+    "cannot write to another account's bucket if %s forbids it",
     async (key) => {
       const node = await ArchivedNode.start();
       const [own, foreign] = ["000000000000", "999999999999"];

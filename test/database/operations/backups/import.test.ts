@@ -77,7 +77,7 @@ async function imported(files: Files, more: object = {}) {
   return { node, description, errors, items: await node.itemsOf("New") };
 }
 
-describe("an import is exact", () => {
+describe("an import loads the items exactly", () => {
   it.each([
     ["DYNAMODB_JSON", JSON.stringify({ Item: EVERY_TYPE })],
     ["ION", EVERY_TYPE_IN_ION],
@@ -218,8 +218,8 @@ describe("invalid input is skipped, counted and logged without its content", () 
   });
 });
 
-describe("the job", () => {
-  it("waits while the store is away, and fails if files change or the bucket is missing", async () => {
+describe("an import job", () => {
+  it("waits out a store outage, and fails if files change or the bucket is missing", async () => {
     const node = nodeWith({ "1": line("a") });
     node.objects.before = (action) => void (node.objects.isAway ||= action === "get");
     const arn = await start(node);
@@ -234,7 +234,7 @@ describe("the job", () => {
     await runUntil(node.clock, () => node.tables.byName("New") === undefined);
   });
 
-  it("reads a file again if it arrives cut off", async () => {
+  it("rereads a file that arrives truncated", async () => {
     const node = nodeWith({ "1": line("a") + line("b") });
     const files = node.objects.objectsIn("data");
     let reads = 0;
@@ -246,7 +246,7 @@ describe("the job", () => {
     expect(description).toMatchObject({ ImportStatus: "COMPLETED", ImportedItemCount: 2 });
   });
 
-  it("is taken over from its cursor, and the stalled owner's loads cannot bring back an earlier duplicate", async () => {
+  it("resumes from its cursor after a takeover, and the old owner cannot restore an earlier duplicate", async () => {
     const versions = ["1", "2", "3"].map((N) => [N, `bad\n${line("a", { g: { N } })}`]);
     const node = nodeWith(Object.fromEntries(versions));
     const reads: string[] = [];
@@ -326,7 +326,7 @@ describe("the job", () => {
   });
 });
 
-describe("the requests", () => {
+describe("import requests", () => {
   it("are refused for the backup bucket, a path outside the bucket, or a table that exists", async () => {
     const node = nodeWith({});
     node.objects.objectsIn("odd").set("a//b", Buffer.from(line("a")));
@@ -343,7 +343,7 @@ describe("the requests", () => {
     expect((await node.error("ImportTable", requestFor())).code).toBe("ResourceInUseException");
   });
 
-  it("come from no foreign bucket if aws:ResourceAccount forbids it, whatever owner they claim", async () => {
+  it("cannot read another account's bucket if aws:ResourceAccount forbids it, whatever owner they claim", async () => {
     const node = nodeWith({ "1": line("a") });
     const [own, foreign] = ["000000000000", "999999999999"];
     [node.objects.hasOwners, node.objects.owner] = [true, foreign];
@@ -399,7 +399,7 @@ describe("the requests", () => {
     expect(node.group.list("bulk-job/import/")).toHaveLength(11);
   });
 
-  it("share an import by their client token for eight hours, and list it for 90 days", async () => {
+  it("with the same client token share one import for eight hours, and are listed for 90 days", async () => {
     const node = nodeWith({});
     const arn = await start(node, { ClientToken: "token" });
     await node.untilJobsEnd();

@@ -21,7 +21,7 @@ async function nextTest(node: BackupNode) {
   return verifications.lastRestoreTest!;
 }
 
-it("reads the tables in turn, and the status says when it last passed", async () => {
+it("the restore test checks the tables in rotation, and the status says when it last passed", async () => {
   const node = await startNode();
   expect(node.database.backupStatus.restoreTest()).toEqual({ passedAtMs: undefined, lateSeconds: 0 });
   for (const table of ["Carts", "Orders", "Carts"]) {
@@ -34,7 +34,7 @@ it("reads the tables in turn, and the status says when it last passed", async ()
 it.each([
   ["/backups/", /would find no backup of the table Carts|backups\/.* is missing/],
   ["/base/", /base\/.* is missing/],
-])("fails without the objects in %s", async (part, problem) => {
+])("the restore test fails if the objects in %s are missing", async (part, problem) => {
   const node = await startNode();
   for (const name of node.objectNames(part)) node.objects.objectsIn("covey-backups").delete(name);
   for (let i = 0; i < 2; i++)
@@ -44,7 +44,7 @@ it.each([
   );
 });
 
-it("is late while the store is away", async () => {
+it("the restore test is reported as late during a store outage", async () => {
   const node = await startNode();
   await nextTest(node);
   node.objects.isAway = true;

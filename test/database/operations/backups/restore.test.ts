@@ -76,7 +76,7 @@ describe("a restore to a point in time", () => {
     expect(pinsOf(node)).toEqual([]);
   });
 
-  it("applies overrides, and leaves an item out of an index whose key it has with another type", async () => {
+  it("applies overrides, and leaves an item out of an index if its index key has the wrong type", async () => {
     const node = await withSource([item("a", { g: { N: "1" } }), item("b", { g: { S: "x" } })], []);
     await node.call("UpdateTable", {
       TableName: "Source",
@@ -128,7 +128,7 @@ describe("a restore to a point in time", () => {
     expect(pinsOf(node)).toEqual([]);
   });
 
-  it("starts once for a retried request, and at most eight at a time", async () => {
+  it("starts only once for a retried request, and at most eight run at a time", async () => {
     const node = await withSource();
     holdReads(node);
     const start = (TargetTableName: string) =>
@@ -180,7 +180,7 @@ describe("a restore from a backup", () => {
 });
 
 describe("a table that is being restored", () => {
-  it("refuses requests while the store is away, and is completed although its source was deleted", async () => {
+  it("refuses requests during a store outage, and is completed even if its source was deleted", async () => {
     const node = await withSource();
     const release = holdReads(node);
     const { TableDescription: table } = await node.call("RestoreTableToPointInTime", LATEST);
@@ -230,7 +230,7 @@ describe("a table that is being restored", () => {
     expect(await node.itemsOf("Copy", "global")).toEqual(ITEMS);
   });
 
-  it("is completed after its node has stopped in the middle of reading, and started again", async () => {
+  it("is completed after its node restarts in the middle of reading", async () => {
     const node = await withSource();
     const { clock, database } = node;
     let stopped: Promise<void> | undefined;
@@ -288,7 +288,7 @@ describe("a table that is being restored", () => {
   });
 });
 
-describe("loads", () => {
+describe("the bulk loads of a restore", () => {
   it("are refused by every partition before the table is ACTIVE (B17)", async () => {
     const node = await withSource(ITEMS, []);
     const sent: [number, Uint8Array][] = [];
@@ -342,7 +342,7 @@ describe("loads", () => {
     expect(Buffer.from(cursors.at(-1)!, "base64").toString()).toMatch(/[^0-9a-f]/);
   });
 
-  it("take an item that does not fit in one entry with its index rows", async () => {
+  it("accept an item that does not fit in one log entry with its index rows", async () => {
     const large = item("a", { g: { S: "x" }, v: { S: "\u0001".repeat(390_000) } });
     const node = await withSource([large], ["global g:S - KEYS_ONLY"]);
     const indexes = Array.from({ length: 14 }, (_, i) => globalIndex(`index${i} g:S - ALL`).index);

@@ -74,7 +74,7 @@ async function expectNothingLeft(node: ArchivedNode): Promise<void> {
   await runUntil(node.clock, () => node.tables.all().length === 1);
 }
 
-describe("a job that cannot succeed", () => {
+describe("a backup job that cannot succeed", () => {
   it("is refused if the name of its manifest would be too long", async () => {
     const node = await startNode();
     const request = INCREMENTAL(await node.archive());
@@ -85,7 +85,7 @@ describe("a job that cannot succeed", () => {
     expect(await failureOf(node, "export")).toBeUndefined();
   });
 
-  it("fails if release 0.1.0 has accepted such a name", async () => {
+  it("fails if release 0.1.0 accepted it with a manifest name that is too long", async () => {
     const node = await startNode();
     const { exports } = node.database.backup;
     const request = INCREMENTAL(await node.archive());
@@ -130,7 +130,7 @@ describe("a job that cannot succeed", () => {
     expect(await failureOf(node, "restore")).toMatchObject({ code: "BackupNotFoundException" });
   });
 
-  it("fails after a day in which its client's bucket was unreachable, while a restore waits on", async () => {
+  it("fails after the client's bucket has been unreachable for a day, but a restore keeps waiting", async () => {
     const node = await startNode();
     node.objects.before = (action, name) =>
       name.includes("AWSDynamoDB") || (action === "get" && /^input$|\/base\//.test(name))
@@ -181,7 +181,7 @@ describe("a job that is taken over", () => {
     await expectNothingLeft(node);
   });
 
-  it("goes on as long as it makes progress", async () => {
+  it("keeps running as long as it makes progress", async () => {
     const node = await startNode();
     holdReads(node);
     await start(node, "restore");
@@ -190,7 +190,7 @@ describe("a job that is taken over", () => {
     expect(jobsOf(node, "restore").running()).toHaveLength(1);
   });
 
-  it("goes on if its owners only waited for the store", async () => {
+  it("keeps running if its previous owners were only waiting for the store", async () => {
     const node = await startNode();
     onRead(node, away);
     await start(node, "restore");
@@ -204,7 +204,7 @@ describe("a job that is taken over", () => {
 });
 
 describe("the slots for restores (B23)", () => {
-  it("cannot be taken by imports and exports, by one tenant, or from the administrator", async () => {
+  it("cannot be used up by imports, exports or one tenant, and the administrator has its own", async () => {
     const node = await startNode();
     onRead(node, away);
     const fill = async (count: number, kind: Kind, tenant?: string): Promise<void> => {
@@ -224,7 +224,7 @@ describe("the store's path", () => {
   const PATH = "/mnt/store";
 
   it.each(["denied", "no-bucket", "no-object"] as const)(
-    "is not in a job's description: %s",
+    "does not appear in a job's description: %s",
     async (reason) => {
       const node = await startNode();
       node.objects.before = (action, name) => {
@@ -244,7 +244,7 @@ describe("the store's path", () => {
   );
 
   it.each(["restore", "import", "export"] as const)(
-    "is not in the refusal of a tenant's %s",
+    "does not appear in the error for a tenant's %s",
     async (kind) => {
       const node = await startNode();
       node.objects.before = () => Promise.reject(new ObjectStoreError("unreachable", PATH));
@@ -259,7 +259,7 @@ describe("the store's path", () => {
 describe("an operator", () => {
   const cancel = (node: ArchivedNode, id: string) => runThrough(node.clock, node.database.jobs.cancel(id));
 
-  it.each(KINDS)("can cancel a job while the store is away: %s", async (kind) => {
+  it.each(KINDS)("can cancel a job during a store outage: %s", async (kind) => {
     const node = await startNode();
     onRead(node, away);
     await start(node, kind);

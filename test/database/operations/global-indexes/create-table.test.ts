@@ -76,7 +76,7 @@ describe("CreateTable with global indexes", () => {
     });
   });
 
-  it("gives an index on demand its limits", async () => {
+  it("gives an on-demand index its throughput limits", async () => {
     const limited = colorIndex("byColor", { OnDemandThroughput: { MaxReadRequestUnits: 9 } });
     await sdk.run("CreateTable", withIndexes([limited]));
     expect((await described())[0].OnDemandThroughput).toEqual({
@@ -88,7 +88,7 @@ describe("CreateTable with global indexes", () => {
   const accepted: [string, object][] = [
     ["20 indexes", withIndexes(indexes(20))],
     [
-      "keys of four and four attributes",
+      "four partition and four sort attributes",
       keyed("a:HASH b:HASH c:HASH d:HASH e:RANGE f:RANGE g:RANGE h:RANGE"),
     ],
     ["the key of the table", keyed("pk:HASH")],
@@ -100,7 +100,7 @@ describe("CreateTable with global indexes", () => {
     ["included attributes that are keys", projecting(including("color", "pk", "a"))],
   ];
   for (const [what, input] of accepted) {
-    it(`takes ${what}`, async () => {
+    it(`accepts ${what}`, async () => {
       await sdk.run("CreateTable", input);
       expect(await described()).toHaveLength(
         (input as { GlobalSecondaryIndexes: [] }).GlobalSecondaryIndexes.length,
@@ -108,7 +108,7 @@ describe("CreateTable with global indexes", () => {
     });
   }
 
-  it("counts what the index holds", async () => {
+  it("reports the index's item count and size", async () => {
     await sdk.run("CreateTable", withIndexes([colorIndex("byColor")]));
     const items = [{ pk: "a", color: "red" }, { pk: "b", color: "blue" }, { pk: "c" }];
     for (const item of items) {
@@ -145,7 +145,7 @@ describe("CreateTable refuses global indexes with", () => {
       `${INVALID}GlobalSecondaryIndex count exceeds the per-table limit of 20`,
     ],
     [
-      "two of one name",
+      "two indexes of the same name",
       withIndexes([colorIndex("same"), colorIndex("same")]),
       `${INVALID}Duplicate index name: same`,
     ],
@@ -168,7 +168,7 @@ describe("CreateTable refuses global indexes with", () => {
       violatedIn("indexName", `'${"n".repeat(256)}'`, "have length less than or equal to 255"),
     ],
     [
-      "a name with other characters",
+      "a name with invalid characters",
       withIndexes([colorIndex("by color")]),
       violatedIn("indexName", "'by color'", "satisfy regular expression pattern: [a-zA-Z0-9_.-]+"),
     ],
@@ -188,7 +188,7 @@ describe("CreateTable refuses global indexes with", () => {
       violatedIn("keySchema", "'[]'", "have length greater than or equal to 1"),
     ],
     [
-      "a key attribute of another kind",
+      "an invalid key type",
       keyed("a:OTHER"),
       violatedIn("keySchema.1.member.keyType", "'OTHER'", "satisfy enum value set: [HASH, RANGE]"),
     ],
@@ -198,7 +198,7 @@ describe("CreateTable refuses global indexes with", () => {
       `${INVALID}Some index key attributes are not defined in AttributeDefinitions. Keys: [other], AttributeDefinitions: [pk, color]`,
     ],
     [
-      "a definition that no key uses, before a projection that is wrong",
+      "an unused definition, reported before an invalid projection",
       { ...projecting({}), AttributeDefinitions: definitions("pk", "color", "other") },
       `${INVALID}Some AttributeDefinitions are not used. AttributeDefinitions: [pk, color, other], keys used: [pk, color]`,
     ],
@@ -249,7 +249,7 @@ describe("CreateTable refuses global indexes with", () => {
     ],
     ["no projection type", projecting({}), `${INVALID}Unknown ProjectionType: null`],
     [
-      "another projection type",
+      "an invalid projection type",
       projecting({ ProjectionType: "SOME" }),
       violatedIn("projection.projectionType", "'SOME'", "satisfy enum value set: [ALL, INCLUDE, KEYS_ONLY]"),
     ],
@@ -303,22 +303,22 @@ describe("CreateTable refuses global indexes with", () => {
       `${INVALID}ProvisionedThroughput is not specified for index: byColor`,
     ],
     [
-      "throughput of nothing",
+      "a throughput of zero",
       withIndexes([colorIndex("byColor", units(0, 1))], PROVISIONED),
       violatedIn("provisionedThroughput.readCapacityUnits", "'0'", "have value greater than or equal to 1"),
     ],
     [
-      "throughput without bounds",
+      "a throughput above the maximum",
       withIndexes([colorIndex("byColor", units(1, 1_000_000_000_001))], PROVISIONED),
       "Given value 1000000000001 for WriteCapacityUnits is out of bounds",
     ],
     [
-      "half a throughput",
+      "read capacity without write capacity",
       withIndexes([colorIndex("byColor", { ProvisionedThroughput: { ReadCapacityUnits: 1 } })], PROVISIONED),
       violatedIn("provisionedThroughput.writeCapacityUnits", "null", "not be null"),
     ],
     [
-      "a limit on demand with provisioned billing",
+      "an on-demand limit with provisioned billing",
       withIndexes(
         [colorIndex("byColor", { ...units(1, 1), OnDemandThroughput: { MaxReadRequestUnits: 5 } })],
         PROVISIONED,
@@ -326,7 +326,7 @@ describe("CreateTable refuses global indexes with", () => {
       `${INVALID}MaxReadRequestUnits for OnDemandThroughput for index : byColor cannot be specified when the table BillingMode is PROVISIONED`,
     ],
     [
-      "a limit of nothing",
+      "an on-demand limit of zero",
       withIndexes([colorIndex("byColor", { OnDemandThroughput: { MaxWriteRequestUnits: 0 } })]),
       `${INVALID}Requested MaxWriteRequestUnits for OnDemandThroughput for index : byColor is outside of valid range`,
     ],

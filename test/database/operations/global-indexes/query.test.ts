@@ -46,13 +46,13 @@ describe("a Query of a global index", () => {
     expect(await found("weekday < :d", {})).toEqual(["c"]);
   });
 
-  it("understands the KeyConditions of old", async () => {
+  it("supports the legacy KeyConditions parameter", async () => {
     const is = (value: object) => ({ ComparisonOperator: "EQ", AttributeValueList: [value] });
     const KeyConditions = { color: is(red.color), gauge: is(red.gauge), weekday: is({ S: "monday" }) };
     expect(names(await query("byColor", { KeyConditions }))).toEqual(["b", "a"]);
   });
 
-  it("shows what the index projects", async () => {
+  it("returns the attributes that the index projects", async () => {
     const shown = async (IndexName: string, more: object = {}) =>
       (await query(IndexName, { ...monday, ...more })).Items.find(
         ({ pk }: { pk: { S: string } }) => pk.S === "a",
@@ -69,7 +69,7 @@ describe("a Query of a global index", () => {
     });
   });
 
-  it("shows a part of it, or only counts", async () => {
+  it("can return only some attributes, or only a count", async () => {
     const part = { ProjectionExpression: "weekday, note", Select: "SPECIFIC_ATTRIBUTES" };
     expect((await query("byHour", { ...monday, ...part })).Items).toEqual([
       { weekday: { S: "monday" } },
@@ -81,7 +81,7 @@ describe("a Query of a global index", () => {
     expect(counted).toEqual({ Count: 1, ScannedCount: 3 });
   });
 
-  it("costs the index, not the table", async () => {
+  it("consumes the index's capacity, not the table's", async () => {
     const cost = async (ReturnConsumedCapacity: string) =>
       (await query("byDay", { ...monday, ReturnConsumedCapacity })).ConsumedCapacity;
     expect(await cost("NONE")).toBeUndefined();
@@ -119,7 +119,7 @@ describe("a Query of a global index refuses", () => {
       { ...isRed, ConsistentRead: true },
       "Consistent reads are not supported on global secondary indexes",
     ],
-    ["an index that there is not", "other", isRed, `${NO_INDEX}other`],
+    ["an index that does not exist", "other", isRed, `${NO_INDEX}other`],
     [
       "half a partition key",
       "byColor",
@@ -151,13 +151,13 @@ describe("a Query of a global index refuses", () => {
       "Query condition missed key schema element: weekday",
     ],
     [
-      "another type",
+      "a key of the wrong type",
       "byColor",
       asked("color = :c AND gauge = :c"),
       `${INVALID}Condition parameter type does not match schema type`,
     ],
     [
-      "partition keys that are long together",
+      "partition keys that are too long together",
       "byColor",
       condition("color = :c AND gauge = :s", { ":c": { S: "x".repeat(2047) }, ":s": red.gauge }),
       `${INVALID}Aggregated size of all hash keys has exceeded the size limit of 2048 bytes`,
@@ -172,7 +172,7 @@ describe("a Query of a global index refuses", () => {
       `${INVALID}Aggregated size of all range keys has exceeded the size limit of 1024 bytes`,
     ],
     [
-      "all attributes of an index that has not all",
+      "ALL_ATTRIBUTES on an index that projects only some",
       "byDay",
       asked("weekday = :d", { Select: "ALL_ATTRIBUTES" }),
       `${INVALID}Select type ALL_ATTRIBUTES is not supported for global secondary index byDay because its projection type is not ALL`,
@@ -196,13 +196,13 @@ describe("a Query of a global index refuses", () => {
       "Filter Expression can only contain non-primary key attributes: Primary key attribute: clock",
     ],
     [
-      "a starting key of the table",
+      "a starting key without the index's keys",
       "byColor",
       { ...isRed, ExclusiveStartKey: thing("b") },
       "The provided starting key is invalid",
     ],
     [
-      "a starting key with more",
+      "a starting key with an extra attribute",
       "byColor",
       { ...isRed, ExclusiveStartKey: { ...startKey, more: { S: "x" } } },
       "The provided starting key is invalid",
@@ -226,7 +226,7 @@ describe("a Query of a global index refuses", () => {
       "The provided starting key is invalid",
     ],
     [
-      "a starting key elsewhere",
+      "a starting key of another partition key",
       "byColor",
       { ...isRed, ExclusiveStartKey: { ...startKey, gauge: { N: "2" } } },
       "The provided starting key is outside query boundaries based on provided conditions",
@@ -249,7 +249,7 @@ describe("a Query of a global index refuses", () => {
   }
 });
 
-describe("an index that is built or deleted", () => {
+describe("an index that is being built or deleted", () => {
   it("cannot be read", async () => {
     const responses = async () => [
       (await sdk.error("Query", { TableName, IndexName: "byColor", ...isRed })).message,
@@ -262,7 +262,7 @@ describe("an index that is built or deleted", () => {
     expect(await responses()).toEqual([`${NO_INDEX}byColor`, `${NO_INDEX}byColor`]);
   });
 
-  it("can be read as soon as another node says so", async () => {
+  it("can be read as soon as another node has marked it active", async () => {
     await sdk.changeIndex(TableName, "byColor", { state: "building" });
     const { group } = sdk.node;
     group.refresh = async () => {

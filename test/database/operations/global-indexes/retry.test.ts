@@ -22,7 +22,7 @@ const WRITES: readonly (readonly [string, object])[] = [
   ],
 ];
 
-describe.each(WRITES)("%s of what a new index does not take", (operation, input) => {
+describe.each(WRITES)("%s of an item that a new index would reject", (operation, input) => {
   let node: SingleNode;
   const addIndex = () =>
     node.tables.change(TableName, ({ table }) =>
@@ -45,14 +45,14 @@ describe.each(WRITES)("%s of what a new index does not take", (operation, input)
     await createTable(node, TableName, "pk:S");
   });
 
-  it("succeeds again when it had succeeded before the index came", async () => {
+  it("succeeds on retry if it succeeded before the index was created", async () => {
     const first = await node.run(operation, input, { operationId: "op" });
     await addIndex();
     expect(await node.run(operation, input, { operationId: "op", retry: true })).toEqual(first);
   });
 
   it.each([{}, { operationId: "op" }, { operationId: "op", retry: true }])(
-    "is refused after it: %o",
+    "is refused once the index exists: %o",
     async (attempt) => {
       await addIndex();
       await expect(node.run(operation, input, attempt)).rejects.toMatchObject({

@@ -30,7 +30,7 @@ describe("a Scan of a global index", () => {
   });
   afterAll(() => sdk.stop());
 
-  it("finds what has all keys of the index, page by page and segment by segment", async () => {
+  it("returns the items that have all the index's keys, page by page and segment by segment", async () => {
     const all = Array.from({ length: ITEMS }, (_, i) => `id-${i}`).sort();
     expect(names(await scan()).sort()).toEqual(all);
     expect((await found({})).sort()).toEqual(all);
@@ -46,13 +46,13 @@ describe("a Scan of a global index", () => {
     expect(LastEvaluatedKey).toEqual({ pk, sk, weekday, clock });
   });
 
-  it("filters what the index has, and counts", async () => {
+  it("filters and counts the index's rows", async () => {
     const filtered = async (FilterExpression: string) => await scan({ FilterExpression, Select: "COUNT" });
     expect(await filtered("attribute_exists(note)")).toEqual({ Count: 1, ScannedCount: ITEMS });
     expect(await filtered("attribute_exists(more)")).toEqual({ Count: 0, ScannedCount: ITEMS });
   });
 
-  it("costs the index, not the table", async () => {
+  it("consumes the index's capacity, not the table's", async () => {
     const { ConsumedCapacity } = await scan({ ReturnConsumedCapacity: "INDEXES" });
     expect(ConsumedCapacity).toEqual({
       TableName,
@@ -74,12 +74,12 @@ describe("a Scan of a global index", () => {
       `${INVALID}Global secondary index byHour does not project [more]`,
     ],
     [
-      "all attributes of an index that has not all",
+      "ALL_ATTRIBUTES on an index that projects only some",
       { Select: "ALL_ATTRIBUTES" },
       `${INVALID}Select type ALL_ATTRIBUTES is not supported for global secondary index byHour because its projection type is not ALL`,
     ],
     [
-      "a starting key of the table",
+      "a starting key without the index's keys",
       { ExclusiveStartKey: thing("id-1") },
       "The provided starting key is invalid",
     ],

@@ -51,7 +51,7 @@ describe("UpdateTable of global indexes", () => {
   beforeEach(start);
   afterEach(() => sdk.stop());
 
-  it("creates one, which is described as it is built", async () => {
+  it("creates an index, and describes its state as it is built", async () => {
     const { TableDescription } = await update(create("third c:N a:S KEYS_ONLY"));
     expect(TableDescription.TableStatus).toBe("UPDATING");
     expect(TableDescription.GlobalSecondaryIndexes[2]).toMatchObject({
@@ -68,7 +68,7 @@ describe("UpdateTable of global indexes", () => {
     expect((await indexes())[2]).not.toHaveProperty("Backfilling");
   });
 
-  it("gives each a number of its own, and says at which revision what is fed changed", async () => {
+  it("gives each index a unique id, and records the revision at which the derived data changed", async () => {
     await update(create("third c:S - ALL"));
     const { table } = sdk.node.tables.described("Things");
     expect(table.derived).toMatchObject({ revision: table.revision, lastId: 18 });
@@ -88,7 +88,7 @@ describe("UpdateTable of global indexes", () => {
     expect((await described("Bare")).AttributeDefinitions).toEqual(definitions("pk", "a"));
   });
 
-  it("deletes one, and with it the definitions that it alone used", async () => {
+  it("deletes an index, and the attribute definitions that only it used", async () => {
     const { TableDescription } = await update(remove("first"));
     expect(TableDescription.TableStatus).toBe("UPDATING");
     expect(TableDescription.GlobalSecondaryIndexes[0].IndexStatus).toBe("DELETING");
@@ -101,14 +101,14 @@ describe("UpdateTable of global indexes", () => {
     expect((await indexes()).map((one: { IndexName: string }) => one.IndexName)).toEqual(["second", "first"]);
   });
 
-  it("deletes one that is being backfilled", async () => {
+  it("deletes an index that is being backfilled", async () => {
     await update(create("third c:S - ALL"));
     await sdk.changeIndex("Things", "third", { backfilling: true });
     await update(remove("third"));
     expect((await indexes())[2].IndexStatus).toBe("DELETING");
   });
 
-  it("changes throughput, and responds with the old one", async () => {
+  it("changes an index's throughput, and responds with the old values", async () => {
     const { TableDescription } = await update(change("byColor", units(2, 1)), "Provisioned");
     const updating = { IndexStatus: "UPDATING", ProvisionedThroughput: { ReadCapacityUnits: 1 } };
     expect(TableDescription.GlobalSecondaryIndexes[0]).toMatchObject(updating);
@@ -122,7 +122,7 @@ describe("UpdateTable of global indexes", () => {
     });
   });
 
-  it("changes the limits on demand one by one, and takes them away", async () => {
+  it("changes the on-demand limits separately, and removes them", async () => {
     const limits = async (OnDemandThroughput: object) => {
       await update(change("first", { OnDemandThroughput }));
       return (await indexes())[0].OnDemandThroughput;
@@ -185,7 +185,7 @@ describe("UpdateTable of global indexes", () => {
     expect(await refusal(create("fourth c:S - ALL"))).toEqual(ONE_AT_A_TIME);
   });
 
-  it("leaves an index alone that has just begun, or ends", async () => {
+  it("refuses changes to an index that is being allocated or deleted", async () => {
     const name = "ResourceInUseException";
     await update(create("third c:S - ALL"));
     expect(await refusal(remove("third"))).toEqual({
@@ -281,13 +281,13 @@ describe("UpdateTable refuses", () => {
       "Attempting to create an index which already exists",
     ],
     [
-      "a new index without definitions, though its attributes have some",
+      "a new index without AttributeDefinitions, even for known attributes",
       "Things",
       { ...create("third a:S - ALL"), AttributeDefinitions: undefined },
       `${INVALID}AttributeDefinitions is not specified for index: third`,
     ],
     [
-      "a new index with other definitions",
+      "a new index whose keys are not defined",
       "Things",
       { ...create("third c:S - ALL"), AttributeDefinitions: definitions("d") },
       `${INVALID}Some index key attributes are not defined in AttributeDefinitions. Keys: [c], AttributeDefinitions: [d]`,
@@ -341,13 +341,13 @@ describe("UpdateTable refuses", () => {
       `${INVALID}MaxReadRequestUnits for OnDemandThroughput for index : byColor cannot be specified when the table BillingMode is PROVISIONED`,
     ],
     [
-      "the throughput that an index has",
+      "an unchanged throughput",
       "Provisioned",
       change("byColor", units(1, 1)),
       "The provisioned throughput for the index byColor will not change. The requested value equals the current value. Current ReadCapacityUnits provisioned for index byColor: 1. Requested ReadCapacityUnits: 1. Current WriteCapacityUnits provisioned for index byColor: 1. Requested WriteCapacityUnits: 1. Refer to the Amazon DynamoDB Developer Guide for current limits and how to request higher limits.",
     ],
     [
-      "a change of nothing",
+      "an index update that changes nothing",
       "Things",
       change("first", {}),
       `${INVALID}ProvisionedThroughput or OnDemandThroughput must be specified for index: first`,
@@ -379,7 +379,7 @@ describe("UpdateTable refuses", () => {
     });
   }
 
-  it("the change and the deletion of an index that there is not", async () => {
+  it("to update or delete an index that does not exist", async () => {
     const missing = {
       name: "ResourceNotFoundException",
       message: "Requested resource not found: Index none for table Things",

@@ -29,7 +29,7 @@ describe("a write to a table with global indexes", () => {
   const consumed = async (Item: object) =>
     (await sdk.run("PutItem", { TableName, Item, ReturnConsumedCapacity })).ConsumedCapacity;
 
-  it("costs one unit where a row appears, and nothing where none does", async () => {
+  it("costs one unit for each index that gains a row, and nothing for the others", async () => {
     expect(await consumed(whole)).toEqual({
       TableName,
       CapacityUnits: 4,
@@ -48,7 +48,7 @@ describe("a write to a table with global indexes", () => {
     });
   });
 
-  it("costs one unit where a row changes, and two where it moves", async () => {
+  it("costs one unit if an index row changes, and two if its key changes", async () => {
     await put(whole);
     expect(unitsOf(await consumed(whole))).toEqual({});
     expect(unitsOf(await consumed({ ...whole, more: { S: "x" } }))).toEqual({ byColor: 1 });
@@ -59,13 +59,13 @@ describe("a write to a table with global indexes", () => {
     });
   });
 
-  it("costs by the size of what an index projects", async () => {
+  it("is charged by the size of the projected attributes", async () => {
     const { CapacityUnits, ...rest } = await consumed({ ...whole, more: { S: "x".repeat(2_500) } });
     expect(CapacityUnits).toBe(3 + 3 + 1 + 1);
     expect(unitsOf(rest)).toEqual({ byColor: 3, byDay: 1, byHour: 1 });
   });
 
-  it("costs as much in updates, deletions and batches", async () => {
+  it("costs the same in updates, deletions and batches", async () => {
     await put(whole);
     const Key = thing("a");
     const updated = await sdk.run("UpdateItem", {
@@ -83,12 +83,12 @@ describe("a write to a table with global indexes", () => {
     expect(unitsOf(deleted.ConsumedCapacity)).toEqual({ byDay: 1, byHour: 1 });
   });
 
-  it("says only the sum when that is asked for", async () => {
+  it("reports only the total capacity when TOTAL is requested", async () => {
     const input = { TableName, Item: whole, ReturnConsumedCapacity: "TOTAL" };
     expect((await sdk.run("PutItem", input)).ConsumedCapacity).toEqual({ TableName, CapacityUnits: 4 });
   });
 
-  it("shows in an index only while the item has all its keys", async () => {
+  it("puts the item in an index only while it has all of that index's keys", async () => {
     const found = async () => {
       await sdk.node.feed();
       return names(await sdk.run("Scan", { TableName, IndexName: "byColor" }));
@@ -116,7 +116,7 @@ describe("a table with global indexes refuses", () => {
   const mismatch = (actual: string) =>
     `${INVALID}Type mismatch for Index Key gauge Expected: N Actual: ${actual} IndexName: byColor`;
   const refused: [string, object, string][] = [
-    ["another type", { gauge: { S: "1" } }, mismatch("S")],
+    ["a key of the wrong type", { gauge: { S: "1" } }, mismatch("S")],
     ["NULL", { gauge: { NULL: true } }, mismatch("NULL")],
     ["a map", { gauge: { M: {} } }, mismatch("M")],
     [
@@ -130,12 +130,12 @@ describe("a table with global indexes refuses", () => {
       `${INVALID}Size of hashkey has exceeded the maximum size limit of2048 bytes`,
     ],
     [
-      "partition keys that are long together",
+      "partition keys that are too long together",
       { color: { S: "x".repeat(2047) }, gauge: { N: "1" } },
       `${INVALID}Aggregated size of all hash keys has exceeded the size limit of 2048 bytes`,
     ],
     [
-      "sort keys that are long together",
+      "sort keys that are too long together",
       { weekday: { S: "x".repeat(1023) }, clock: { N: "9" } },
       `${INVALID}Aggregated size of all range keys has exceeded the size limit of 1024 bytes`,
     ],
@@ -163,7 +163,7 @@ describe("a table with global indexes refuses", () => {
     });
   }
 
-  it("a path into a key attribute", async () => {
+  it("a document path into an index key attribute", async () => {
     await put(thing("a", red));
     const input = {
       TableName,
@@ -178,7 +178,7 @@ describe("a table with global indexes refuses", () => {
     });
   });
 
-  it("another type once a new index has been adopted, and leaves older values alone", async () => {
+  it("a key of the wrong type once a new index is adopted, but tolerates existing values", async () => {
     const { index, attributes } = globalIndex("later when:N - ALL");
     const AttributeDefinitions = attributes.map(([AttributeName, AttributeType]) => ({
       AttributeName,

@@ -33,7 +33,7 @@ describe("BatchGetItem", () => {
     });
   });
 
-  it("rounds what it consumes for every item, found or not", async () => {
+  it("rounds up the consumed capacity for each item, found or not", async () => {
     const { ConsumedCapacity } = await node.run("BatchGetItem", {
       RequestItems: {
         Things: { Keys: [key(1), key(2), key(99)] },
@@ -47,7 +47,7 @@ describe("BatchGetItem", () => {
     ]);
   });
 
-  it("hands back the keys of a partition that is out of reach", async () => {
+  it("returns the keys of an unreachable partition as unprocessed", async () => {
     const Keys = Array.from({ length: 20 }, (_, i) => key(i));
     node.partitions.intercept = (_kind, partition) => {
       if (partition >= 4) throw throttled("half of the partitions");
@@ -121,7 +121,7 @@ describe("BatchGetItem", () => {
       "The provided key element does not match the schema",
     ],
     [
-      "one table's expression beside another's attributes of old",
+      "an expression for one table and AttributesToGet for another",
       {
         Things: { Keys: [key(1)], ProjectionExpression: "n" },
         Others: { Keys: [key(1)], AttributesToGet: ["o"] },

@@ -28,7 +28,7 @@ describe("BatchWriteItem", () => {
     expect(await count()).toBe(20);
   });
 
-  it("says what it consumed, by table", async () => {
+  it("reports the consumed capacity by table", async () => {
     const { ConsumedCapacity } = await node.run("BatchWriteItem", {
       RequestItems: { Things: [put(1), put(2, { v: { S: "x".repeat(1500) } })], Others: [put(1)] },
       ReturnConsumedCapacity: "INDEXES",
@@ -39,7 +39,7 @@ describe("BatchWriteItem", () => {
     ]);
   });
 
-  it("hands back what certainly had no effect", async () => {
+  it("returns writes that certainly had no effect as unprocessed", async () => {
     node.partitions.intercept = (kind, partition) => {
       if (kind === "write" && partition >= 4) throw throttled("half of the partitions");
     };
@@ -53,7 +53,7 @@ describe("BatchWriteItem", () => {
     expect(await count()).toBe(20);
   });
 
-  it("starts no more writes once it should stop, and hands them back unless it is a retry", async () => {
+  it("starts no more writes once told to stop, and returns them as unprocessed unless it is a retry", async () => {
     const RequestItems = { Things: Array.from({ length: 20 }, (_, i) => put(i)) };
     let asked = 0;
     const shouldStop = () => ++asked > 5;
@@ -78,7 +78,7 @@ describe("BatchWriteItem", () => {
     expect(most).toBe(2);
   });
 
-  it("is an error when nobody knows what became of a write", async () => {
+  it("fails if the outcome of a write is unknown", async () => {
     node.partitions.intercept = (kind) => {
       if (kind === "write") throw unknownOutcome(1, "the leader went away");
     };
@@ -95,7 +95,7 @@ describe("BatchWriteItem", () => {
     expect(Item.v).toEqual({ N: "2" });
   });
 
-  it("gives every write an id that replication takes, however long the batch's is", async () => {
+  it("gives every write an operation id that replication accepts, however long the batch's id is", async () => {
     const ids: (string | undefined)[] = [];
     const { partitions } = node;
     const write = partitions.write.bind(partitions);
@@ -113,7 +113,7 @@ describe("BatchWriteItem", () => {
     expect(Math.max(...ids.map((id) => id!.length))).toBeLessThanOrEqual(OPERATION_ID_LENGTH_MAX);
   });
 
-  it.each(["constructor", "__proto__", "toString"])("takes a table named %s", async (name) => {
+  it.each(["constructor", "__proto__", "toString"])("accepts a table named %s", async (name) => {
     await createTable(node, name, "pk:S sk:S", { localIndexes: ["byV v:N ALL"] });
     const writes = [1, 2].map((i) => ({ PutRequest: { Item: { pk: { S: "a" }, sk: { S: `${i}` } } } }));
     const RequestItems = Object.fromEntries([[name, writes]]);

@@ -18,12 +18,12 @@ describe("DeleteItem", () => {
     expect(await node.run("GetItem", { TableName: "Things", Key })).toEqual({});
   });
 
-  it("succeeds where there is nothing", async () => {
+  it("succeeds if the item does not exist", async () => {
     const input = { TableName: "Things", Key: { pk: { S: "none" } }, ReturnValues: "ALL_OLD" };
     expect(await node.run("DeleteItem", input)).toEqual({});
   });
 
-  it("is refused by a condition, also where there is nothing", async () => {
+  it("fails if its condition is false, even if the item does not exist", async () => {
     const condition = { ConditionExpression: "v = :v", ExpressionAttributeValues: { ":v": { N: "2" } } };
     for (const key of [Key, { pk: { S: "none" } }]) {
       const error = await node.error("DeleteItem", { TableName: "Things", Key: key, ...condition });
@@ -31,7 +31,7 @@ describe("DeleteItem", () => {
     }
   });
 
-  it("counts what it consumes by the item that was there", async () => {
+  it("consumes capacity by the size of the deleted item", async () => {
     await node.run("PutItem", { TableName: "Things", Item: { ...Key, v: { S: "x".repeat(2000) } } });
     const input = { TableName: "Things", Key, ReturnConsumedCapacity: "TOTAL" };
     expect((await node.run("DeleteItem", input)).ConsumedCapacity.CapacityUnits).toBe(2);
@@ -43,7 +43,7 @@ describe("DeleteItem", () => {
     expect(error.message).toBe("1 validation error detected: ReturnValues can only be ALL_OLD or NONE");
   });
 
-  it("refuses a key that is not the table's", async () => {
+  it("refuses a key that does not match the table's schema", async () => {
     const error = await node.error("DeleteItem", { TableName: "Things", Key: { other: { S: "a" } } });
     expect(error.message).toBe("The provided key element does not match the schema");
   });

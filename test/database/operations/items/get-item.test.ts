@@ -39,7 +39,7 @@ describe("GetItem", () => {
     });
   });
 
-  it("understands the AttributesToGet of old", async () => {
+  it("supports the legacy AttributesToGet parameter", async () => {
     const { Item } = await node.run("GetItem", {
       TableName: "Things",
       Key: key,
@@ -48,7 +48,7 @@ describe("GetItem", () => {
     expect(Item).toEqual({ sk: { N: "1" } });
   });
 
-  it("counts half as much for an eventual read, before the projection, and the least for nothing", async () => {
+  it("charges half for an eventual read, ignores the projection, and charges the minimum for a miss", async () => {
     const consumed = async (more: object) =>
       (await node.run("GetItem", { TableName: "Things", Key: key, ReturnConsumedCapacity: "TOTAL", ...more }))
         .ConsumedCapacity.CapacityUnits;
@@ -85,7 +85,7 @@ describe("GetItem", () => {
       "Key attributes must be scalars; list random access '[]' and map lookup '.' are not allowed: Key: pk",
     ],
     [
-      "a projection that is no projection",
+      "a projection with a syntax error",
       { Key: key, ProjectionExpression: "!!! INVALID !!!" },
       'Invalid ProjectionExpression: Syntax error; token: "!", near: "!!"',
     ],
@@ -112,7 +112,7 @@ describe("GetItem", () => {
     });
   }
 
-  it("looks for the table only after the expressions", async () => {
+  it("validates the expressions before it looks up the table", async () => {
     const input = { TableName: "Missing", Key: { pk: { S: "a" } } };
     expect((await node.error("GetItem", { ...input, ProjectionExpression: "a,,b" })).code).toBe(
       "ValidationException",

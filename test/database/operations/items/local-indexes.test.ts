@@ -26,7 +26,7 @@ describe("local secondary indexes", () => {
     });
   });
 
-  it("hold items in the order of their own sort key, ties in that of the table's", async () => {
+  it("order items by the index's sort key, and break ties by the table's", async () => {
     await put(item("p", "a", { weight: { N: "10" } }));
     await put(item("p", "b", { weight: { N: "-1" } }));
     await put(item("p", "c", { weight: { N: "10" } }));
@@ -62,7 +62,7 @@ describe("local secondary indexes", () => {
     expect(await count()).toEqual([]);
   });
 
-  it("show what they project, and fetch the rest from the table when asked", async () => {
+  it("return the projected attributes, and fetch the rest from the table when asked", async () => {
     const whole = item("p", "a", {
       weight: { N: "1" },
       label: { S: "l" },
@@ -85,7 +85,7 @@ describe("local secondary indexes", () => {
     expect((await query("keys", "pk = :p", values, { Select: "COUNT" })).Count).toBe(1);
   });
 
-  it("walk ties in pages, by a key of four attributes' worth", async () => {
+  it("page through items with equal index keys, using both table and index keys as the cursor", async () => {
     for (let i = 0; i < 7; i++) await put(item("p", `s${i}`, { weight: { N: "1" } }));
     await fc.assert(
       fc.asyncProperty(
@@ -117,7 +117,7 @@ describe("local secondary indexes", () => {
     );
   });
 
-  it("select text by how it begins, zero bytes included", async () => {
+  it("support begins_with on strings, including zero bytes", async () => {
     for (const label of ["a", "a\u0000", "a\u0000b", "ab", "b"]) {
       await put(item("p", JSON.stringify(label), { label: { S: label } }));
     }
@@ -129,7 +129,7 @@ describe("local secondary indexes", () => {
     expect(await labels("a\u0000")).toEqual(["a\u0000", "a\u0000b"]);
   });
 
-  it("cost what they change: nothing, one write, or two", async () => {
+  it("cost zero, one or two writes, depending on what changes", async () => {
     const consumed = async (Item: object) =>
       (await put(Item, { ReturnConsumedCapacity: "INDEXES" })).ConsumedCapacity;
     expect(await consumed(item("p", "a"))).toEqual({
@@ -153,7 +153,7 @@ describe("local secondary indexes", () => {
     });
   });
 
-  it("count a collection's bytes, and show them where they were asked for", async () => {
+  it("report item collection metrics when asked", async () => {
     const metrics = { ReturnItemCollectionMetrics: "SIZE" };
     const response = await put(item("p", "a", { weight: { N: "1" } }), metrics);
     expect(response).toEqual({

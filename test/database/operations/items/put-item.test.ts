@@ -54,7 +54,7 @@ describe("PutItem", () => {
     expect(Item).toEqual({ pk: { S: "a" }, sk: { N: "15" }, v: { N: "0.01" } });
   });
 
-  it("keeps attributes with names that objects inherit", async () => {
+  it("keeps attributes named like members of Object.prototype", async () => {
     const input = `{"TableName":"Plain","Item":{"pk":{"S":"a"},"__proto__":{"S":"x"},"constructor":{"N":"1"}}}`;
     await node.database.execute("PutItem", JSON.parse(input), {});
     const response = await node.database.execute(
@@ -82,7 +82,7 @@ describe("PutItem", () => {
     expect(Item.v).toEqual({ N: "3" });
   });
 
-  it("counts what a write consumes by the larger of the old and the new item", async () => {
+  it("consumes capacity by the larger of the old and the new item", async () => {
     const put = async (bytes: number) => {
       const { ConsumedCapacity } = await node.run("PutItem", {
         TableName: "Plain",
@@ -96,7 +96,7 @@ describe("PutItem", () => {
     expect(await put(10)).toEqual({ TableName: "Plain", CapacityUnits: 3 });
   });
 
-  it("names the table in the capacity when indexes are asked for", async () => {
+  it("reports the table's own capacity when INDEXES is requested", async () => {
     const { ConsumedCapacity } = await node.run("PutItem", {
       TableName: "Plain",
       Item: { pk: { S: "a" } },
@@ -133,7 +133,7 @@ describe("PutItem", () => {
       expect(Item.v).toEqual({ N: "1" });
     });
 
-    it("shows the item that stood in the way when asked", async () => {
+    it("returns the existing item on request when the condition fails", async () => {
       const error = await node.error("PutItem", {
         TableName: "Plain",
         Item: { pk: { S: "a" } },
@@ -156,7 +156,7 @@ describe("PutItem", () => {
       expect(Item.v).toEqual({ N: "2" });
     });
 
-    it("understands the Expected of old", async () => {
+    it("supports the legacy Expected parameter", async () => {
       const put = (Exists: boolean) => ({
         TableName: "Plain",
         Item: { pk: { S: "b" } },
@@ -176,7 +176,7 @@ describe("PutItem", () => {
         "1 validation error detected: Value null at 'tableName' failed to satisfy constraint: Member must not be null",
       ],
       [
-        "an empty table name, and looks no further",
+        "an empty table name, before any other check",
         { TableName: "", Item: {}, ReturnValues: "INVALID" },
         "ValidationException",
         "1 validation error detected: Value at 'TableName' failed to satisfy constraint: Member must have length greater than or equal to 1",
@@ -208,7 +208,7 @@ describe("PutItem", () => {
         "1 validation error detected: Value null at 'item' failed to satisfy constraint: Member must not be null",
       ],
       [
-        "a ReturnValues that is not its own",
+        "a ReturnValues that PutItem does not support",
         { TableName: "Plain", Item: { pk: { S: "a" } }, ReturnValues: "ALL_NEW" },
         "ValidationException",
         "1 validation error detected: ReturnValues can only be ALL_OLD or NONE",
@@ -256,7 +256,7 @@ describe("PutItem", () => {
         "NUMBER_VALUE cannot be converted to String",
       ],
       [
-        "expressions mixed with what came before them",
+        "expressions mixed with legacy parameters",
         {
           TableName: "Plain",
           Item: { pk: { S: "a" } },

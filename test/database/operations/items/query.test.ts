@@ -37,7 +37,7 @@ describe("Query", () => {
     expect(sorts(await of("a", "", {}, { ScanIndexForward: false }))).toEqual([100, 10, 3, 1.5, 0, -2]);
   });
 
-  it("ends with the only item of a table without a sort key, whatever the limit", async () => {
+  it("returns no LastEvaluatedKey for a table without a sort key, even at the limit", async () => {
     await createTable(node, "Plain", "pk:S");
     await node.run("PutItem", { TableName: "Plain", Item: { pk: { S: "a" } } });
     expect(await of("a", "", {}, { TableName: "Plain", Limit: 1 })).toEqual({
@@ -66,7 +66,7 @@ describe("Query", () => {
     });
   }
 
-  it("selects text by how it begins", async () => {
+  it("supports begins_with on strings", async () => {
     await createTable(node, "Texts", "pk:S sk:S");
     for (const sk of ["a", "ab", "abc", "abd", "b", "ab\u0000", "ab\uffff"]) {
       await node.run("PutItem", { TableName: "Texts", Item: { pk: { S: "p" }, sk: { S: sk } } });
@@ -85,7 +85,7 @@ describe("Query", () => {
     ]);
   });
 
-  it("filters after it has counted and limited", async () => {
+  it("applies the filter after Limit and ScannedCount", async () => {
     const response = await of(
       "a",
       "",
@@ -100,13 +100,13 @@ describe("Query", () => {
     });
   });
 
-  it("counts without items, and projects attributes", async () => {
+  it("can return only a count, or only some attributes", async () => {
     expect(await of("a", "", {}, { Select: "COUNT" })).toEqual({ Count: 6, ScannedCount: 6 });
     const projected = await of("a", "sk = :x", { ":x": { N: "3" } }, { ProjectionExpression: "note" });
     expect(projected.Items).toEqual([{ note: { S: "t3" } }]);
   });
 
-  it("says where it stopped even when nothing is left behind", async () => {
+  it("returns LastEvaluatedKey at the limit even if no items remain", async () => {
     const response = await of("a", "", {}, { Limit: 6 });
     expect(response.LastEvaluatedKey).toEqual({ pk: { S: "a" }, sk: { N: "100" } });
     const next = await of("a", "", {}, { Limit: 6, ExclusiveStartKey: response.LastEvaluatedKey });
@@ -134,7 +134,7 @@ describe("Query", () => {
     expect(second.LastEvaluatedKey).toBeUndefined();
   });
 
-  it("walks the same items in pages of any size as in one", async () => {
+  it("returns the same items whatever the page size", async () => {
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: 1, max: 7 }), fc.boolean(), async (Limit, ScanIndexForward) => {
         const whole = sorts(await of("a", "", {}, { ScanIndexForward }));
@@ -156,7 +156,7 @@ describe("Query", () => {
     );
   });
 
-  it("understands the KeyConditions and QueryFilter of old", async () => {
+  it("supports the legacy KeyConditions and QueryFilter parameters", async () => {
     const response = await query({
       KeyConditions: {
         pk: { ComparisonOperator: "EQ", AttributeValueList: [{ S: "a" }] },
@@ -185,7 +185,7 @@ describe("Query", () => {
       "Query condition missed key schema element: pk",
     ],
     [
-      "a condition on what is no key",
+      "a condition on a non-key attribute",
       { KeyConditionExpression: "attr1 = :v", ExpressionAttributeValues: values },
       "Query condition missed key schema element: pk",
     ],
@@ -200,17 +200,17 @@ describe("Query", () => {
       "Invalid KeyConditionExpression: The expression can not be empty;",
     ],
     [
-      "a limit of nothing",
+      "a Limit of zero",
       { KeyConditionExpression: "pk = :v", ExpressionAttributeValues: values, Limit: 0 },
       "1 validation error detected: Value at 'Limit' failed to satisfy constraint: Member must have value greater than or equal to 1",
     ],
     [
-      "a Select that there is not",
+      "an invalid Select",
       { KeyConditionExpression: "pk = :v", ExpressionAttributeValues: values, Select: "INVALID_VALUE" },
       "1 validation error detected: Value 'INVALID_VALUE' at 'select' failed to satisfy constraint: Member must satisfy enum value set: [SPECIFIC_ATTRIBUTES, COUNT, ALL_ATTRIBUTES, ALL_PROJECTED_ATTRIBUTES]",
     ],
     [
-      "an index that there is not",
+      "an index that does not exist",
       { IndexName: "none", KeyConditionExpression: "pk = :v", ExpressionAttributeValues: values },
       "The table does not have the specified index: none",
     ],
@@ -247,7 +247,7 @@ describe("Query", () => {
       "The provided starting key does not match the range key predicate",
     ],
     [
-      "a starting key that is no key",
+      "a starting key that does not match the schema",
       {
         KeyConditionExpression: "pk = :v",
         ExpressionAttributeValues: values,

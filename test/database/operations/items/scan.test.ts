@@ -47,7 +47,7 @@ describe("Scan", () => {
     { ScanFilter: { pk: { ComparisonOperator: "IN", AttributeValueList: values } } },
     { ScanFilter: Object.fromEntries(names.map((name) => [name, { ComparisonOperator: "NULL" }])) },
     { FilterExpression: "contains(:v, pk)", ExpressionAttributeValues: { ":v": { L: values } } },
-  ])("ends a page early if each row costs much, and misses no item (%#)", async (huge) => {
+  ])("ends a page early if rows are expensive to read, and misses no item (%#)", async (huge) => {
     node = new SingleNode({ partitionCount: 1 });
     await createTable(node, "Things", "pk:S");
     for (const pk of values.slice(-COSTLY_ITEMS))
@@ -61,7 +61,7 @@ describe("Scan", () => {
     expect(await node.run("Scan", { TableName: "Empty" })).toEqual({ Items: [], Count: 0, ScannedCount: 0 });
   });
 
-  it("walks the same items in pages of any size as in one, in the same order", async () => {
+  it("returns the same items in the same order whatever the page size", async () => {
     const whole = ids(await scan());
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: 1, max: ITEMS + 1 }), async (Limit) => {
@@ -71,7 +71,7 @@ describe("Scan", () => {
     );
   });
 
-  it("divides the table into segments that have nothing in common and miss nothing", async () => {
+  it("divides the table into disjoint segments that cover every item", async () => {
     const whole = ids(await scan()).sort();
     for (const TotalSegments of [1, 2, 3, 7, 200]) {
       const found: string[] = [];
@@ -82,7 +82,7 @@ describe("Scan", () => {
     }
   });
 
-  it("filters after it has counted and limited", async () => {
+  it("applies the filter after Limit and ScannedCount", async () => {
     const response = await scan({
       FilterExpression: "n < :n",
       ExpressionAttributeValues: { ":n": { N: "10" } },
@@ -121,7 +121,7 @@ describe("Scan", () => {
     expect(new Set(seen).size).toBe(40);
   });
 
-  it("understands the ScanFilter of old", async () => {
+  it("supports the legacy ScanFilter parameter", async () => {
     const response = await scan({
       ScanFilter: { n: { ComparisonOperator: "BETWEEN", AttributeValueList: [{ N: "5" }, { N: "7" }] } },
       AttributesToGet: ["n"],
@@ -129,7 +129,7 @@ describe("Scan", () => {
     expect(response.Items.map((item: { n: { N: string } }) => item.n.N).sort()).toEqual(["5", "6", "7"]);
   });
 
-  it("counts what it consumes by what it evaluated", async () => {
+  it("consumes capacity by the items that it evaluated", async () => {
     const units = async (more: object) =>
       (await scan({ ReturnConsumedCapacity: "TOTAL", ...more })).ConsumedCapacity.CapacityUnits;
     expect(await units({})).toBe(0.5);
@@ -138,12 +138,12 @@ describe("Scan", () => {
 
   const refused: [string, object, string][] = [
     [
-      "a segment of nothing",
+      "Segment without TotalSegments",
       { Segment: 0 },
       "The TotalSegments parameter is required but was not present in the request when Segment parameter is present",
     ],
     [
-      "segments without one",
+      "TotalSegments without Segment",
       { TotalSegments: 4 },
       "The Segment parameter is required but was not present in the request when parameter TotalSegments is present",
     ],
@@ -158,22 +158,22 @@ describe("Scan", () => {
       "1 validation error detected: Value at 'TotalSegments' failed to satisfy constraint: Member must have value less than or equal to 1000000",
     ],
     [
-      "a limit of nothing",
+      "a Limit of zero",
       { Limit: 0 },
       "1 validation error detected: Value at 'Limit' failed to satisfy constraint: Member must have value greater than or equal to 1",
     ],
     [
-      "a starting key that is no key",
+      "a starting key that does not match the schema",
       { ExclusiveStartKey: { other: { S: "x" }, pk: { S: "x" } } },
       "The provided starting key is invalid: The provided key element does not match the schema",
     ],
     [
-      "an index that there is not",
+      "an index that does not exist",
       { IndexName: "none" },
       "The table does not have the specified index: none",
     ],
     [
-      "attributes that are not said",
+      "SPECIFIC_ATTRIBUTES without a projection",
       { Select: "SPECIFIC_ATTRIBUTES" },
       "1 validation error detected: Must specify the AttributesToGet or ProjectionExpression when choosing to get SPECIFIC_ATTRIBUTES",
     ],
@@ -198,7 +198,7 @@ describe("Scan", () => {
     );
   });
 
-  it("reads integers as the service does: without their fractions, and refused when they do not fit", async () => {
+  it("truncates fractions in integer parameters and refuses those out of range, as DynamoDB does", async () => {
     const whole = await node.run("Scan", { TableName: "Things", Segment: 1, TotalSegments: 2 });
     const cut = await node.run("Scan", { TableName: "Things", Segment: 1.5, TotalSegments: 2.9 });
     expect(cut).toEqual(whole);

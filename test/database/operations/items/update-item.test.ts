@@ -18,7 +18,7 @@ describe("UpdateItem", () => {
     expect(await stored()).toEqual({ ...Key, v: { N: "1" } });
   });
 
-  it("creates an item of nothing but its key when there is nothing to update", async () => {
+  it("creates an item with only its key when there is nothing to update", async () => {
     await update({});
     expect(await stored()).toEqual(Key);
   });
@@ -40,7 +40,7 @@ describe("UpdateItem", () => {
     expect(await stored()).toEqual({ ...Key, s: { NS: ["-1", "9", "9.5", "10", "100"] } });
   });
 
-  it("sees the item as it was in every part of the expression", async () => {
+  it("evaluates every part of the expression against the old item", async () => {
     await node.run("PutItem", { TableName: "Things", Item: { ...Key, x: { N: "1" }, y: { N: "2" } } });
     await update({ UpdateExpression: "SET x = y, y = x" });
     expect(await stored()).toEqual({ ...Key, x: { N: "2" }, y: { N: "1" } });
@@ -79,13 +79,13 @@ describe("UpdateItem", () => {
       });
     }
 
-    it("no old attributes where there were none", async () => {
+    it("have no old attributes if there were none", async () => {
       const more = { UpdateExpression: "SET fresh = :v", ExpressionAttributeValues: { ":v": { S: "x" } } };
       expect(await update({ ...more, ReturnValues: "UPDATED_OLD" })).toEqual({});
     });
   });
 
-  it("is refused by a condition, which it shows the item to when asked", async () => {
+  it("fails if its condition is false, and returns the item on request", async () => {
     await node.run("PutItem", { TableName: "Things", Item: { ...Key, v: { N: "1" } } });
     const error = await node.error("UpdateItem", {
       TableName: "Things",
@@ -100,7 +100,7 @@ describe("UpdateItem", () => {
     expect(await stored()).toEqual({ ...Key, v: { N: "1" } });
   });
 
-  it("understands the AttributeUpdates of old", async () => {
+  it("supports the legacy AttributeUpdates parameter", async () => {
     await node.run("PutItem", { TableName: "Things", Item: { ...Key, n: { N: "1" }, gone: { S: "x" } } });
     await update({
       AttributeUpdates: {
@@ -113,7 +113,7 @@ describe("UpdateItem", () => {
     expect(await stored()).toEqual({ ...Key, n: { N: "3" }, put: { S: "y" } });
   });
 
-  it("refuses an item that grows too big, whatever was there", async () => {
+  it("refuses an update that makes the item too large, and leaves the item unchanged", async () => {
     const part = "x".repeat(205_000);
     await node.run("PutItem", { TableName: "Things", Item: { ...Key, one: { S: part } } });
     const error = await node.error("UpdateItem", {
@@ -133,7 +133,7 @@ describe("UpdateItem", () => {
       "One or more parameter values were invalid: Cannot update attribute pk. This attribute is part of the key",
     ],
     [
-      "a change of the key in the way of old",
+      "a change of the key through AttributeUpdates",
       { AttributeUpdates: { pk: { Value: { S: "b" } } } },
       "One or more parameter values were invalid: Cannot update attribute pk. This attribute is part of the key",
     ],
@@ -143,7 +143,7 @@ describe("UpdateItem", () => {
       "1 validation error detected: Invalid UpdateExpression: The expression can not be empty;",
     ],
     [
-      "an expression that is none",
+      "an expression with a syntax error",
       { UpdateExpression: "INVALID SYNTAX HERE", ExpressionAttributeValues: { ":v": { S: "x" } } },
       '1 validation error detected: Invalid UpdateExpression: Syntax error; token: "INVALID", near: "INVALID SYNTAX"',
     ],

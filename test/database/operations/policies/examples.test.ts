@@ -26,17 +26,17 @@ beforeEach(async () => {
   game = await Game.start();
 });
 
-describe("leading keys", () => {
+describe("conditions on dynamodb:LeadingKeys", () => {
   const own = asAlice(
     allow("*", "Scores*", { "ForAllValues:StringEquals": { "dynamodb:LeadingKeys": "${aws:username}" } }),
   );
 
-  it("confine every operation to the user's items, but for Scan", async () => {
+  it("confine every operation except Scan to the user's items", async () => {
     await game.refuses(own, ...itemCalls("bob"));
     await game.allows(own, ...itemCalls("alice"), scan());
   });
 
-  it("count every part of a request", async () => {
+  it("apply to every part of a request", async () => {
     const Keys = [keyOf("alice"), keyOf("bob")];
     const Statements = ["alice", "bob"].map((player) => ({
       Statement: `DELETE FROM Scores ${where(player)}`,
@@ -64,7 +64,7 @@ describe("leading keys", () => {
     );
   });
 
-  it("are those of the index that is read", async () => {
+  it("use the partition key of the index that is read", async () => {
     const both = (IndexName: string, player: string): Call => [
       "Query",
       { TableName, IndexName, KeyConditions: { game: equals("go"), player: equals(player) } },
@@ -90,7 +90,7 @@ describe("leading keys", () => {
     await game.refuses(own, call);
   });
 
-  it("see parameters, and the item that EXISTS really reads", async () => {
+  it("apply to statement parameters, and to the item that EXISTS really reads", async () => {
     await game.refuses(
       own,
       sql("SELECT * FROM Scores WHERE player = ?", { Parameters: [{ S: "bob" }] }),
@@ -98,7 +98,7 @@ describe("leading keys", () => {
     );
   });
 
-  it("cannot be left by a start key or a forged token", async () => {
+  it("cannot be bypassed with a start key or a forged token", async () => {
     await expect(game.run(...query({ ExclusiveStartKey: keyOf("bob") }), own)).rejects.toThrow(
       "outside query",
     );
@@ -114,7 +114,7 @@ describe("leading keys", () => {
     ["N", "10", ["1e1", "10.0", "+010"], "11"],
     ["B", "AQ==", ["AR==", "AQ"], "Ag=="],
     ["S", "\ufffd", ["\ud800"], "\u{1f600}"],
-  ])("are denied in every spelling of type %s", async (type, key, spellings, other) => {
+  ])("deny a key of type %s however it is spelled", async (type, key, spellings, other) => {
     await createTable(game, "Typed", `pk:${type}`);
     const context = asAlice(
       allow("*"),
@@ -136,7 +136,7 @@ describe("leading keys", () => {
   });
 });
 
-describe("attributes", () => {
+describe("conditions on dynamodb:Attributes", () => {
   const returns = { "dynamodb:ReturnValues": ["NONE", "UPDATED_OLD", "UPDATED_NEW"] };
   const some = asAlice(
     allow("*", "Scores*", {
@@ -166,7 +166,7 @@ describe("attributes", () => {
     ["PutItem", { TableName, Item: { ...keyOf("alice"), [name]: { N: "1" } } }],
   ];
 
-  it("count wherever a request names them", async () => {
+  it("apply wherever a request names an attribute", async () => {
     await game.refuses(
       some,
       ...uses("secret"),
@@ -175,7 +175,7 @@ describe("attributes", () => {
     await game.allows(some, ...uses("score"));
   });
 
-  it("are not returned without being named", async () => {
+  it("refuse requests that would return attributes without naming them", async () => {
     const onFailure = { ReturnValuesOnConditionCheckFailure: "ALL_OLD" };
     const failing = { ConditionExpression: "attribute_not_exists(score)", ...onFailure };
     await game.refuses(
@@ -198,7 +198,7 @@ describe("attributes", () => {
     }
   });
 
-  it("can be kept from updates", async () => {
+  it("can protect an attribute from updates", async () => {
     const context = asAlice(
       allow("UpdateItem", "Scores", {
         "ForAllValues:StringNotLike": { "dynamodb:Attributes": "sec*" },
@@ -210,8 +210,8 @@ describe("attributes", () => {
   });
 });
 
-describe("actions and resources", () => {
-  it("give read-only access", async () => {
+describe("a policy's actions and resources", () => {
+  it("can give read-only access", async () => {
     const context = asAlice(allow("GetItem BatchGetItem Scan Query ConditionCheckItem", "Scores"));
     for (const call of itemCalls("bob")) {
       if (/Get|Query|ConditionCheck/.test(JSON.stringify(call))) await game.allows(context, call);
@@ -219,7 +219,7 @@ describe("actions and resources", () => {
     }
   });
 
-  it("keep a table and its indexes apart", async () => {
+  it("distinguish a table from its indexes", async () => {
     const IndexName = "ByScore";
     const context = asAlice(
       allow("*", "Scores/index/ByScore", { StringEquals: { "dynamodb:Select": "ALL_PROJECTED_ATTRIBUTES" } }),
@@ -236,7 +236,7 @@ describe("actions and resources", () => {
     );
   });
 
-  it("allow only transactions, or none", async () => {
+  it("can allow only transactions, or forbid them", async () => {
     const enclosed = {
       "ForAnyValue:StringEquals": {
         "dynamodb:EnclosingOperation": ["TransactGetItems", "TransactWriteItems", "ExecuteTransaction"],
@@ -250,7 +250,7 @@ describe("actions and resources", () => {
     }
   });
 
-  it("allow SELECT but no full scan", async () => {
+  it("can allow SELECT but forbid a full scan", async () => {
     const context = asAlice(
       allow("PartiQLSelect"),
       deny("PartiQLSelect", "Scores", { Bool: { "dynamodb:FullTableScan": ["true"] } }),
@@ -264,7 +264,7 @@ describe("actions and resources", () => {
     );
   });
 
-  it("deny a table and its stream under its ARN or any iterator", async () => {
+  it("can deny a table and its stream, whether accessed by ARN or by iterator", async () => {
     const context = asAlice({ Effect: "Allow", Action: "*", Resource: "*" }, deny("*", "Scores*"));
     const arn = "arn:aws:dynamodb:us-east-1:000000000000:table/Scores";
     await game.refuses(

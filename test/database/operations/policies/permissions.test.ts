@@ -136,7 +136,7 @@ describe("every operation", () => {
     }
   });
 
-  it("works out its needs once, and only if policies are enforced", async () => {
+  it("computes its required permissions once, and only if policies are enforced", async () => {
     const game = await Game.start();
     const permissions = vi.spyOn(
       OPERATIONS.find(({ name }) => name === "GetItem")!,

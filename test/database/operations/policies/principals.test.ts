@@ -54,7 +54,7 @@ async function deleteUser(UserName: string, { AccessKeyId }: Key): Promise<void>
 }
 
 describe("a cluster's region and account", () => {
-  it("make a Deny from that AWS account work", async () => {
+  it("make a Deny copied from that AWS account take effect", async () => {
     const denying = { Effect: "Deny", Action: "*", Resource: ResourceArn };
     const key = await node.createUser(
       "alice",
@@ -73,7 +73,7 @@ describe("a cluster's region and account", () => {
     expect(await mayRead(await node.createUser("alice", document))).toBe(isAllowed);
   });
 
-  it("are required in every kind of policy", async () => {
+  it("must match the ARNs in every kind of policy", async () => {
     const PolicyDocument = allow("*", { Resource: FOREIGN });
     const Policy = naming("Deny", "*").replace(ResourceArn, FOREIGN);
     const PolicyArn = await node.createPolicy("valid");
@@ -96,7 +96,7 @@ describe("a cluster's region and account", () => {
   it.each([
     [FOREIGN, "AccessDeniedException"],
     [ResourceArn.replace("eu-west-1", "us-east-1"), "ValidationException"],
-  ])("keep %s from reaching the table of that name", async (TableName, code) => {
+  ])("keep the foreign ARN %s from reaching the local table of that name", async (TableName, code) => {
     const Statement = `SELECT * FROM "${TableName}" WHERE pk = 'a'`;
     for (const [operation, input] of Object.entries({
       DeleteTable: { TableName },
@@ -141,7 +141,7 @@ describe("a resource policy", () => {
   });
 
   it.each([RoleArn, "arn:aws:sts::123456789012:assumed-role/app/job"])(
-    "does not grant to a new role: %s",
+    "grants nothing to a new role with a deleted role's name: %s",
     async (arn) => {
       await createRole();
       await put(naming("Allow", arn));
@@ -181,7 +181,7 @@ describe("a resource policy", () => {
   );
 });
 
-it("a trust policy follows its user through a rename, and ends with it", async () => {
+it("a trust policy follows a renamed user, and stops applying when the user is deleted", async () => {
   const first = await node.createUser("alice");
   await createRole(`${IAM}user/alice`);
   await node.iam.updateUser({ UserName: "alice", NewUserName: "eve" });

@@ -18,7 +18,7 @@ beforeEach(async () => {
 });
 
 describe("resource policies", () => {
-  it("change by revision", async () => {
+  it("are changed or deleted only if ExpectedRevisionId matches", async () => {
     const isNotFound = async (...call: Call) =>
       expect((await game.error(...call)).code).toBe("PolicyNotFoundException");
     await isNotFound("GetResourcePolicy", { ResourceArn });
@@ -57,7 +57,7 @@ describe("resource policies", () => {
     await game.refuses(context, keyed("GetItem"));
   });
 
-  it("lock their author out only on confirmation", async () => {
+  it("can lock out their author only if the request confirms it", async () => {
     const context = asAlice(allow("*"));
     await expect(game.run(...put(BAN), context)).rejects.toThrow("will not allow you to update");
     await game.allows(context, put(BAN, { ConfirmRemoveSelfResourceAccess: true }));
@@ -75,8 +75,8 @@ describe("resource policies", () => {
   });
 });
 
-describe("tags", () => {
-  it("of the table and of the request decide, in any case of their keys", async () => {
+describe("tag conditions", () => {
+  it("match the tags of the table and of the request, ignoring the case of their keys", async () => {
     const tag = (...Tags: object[]): Call => ["TagResource", { ResourceArn, Tags }];
     const red = { Key: "Team", Value: "red" };
     const tagger = asAlice(allow("*", "*", { StringEquals: { "aws:RequestTag/team": "red" } }));
@@ -103,12 +103,12 @@ describe("a table that the node learns of late", () => {
     });
   }
 
-  it.each(calls)("grants %s by its policy", async (...call) => {
+  it.each(calls)("allows %s through its resource policy", async (...call) => {
     appearOnRefresh(1, GRANT);
     await game.allows(asAlice(), call);
   });
 
-  it.each(calls)("denies %s that was admitted without it", async (...call) => {
+  it.each(calls)("denies %s, even if it was admitted before the policy was known", async (...call) => {
     appearOnRefresh(2, BAN);
     await expect(game.run(...call, asAlice(allow("*")))).rejects.toThrow("explicit deny");
   });

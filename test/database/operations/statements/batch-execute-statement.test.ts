@@ -74,7 +74,7 @@ describe("BatchExecuteStatement", () => {
     ]);
   });
 
-  it("writes what it can, and shows items whose condition failed", async () => {
+  it("applies the writes that it can, and returns the items whose condition failed", async () => {
     const Statements = [
       { Statement: "INSERT INTO Things VALUE {'pk': 'new', 'sk': 1}" },
       { Statement: "INSERT INTO Things VALUE {'pk': 'a', 'sk': 1}" },
@@ -122,7 +122,7 @@ describe("BatchExecuteStatement", () => {
     expect(ids.sort()).toEqual(["id.0", "id.1"]);
   });
 
-  it("refuses reads beside writes, and two writes of one item", async () => {
+  it("refuses a mix of reads and writes, and two writes to one item", async () => {
     const insert = "INSERT INTO Things VALUE {'pk': 'never', 'sk': 1.0}";
     expect(await error(["SELECT * FROM Things WHERE pk = 'a' AND sk = 1", insert])).toEqual({
       name: "ValidationException",
@@ -176,7 +176,7 @@ describe("BatchExecuteStatement", () => {
     expect(await statements.error(indexed)).toMatch(/^ThrottlingException/);
   });
 
-  it("takes 1 to 25 statements", async () => {
+  it("accepts 1 to 25 statements", async () => {
     const read = "SELECT * FROM Things WHERE pk = 'a' AND sk = 1";
     expect(await batch(Array.from({ length: 25 }, () => read))).toMatchObject({ Responses: { length: 25 } });
     expect((await error([])).message).toContain("Member must have length greater than or equal to 1");
@@ -185,7 +185,7 @@ describe("BatchExecuteStatement", () => {
     );
   });
 
-  it("starts no more statements once it should stop, and reports a retried write as uncertain", async () => {
+  it("starts no more statements once told to stop, and reports a retried write as uncertain", async () => {
     const node = new SingleNode();
     await createTable(node, TableName, "pk:N");
     const Statements = [1, 2, 3].map((pk) => ({ Statement: `INSERT INTO Things VALUE {'pk': ${pk}}` }));

@@ -19,7 +19,7 @@ describe("ExecuteTransaction", () => {
   });
   afterAll(() => statements.stop());
 
-  it("writes and checks, and reads what was written", async () => {
+  it("runs writes and condition checks, and reads back what was written", async () => {
     await run(
       "INSERT INTO users VALUE {'user_id': 101, 'name': 'Ada'}",
       "UPDATE Things SET v = 'y' WHERE pk = 'a' AND sk = 1",
@@ -49,7 +49,7 @@ describe("ExecuteTransaction", () => {
     expect(await userNames()).toEqual([]);
   });
 
-  it("takes parameters, and shows the item whose condition failed", async () => {
+  it("accepts parameters, and returns the item whose condition failed", async () => {
     const Item = { pk: { S: "shown" }, sk: { N: "1" } };
     await statements.put(Item);
     const TransactStatements = [
@@ -64,14 +64,14 @@ describe("ExecuteTransaction", () => {
     );
   });
 
-  it("leaves selected paths in their places", async () => {
+  it("keeps the nesting of selected paths in the result", async () => {
     await run("INSERT INTO Things VALUE {'pk': 'nested', 'sk': 1, 'm': {'x': 1, 'y': 2}, 'l': [3, 4]}");
     expect(await run("SELECT m.x, l[1] FROM Things WHERE pk = 'nested' AND sk = 1")).toEqual({
       Responses: [{ Item: { m: { M: { x: { N: "1" } } }, l: { L: [{ N: "4" }] } } }],
     });
   });
 
-  it("is done once for a token, and counts capacity", async () => {
+  it("runs only once per client token, and reports consumed capacity", async () => {
     const send = (Statement: string, S: string, ClientRequestToken?: string) =>
       statements.sdk.run("ExecuteTransaction", {
         TransactStatements: [{ Statement, Parameters: [{ S }] }],
@@ -94,7 +94,7 @@ describe("ExecuteTransaction", () => {
     });
   });
 
-  it("takes 1 to 100 statements, and 4 MB", async () => {
+  it("accepts 1 to 100 statements, and up to 4 MB", async () => {
     const insert = (sk: string) => `INSERT INTO Things VALUE {'pk': 'many', 'sk': ${sk}}`;
     expect((await error()).message).toContain("greater than or equal to 1");
     expect((await error(...numbered(101, insert))).message).toContain("less than or equal to 100");
@@ -131,7 +131,7 @@ describe("ExecuteTransaction", () => {
     ],
     [deletion, deletion, "Transaction request cannot include multiple operations on one item"],
     [selection, selection, "Transaction request cannot include multiple operations on one item"],
-  ])("refuses %s beside %s", async (first, second, message) => {
+  ])("refuses %s together with %s", async (first, second, message) => {
     expect(await error(first, second)).toEqual({ name: "ValidationException", message });
   });
 

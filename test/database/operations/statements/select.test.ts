@@ -112,7 +112,7 @@ describe("SELECT", () => {
     );
   });
 
-  it("shows each path under its last name", async () => {
+  it("returns each selected path under the name of its last element", async () => {
     const { Items } = await run("SELECT m.n, m.l[1], pk FROM Things WHERE pk = 'a'");
     expect(Items).toEqual([
       { pk: { S: "a" } },
@@ -206,7 +206,7 @@ describe("SELECT", () => {
       expect((await run(statement, [{ S: "a" }], { NextToken, Limit: 5 })).Items).toHaveLength(2);
     });
 
-    it("refuses a forged token that leads out of the rows", async () => {
+    it("refuses a forged token that points outside the rows being read", async () => {
       const { NextToken } = await run("SELECT * FROM Things", undefined, { Limit: 1 });
       const bytes = Buffer.from(NextToken!, "base64url");
       for (const forged of [
@@ -307,13 +307,13 @@ describe("SELECT", () => {
     );
   });
 
-  it("stops planning at too many reads, before it gets to a key that is too long", async () => {
+  it("stops planning once there are too many reads, before it reaches an oversized key", async () => {
     const values = Array.from({ length: 50 }, (_, i) => i).join(", ");
     const where = `pk IN ['a', 'b', '${"z".repeat(3_000)}'] AND sk IN [${values}]`;
     expect(await error(`SELECT * FROM Things WHERE ${where}`)).toMatch(/Too many decomposed/);
   });
 
-  it("refuses too many reads, and strong ones of a global index", async () => {
+  it("refuses too many reads, and strong reads of a global index", async () => {
     const values = Array.from({ length: 51 }, (_, i) => i).join(", ");
     expect(await error(`SELECT * FROM Things WHERE pk = 'a' AND sk IN [${values}]`)).toBe(
       "ValidationException: Too many decomposed read operations for a given query.",

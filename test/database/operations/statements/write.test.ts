@@ -101,7 +101,7 @@ describe("statements that write", () => {
       expect(Items).toEqual([item]);
     });
 
-    it("returns no item when nothing is left to show", async () => {
+    it("returns no item when there are no attributes to return", async () => {
       const { Items } = await run(
         "UPDATE Things REMOVE n WHERE pk = 'a' AND sk = 1 RETURNING MODIFIED NEW *",
       );
@@ -114,14 +114,14 @@ describe("statements that write", () => {
       expect(await stored()).toMatchObject({ n: { N: "-2" }, d: { N: "2" }, l: { L: [{ S: "old" }] } });
     });
 
-    it("never makes an item", async () => {
+    it("never creates an item", async () => {
       expect(await error("UPDATE Things SET n = 1 WHERE pk = 'b' AND sk = 1")).toBe(failed);
       expect(
         await error("UPDATE Things SET n = 1 WHERE pk = 'b' AND sk = 1 AND attribute_not_exists(pk)"),
       ).toBe(failed);
     });
 
-    it("needs the other conditions to hold, and shows the item when asked", async () => {
+    it("requires its non-key conditions to hold, and returns the item on request if they fail", async () => {
       const update = "UPDATE Things SET n = 1 WHERE pk = 'a' AND sk = 1 AND";
       expect(await error(`${update} (n = 6 OR n < 3)`)).toBe(failed);
       const onFailure = { ReturnValuesOnConditionCheckFailure: "ALL_OLD" };
@@ -143,14 +143,14 @@ describe("statements that write", () => {
       expect(await run(statement)).toEqual({ Items: [] });
     });
 
-    it("needs the other conditions to hold only when there is an item", async () => {
+    it("checks its non-key conditions only if the item exists", async () => {
       expect(await error("DELETE FROM Things WHERE pk = 'a' AND sk = 1 AND v = 'y'")).toBe(failed);
       expect(await stored()).toBeDefined();
       expect(await run("DELETE FROM Things WHERE pk = 'b' AND sk = 1 AND v = 'y'")).toEqual({ Items: [] });
     });
   });
 
-  it("counts capacity", async () => {
+  it("report consumed capacity", async () => {
     const more = { ReturnConsumedCapacity: "TOTAL" };
     expect(await run("INSERT INTO Things VALUE {'pk': 'a', 'sk': 1}", undefined, more)).toEqual({
       Items: [],
@@ -201,7 +201,7 @@ describe("statements that write", () => {
       "INSERT INTO Things VALUE {'pk': 'a', 'sk': 1} RETURNING ALL OLD *",
       "RETURNING is not supported in INSERT",
     ],
-  ])("refuses %s", async (statement, message) => {
+  ])("are refused if invalid: %s", async (statement, message) => {
     await statements.put({ ...key, v: { S: "x" } });
     expect(await error(statement)).toBe(`ValidationException: ${message}`);
     expect(await stored()).toEqual({ ...key, v: { S: "x" } });

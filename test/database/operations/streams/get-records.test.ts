@@ -52,7 +52,7 @@ describe("GetRecords", () => {
     ["OLD_IMAGE", true, false],
   ];
   for (const [view, hasOld, hasNew] of views) {
-    it(`shows of a change what ${view} says`, async () => {
+    it(`returns the images that ${view} specifies`, async () => {
       const arn = await client.createTable("Things", view);
       await client.put("Things", "a");
       await client.put("Things", "a", { n: { N: "1" } });
@@ -63,7 +63,7 @@ describe("GetRecords", () => {
     });
   }
 
-  it("pages by Limit, and goes on with records that come later", async () => {
+  it("pages by Limit, and continues with records that arrive later", async () => {
     const arn = await client.createTable("Things");
     for (let n = 0; n < 5; n++) await client.put("Things", "a", { n: { N: String(n) } });
     const ShardId = await client.shardWithRecords(arn);
@@ -115,7 +115,7 @@ describe("GetRecords", () => {
     expect(after.NextShardIterator).toBeUndefined();
   });
 
-  it("refuses an iterator after 15 minutes, and gives each next one as long", async () => {
+  it("expires an iterator after 15 minutes, and gives each next iterator a fresh 15 minutes", async () => {
     const arn = await client.createTable("Things");
     const [ShardId] = await client.shards(arn);
     const first = await client.iterator({ StreamArn: arn, ShardId, ShardIteratorType: "TRIM_HORIZON" });
@@ -130,7 +130,7 @@ describe("GetRecords", () => {
     expect((await client.page(next!)).Records).toEqual([]);
   });
 
-  it("refuses what is no iterator, and limits that it does not have", async () => {
+  it("refuses an invalid iterator, and a Limit that is out of range", async () => {
     const arn = await client.createTable("Things");
     const [ShardId] = await client.shards(arn);
     const iterator = await client.iterator({ StreamArn: arn, ShardId, ShardIteratorType: "TRIM_HORIZON" });

@@ -96,14 +96,14 @@ describe("DescribeStream", () => {
     expect((await describeIt({ StreamArn, Limit: 3 })).Shards).toEqual(first.Shards!.slice(0, 3));
   });
 
-  it("knows no shard with a parent", async () => {
+  it("lists no child shards, since no shard has a parent", async () => {
     const StreamArn = await client.createTable("Things");
     const [ShardId] = await client.shards(StreamArn);
     const ShardFilter = { Type: "CHILD_SHARDS", ShardId } as const;
     expect((await describeIt({ StreamArn, ShardFilter })).Shards).toEqual([]);
   });
 
-  it("shows a change as under way until every partition has adopted it, and no other change of the table", async () => {
+  it("shows ENABLING or DISABLING until every partition has adopted it, ignoring other table changes", async () => {
     const update = (change: object) => client.node.run("UpdateTable", { TableName: "Things", ...change });
     /** Simulates the background task that records when all partitions have adopted a change. */
     const adopt = () =>
@@ -193,7 +193,7 @@ describe("GetShardIterator", () => {
     numbers = (await client.read(arn, ShardId)).map(({ dynamodb }) => dynamodb!.SequenceNumber!);
   });
 
-  it("begins at the start, at a record, behind it, or behind the last one", async () => {
+  it("starts at the oldest record, at or after a given record, or after the latest one", async () => {
     expect(await values({ ShardIteratorType: "TRIM_HORIZON" })).toEqual(["1", "2", "3", "4"]);
     const SequenceNumber = numbers[1]!;
     expect(await values({ ShardIteratorType: "AT_SEQUENCE_NUMBER", SequenceNumber })).toEqual([
@@ -212,7 +212,7 @@ describe("GetShardIterator", () => {
     expect(Records!.map(({ dynamodb }) => dynamodb!.NewImage!["n"]!.N)).toEqual(["5"]);
   });
 
-  it("begins at the first record of a time or later", async () => {
+  it("starts at the first record at or after a given time", async () => {
     const startSeconds = Date.UTC(2026, 10, 22) / 1000;
     for (const [seconds, expected] of [
       [-startSeconds - 1, ["1", "2", "3", "4"]],

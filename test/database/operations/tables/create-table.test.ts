@@ -9,7 +9,7 @@ describe("CreateTable", () => {
     node = new SingleNode();
   });
 
-  it("describes what it made", async () => {
+  it("describes the new table", async () => {
     const { TableDescription } = await node.run("CreateTable", {
       TableName: "Things",
       AttributeDefinitions: [
@@ -84,7 +84,7 @@ describe("CreateTable", () => {
     ]);
   });
 
-  it("that another node has just finished is found, because a node asks what it missed before it says no", async () => {
+  it("on another node is seen at once, because a node refreshes its catalog before reporting not found", async () => {
     node.group.refresh = async () => {
       node.group.refresh = () => Promise.resolve();
       await node.run("CreateTable", tableRequest("Things", "pk:S"));
@@ -100,7 +100,7 @@ describe("CreateTable", () => {
     });
   });
 
-  it("never gives a table the id of another, though that was deleted", async () => {
+  it("never reuses a table id, even that of a deleted table", async () => {
     const ids = new Set<number>();
     for (let i = 0; i < 3; i++) {
       await node.run("CreateTable", tableRequest("Things", "pk:S"));
@@ -178,12 +178,12 @@ describe("CreateTable", () => {
       "1 validation error detected: Value '[KeySchemaElement(attributeName=pk, keyType=HASH), KeySchemaElement(attributeName=sk, keyType=RANGE), KeySchemaElement(attributeName=extra, keyType=RANGE)]' at 'keySchema' failed to satisfy constraint: Member must have length less than or equal to 2",
     ],
     [
-      "a key type that there is not",
+      "an invalid key type",
       { ...plain, KeySchema: [{ AttributeName: "pk", KeyType: "INVALID" }] },
       "1 validation error detected: Value 'INVALID' at 'keySchema.1.member.keyType' failed to satisfy constraint: Member must satisfy enum value set: [HASH, RANGE]",
     ],
     [
-      "an attribute type that there is not",
+      "an invalid attribute type",
       { ...plain, AttributeDefinitions: [{ AttributeName: "pk", AttributeType: "INVALID" }] },
       "1 validation error detected: Value 'INVALID' at 'attributeDefinitions.1.member.attributeType' failed to satisfy constraint: Member must satisfy enum value set: [B, N, S]",
     ],
@@ -193,7 +193,7 @@ describe("CreateTable", () => {
       `${invalid}Some index key attributes are not defined in AttributeDefinitions. Keys: [other], AttributeDefinitions: [pk]`,
     ],
     [
-      "an attribute that is no key",
+      "a defined attribute that no key uses",
       { ...tableRequest("Things", "pk:S sk:S"), KeySchema: [{ AttributeName: "pk", KeyType: "HASH" }] },
       `${invalid}Number of attributes in KeySchema does not exactly match number of attributes defined in AttributeDefinitions`,
     ],
@@ -228,7 +228,7 @@ describe("CreateTable", () => {
       `${invalid}Index KeySchema does not have the same leading hash key as table KeySchema for index: one. index hash key: sk, table hash key: pk`,
     ],
     [
-      "included attributes that are not said",
+      "INCLUDE without NonKeyAttributes",
       withIndex({ Projection: { ProjectionType: "INCLUDE" } }),
       `${invalid}ProjectionType is INCLUDE, but NonKeyAttributes is not specified`,
     ],

@@ -8,7 +8,7 @@ import { createTable, tableRequest } from "../../../support/tables.js";
 const TableName = "Things";
 const LONG_NAME = `a${"\udc00".repeat(100_000)}`;
 
-it("counts a lone surrogate as one character, and a pair too", async () => {
+it("length limits count both a lone surrogate and a surrogate pair as one character", async () => {
   const node = new SingleNode({ partitionCount: 1 });
   const projecting = (name: string) =>
     tableRequest(TableName, "p:S", { globalIndexes: [`index g:S - ${name}`] });
@@ -34,7 +34,7 @@ it("can describe and delete a table with a name that release 0.1.0 accepted", as
   expect(node.group.bytes).toBeLessThan(5_000);
 });
 
-it("adds nothing to a full system group, but lets clients make room", async () => {
+it("a full system group refuses additions, but allows changes that free space", async () => {
   const node = new SingleNode({ partitionCount: 1 });
   await createTable(node, TableName, "p:S", { request: { DeletionProtectionEnabled: true } });
   const ResourceArn = (await node.run("DescribeTable", { TableName })).Table.TableArn;
@@ -51,7 +51,7 @@ it("adds nothing to a full system group, but lets clients make room", async () =
   await node.run("DeleteTable", { TableName });
 });
 
-it("keeps the last part of the system group for the administrator", async () => {
+it("the last of the system group's space is reserved for the administrator", async () => {
   const node = new SingleNode({ partitionCount: 1 });
   node.group.bytes += TENANT_BYTES_MAX;
   const request = tableRequest(TableName, "p:S");

@@ -74,7 +74,7 @@ describe("DeleteTable", () => {
     expect((await node.run("ListTables", {})).TableNames).toEqual(["Others"]);
   });
 
-  it("gives a new table of the same name nothing of the old one", async () => {
+  it("leaves no old data in a new table of the same name", async () => {
     await node.run("DeleteTable", { TableName });
     await createTable(node, TableName, "pk:S sk:S");
     expect((await node.run("Scan", { TableName })).Count).toBe(0);
@@ -136,14 +136,14 @@ describe("DeleteTable", () => {
     expect(await status()).toBe("ACTIVE");
   });
 
-  it("leaves a row after the items, so that scans do not step over other kinds' deleted rows", async () => {
+  it("leaves a sentinel row after the items, so that scans do not step over other kinds' deleted rows", async () => {
     await node.run("DeleteTable", { TableName });
     await node.database.stop();
     const items = (await node.partitions.rows(0)).filter(({ key }) => key[0] === RecordKind.item);
     expect(tableIdOfItemKey(items.at(-1)!.key)).toBe(0xffff_ffff);
   });
 
-  it("lets no write that comes late bring an item back, not even at a leader whose catalog is behind", async () => {
+  it("does not let a late write bring an item back, even at a leader whose catalog is behind", async () => {
     const table = node.tables.usable(TableName);
     const address = addressOfKey(table, { pk: { S: "late" }, sk: { S: "x" } });
     const json = Buffer.from(`{"pk":{"S":"late"},"sk":{"S":"x"}}`);
@@ -169,7 +169,7 @@ describe("DeleteTable", () => {
     expect(await rowsOf(table.id)).toBe(0);
   });
 
-  it("is finished by another node when the one that was asked went away", async () => {
+  it("is finished by another node if its coordinator is lost", async () => {
     refuseWrites();
     await node.run("DeleteTable", { TableName });
     await node.database.stop();

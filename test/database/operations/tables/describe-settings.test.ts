@@ -17,7 +17,7 @@ describe("descriptions of settings", () => {
     });
   });
 
-  it("DescribeContinuousBackups says that there are none", async () => {
+  it("DescribeContinuousBackups says that point-in-time recovery is disabled", async () => {
     const response = await node.run("DescribeContinuousBackups", { TableName: "Things" });
     expect(response.ContinuousBackupsDescription.PointInTimeRecoveryDescription).toEqual({
       PointInTimeRecoveryStatus: "DISABLED",
@@ -29,7 +29,7 @@ describe("descriptions of settings", () => {
     expect(code).toBe("ResourceNotFoundException");
   });
 
-  it("DescribeContinuousBackups refuses it by another name, once it is sure that there is none", async () => {
+  it("DescribeContinuousBackups throws TableNotFoundException after refreshing the catalog", async () => {
     const refreshed = vi.spyOn(node.group, "refresh");
     expect(await node.error("DescribeContinuousBackups", { TableName: "Missing" })).toMatchObject({
       code: "TableNotFoundException",
@@ -50,12 +50,12 @@ describe("descriptions of settings", () => {
     });
   });
 
-  it("an operation that there is not is unknown", async () => {
+  it("an operation that does not exist is refused as unknown", async () => {
     expect((await node.error("CreateGlobalTable", {})).code).toBe("UnknownOperationException");
     expect(node.database.operations.has("CreateGlobalTable")).toBe(false);
   });
 
-  it("a request that is no object is refused by its type", async () => {
+  it("a request that is not a JSON object is refused with a type error", async () => {
     for (const input of [null, [], "text", 5]) {
       expect((await node.error("GetItem", input)).code).toBe("SerializationException");
     }

@@ -43,7 +43,7 @@ describe("DescribeTable", () => {
     expect((await node.run("DescribeTable", { TableName: "Things" })).Table.ItemCount).toBe(1);
   });
 
-  it("asks other nodes' partitions at most every few seconds", async () => {
+  it("polls the partitions on other nodes at most every few seconds", async () => {
     node.partitions.localPartition = () => undefined;
     await stats();
     await put("a", {});
@@ -66,7 +66,7 @@ describe("DescribeTable", () => {
     expect((await stats())[0]).toBe(0);
   });
 
-  it("refuses a table that does not exist, by name", async () => {
+  it("refuses a table that does not exist, and names it in the error", async () => {
     expect(await node.error("DescribeTable", { TableName: "Missing" })).toMatchObject({
       code: "ResourceNotFoundException",
       message: "Requested resource not found: Table: Missing not found",

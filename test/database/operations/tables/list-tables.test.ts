@@ -21,7 +21,7 @@ describe("ListTables", () => {
     });
   });
 
-  it("refuses a limit that is no page", async () => {
+  it("refuses a Limit that is out of range", async () => {
     for (const [Limit, bound] of [
       [0, "greater than or equal to 1"],
       [101, "less than or equal to 100"],

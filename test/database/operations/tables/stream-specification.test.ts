@@ -19,7 +19,7 @@ describe("StreamSpecification", () => {
     await createTable(node, "Plain", "pk:S");
   });
 
-  it("makes a stream with the table", async () => {
+  it("creates a stream along with the table", async () => {
     const LatestStreamLabel = "2026-11-22T00:00:00.000";
     const stream = {
       StreamSpecification: IMAGES,
@@ -30,7 +30,7 @@ describe("StreamSpecification", () => {
     expect(node.tables.usable("Things").derived).toMatchObject({ revision: 1, lastId: 16 });
   });
 
-  it("leaves a table alone that is created without one", async () => {
+  it("creates no stream for a new table if StreamEnabled is false", async () => {
     await createTable(node, "Off", "pk:S", { request: { StreamSpecification: OFF } });
     expect(node.tables.usable("Off").derived).toBeUndefined();
     const { Table } = await node.run("DescribeTable", { TableName: "Off" });
@@ -62,7 +62,7 @@ describe("StreamSpecification", () => {
     expect(derived!.streams[0]!.disabledAtMs).toBeDefined();
   });
 
-  it("has a limit for streams that come and go", async () => {
+  it("limits how many streams a table can enable and disable in a row", async () => {
     await update(OFF);
     for (let i = 1; i < 50; i++) {
       await update(IMAGES);
@@ -80,7 +80,12 @@ describe("StreamSpecification", () => {
       IMAGES,
       "Table already has an enabled stream: TableName: Things",
     ],
-    ["disabling none", "Plain", OFF, "Table has no stream to disable: TableName: Plain"],
+    [
+      "disabling a stream that does not exist",
+      "Plain",
+      OFF,
+      "Table has no stream to disable: TableName: Plain",
+    ],
     [
       "enabling without a view",
       "Plain",

@@ -13,7 +13,7 @@ describe("tags", () => {
     await createTable(node, "Things", "pk:S", { request: { Tags: [{ Key: "first", Value: "1" }] } });
   });
 
-  it("are added, replaced and taken away", async () => {
+  it("can be added, replaced and removed", async () => {
     expect(await tags()).toEqual([{ Key: "first", Value: "1" }]);
     expect(
       await tag([
@@ -34,7 +34,7 @@ describe("tags", () => {
     expect(await tags()).toEqual([{ Key: "first", Value: "1" }]);
   });
 
-  it("are at most fifty", async () => {
+  it("are limited to 50", async () => {
     const many = Array.from({ length: 49 }, (_, i) => ({ Key: `key-${i}`, Value: "" }));
     await tag(many);
     expect((await tags()).length).toBe(50);
@@ -59,7 +59,7 @@ describe("tags", () => {
     ],
     [
       "TagResource",
-      "what is no ARN",
+      "an invalid ARN",
       { ResourceArn: "not-a-valid-arn", Tags: [{ Key: "a", Value: "b" }] },
       "ValidationException",
       "One or more parameter values were invalid: ARNs must start with 'arn:': not-a-valid-arn",

@@ -46,7 +46,7 @@ describe("time to live through the AWS SDK", () => {
     expect(await description()).toEqual({ TimeToLiveStatus: "DISABLING", AttributeName: "until" });
   });
 
-  it("is refused without a table, and without what it needs", async () => {
+  it("is refused for a missing table or missing parameters", async () => {
     await expect(update(true, "until", "Missing")).rejects.toBeInstanceOf(ResourceNotFoundException);
     await expect(update(true)).rejects.toMatchObject({ name: "ValidationException" });
     await expect(update(undefined, "until")).rejects.toMatchObject({ name: "ValidationException" });

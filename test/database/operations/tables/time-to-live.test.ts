@@ -47,7 +47,7 @@ describe("the expiry of a table's items", () => {
     expect(await description()).toEqual({ TimeToLiveStatus: "DISABLED" });
   });
 
-  it("gets a new number and the table's revision each time, so that no partition confuses two indexes", async () => {
+  it("gets a new id and the table's revision each time, so that no partition confuses two expiry indexes", async () => {
     await update(true);
     const first = derivedDataOf(node.tables.usable(TableName));
     await reach("active");
@@ -61,14 +61,14 @@ describe("the expiry of a table's items", () => {
     expect(second.revision).toBe(table.revision);
   });
 
-  it("is not changed to what it is", async () => {
+  it("cannot be set to the state that it already has", async () => {
     expect(await refusal(false)).toBe("TimeToLive is already disabled");
     await update(true);
     await reach("active");
     expect(await refusal(true)).toBe("TimeToLive is already enabled");
   });
 
-  it("keeps its attribute while it is enabled", async () => {
+  it("cannot switch to another attribute while it is enabled", async () => {
     await update(true);
     await reach("active");
     const message = "TimeToLive is active on a different AttributeName: current AttributeName is ttl";
@@ -116,7 +116,7 @@ describe("the expiry of a table's items", () => {
     ],
     [specified(true, ""), "Member must have length greater than or equal to 1"],
     [specified(true, "a".repeat(256)), "Member must have length less than or equal to 255"],
-  ])("is refused with what is wrong in request %#", async (input, message) => {
+  ])("is refused with a message that explains invalid request %#", async (input, message) => {
     const error = await node.error("UpdateTimeToLive", input);
     expect(error.code).toBe("ValidationException");
     expect(error.message).toContain(message);

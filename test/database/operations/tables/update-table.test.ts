@@ -18,7 +18,7 @@ describe("UpdateTable", () => {
     await createTable(node, "OnDemand", "pk:S");
   });
 
-  it("changes throughput, and says when it rose and fell", async () => {
+  it("changes throughput, and records when it was last increased and decreased", async () => {
     await update("Provisioned", provisioned(10, 2));
     expect((await described("Provisioned")).ProvisionedThroughput).toEqual({
       LastIncreaseDateTime: node.clock.wallMs() / 1000,
@@ -29,7 +29,7 @@ describe("UpdateTable", () => {
     });
   });
 
-  it("changes billing in both directions, and leaves what is already so", async () => {
+  it("switches the billing mode in both directions, and accepts the mode that is already set", async () => {
     await update("Provisioned", { BillingMode: "PAY_PER_REQUEST" });
     expect(await described("Provisioned")).toMatchObject({
       BillingModeSummary: { BillingMode: "PAY_PER_REQUEST" },
@@ -43,7 +43,7 @@ describe("UpdateTable", () => {
     await update("OnDemand", { BillingMode: "PAY_PER_REQUEST" });
   });
 
-  it("changes class, protection and limits on demand", async () => {
+  it("changes the table class, deletion protection and on-demand limits", async () => {
     await update("OnDemand", {
       TableClass: "STANDARD_INFREQUENT_ACCESS",
       DeletionProtectionEnabled: true,
@@ -86,14 +86,14 @@ describe("UpdateTable", () => {
 
   const refused: [string, string, object, string, string][] = [
     [
-      "nothing to change",
+      "a request that changes nothing",
       "OnDemand",
       {},
       "ValidationException",
       "At least one of ProvisionedThroughput, BillingMode, UpdateStreamEnabled, GlobalSecondaryIndexUpdates or SSESpecification or ReplicaUpdates is required",
     ],
     [
-      "the throughput that it has",
+      "an unchanged throughput",
       "Provisioned",
       provisioned(5, 5),
       "ValidationException",
@@ -107,14 +107,14 @@ describe("UpdateTable", () => {
       "One or more parameter values were invalid: Neither ReadCapacityUnits nor WriteCapacityUnits can be specified when BillingMode is PAY_PER_REQUEST",
     ],
     [
-      "no throughput at all",
+      "a throughput of zero",
       "Provisioned",
       provisioned(0, 5),
       "ValidationException",
       "1 validation error detected: Value '0' at 'provisionedThroughput.readCapacityUnits' failed to satisfy constraint: Member must have value greater than or equal to 1",
     ],
     [
-      "throughput that no table can have, before it looks for the table",
+      "an invalid throughput, before it looks for the table",
       "Missing",
       provisioned(1_000_000_000_001, 5),
       "ValidationException",

@@ -69,7 +69,7 @@ describe("while a transaction is prepared", () => {
     );
   });
 
-  it("a batch hands back the writes of its items", async () => {
+  it("a batch returns writes to the locked items as unprocessed", async () => {
     const [free, locked] = ["free", "a"].map((id) => ({ PutRequest: { Item: account(id, 1) } }));
     expect(await sdk.run("BatchWriteItem", { RequestItems: { [TableName]: [free, locked] } })).toEqual({
       UnprocessedItems: { [TableName]: [locked] },
@@ -85,7 +85,7 @@ describe("while a transaction is prepared", () => {
     expect(await balances(sdk)).toMatchObject({ a: 10 });
   });
 
-  it("its token is in progress", async () => {
+  it("a request with the same token gets TransactionInProgressException", async () => {
     await expect(sdk.run("TransactWriteItems", held)).rejects.toMatchObject({
       name: "TransactionInProgressException",
       message: "The transaction with the given request token is already in progress.",

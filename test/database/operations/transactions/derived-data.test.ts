@@ -178,7 +178,7 @@ describe.each([1, 8])("a transaction on %i partitions", (partitionCount) => {
     ]);
   });
 
-  it("reports each item collection that it writes to once", async () => {
+  it("reports each item collection that it writes to only once", async () => {
     const actions = [put("a", 1), put("a", 1, { sk: { N: "2" } }), remove("b"), check("c")];
     const sizes = ["a", "b"].map((S) => ({ ItemCollectionKey: { pk: { S } }, SizeEstimateRangeGB: [0, 1] }));
     expect(await write(actions, { ReturnItemCollectionMetrics: "SIZE" })).toEqual({
@@ -187,7 +187,7 @@ describe.each([1, 8])("a transaction on %i partitions", (partitionCount) => {
     expect(await write(actions, { ReturnItemCollectionMetrics: "NONE" })).toEqual({});
   });
 
-  it("is canceled by an index key of another type, a full collection and an index that is behind", async () => {
+  it("is canceled by an index key of the wrong type, a full collection, or an index that is behind", async () => {
     await expect(write([check("a"), put("x", 1, { due: { S: "soon" } })])).rejects.toMatchObject(
       canceledFor(NONE, { Code: "ValidationError" }),
     );
@@ -209,7 +209,7 @@ describe("a prepared transaction", () => {
     );
   });
 
-  it("shows nowhere, and its items expire only afterwards", async () => {
+  it("is not visible in derived data, and its items expire only after it finishes", async () => {
     await expire();
     await expectEverywhere(IDS.map((pk) => itemOf(pk, PAST)));
     expect(await streams.readAll(StreamArn)).toHaveLength(IDS.length);

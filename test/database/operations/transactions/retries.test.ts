@@ -30,7 +30,7 @@ function beforeStep(step: string, action: () => unknown) {
   });
 }
 
-it("a commit of the token counts for more than an earlier refusal", async () => {
+it("a retry succeeds if its token has committed, despite an earlier refusal", async () => {
   await expect(write(REFUSED, RETRY)).rejects.toMatchObject(CANCELED);
   await node.run("PutItem", put("late").Put);
   await write(REFUSED);
@@ -42,7 +42,7 @@ it("a refusal is not replayed to a different request with the same operation id"
   await expect(write(DEPOSITS, RETRY, "other")).resolves.toEqual({});
 });
 
-it("a commit of the token counts for more than another request's claim", async () => {
+it("a committed token takes precedence over another request's claim on it", async () => {
   const lostClaims = beforeStep("claim", () => Promise.reject(throttled("claims")));
   await write([add("a", 1)]);
   lostClaims.mockRestore();
@@ -60,7 +60,7 @@ it("a repeated success writes to all partitions, so that eventual reads wait for
   expect(finish).toHaveBeenCalledTimes(others + others + (others + 1));
 });
 
-it("a canceled transaction has freed its items when its client hears of it", async () => {
+it("a canceled transaction has released its locks before its client gets the response", async () => {
   beforeStep("finish", () => setImmediate());
   await expect(write(REFUSED)).rejects.toMatchObject(CANCELED);
   expect(node.partitions.localPartitions().flatMap((replica) => replica.view.locks())).toEqual([]);

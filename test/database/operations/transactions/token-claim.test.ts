@@ -15,7 +15,7 @@ const PARTITIONS = 8;
 const CLAIM_PARTITION = partitionOfToken(tokenOf(Buffer.from(TOKEN)), PARTITIONS);
 const MISMATCH = { code: "IdempotentParameterMismatchException", outcome: "none" };
 
-describe("the claim of a token", () => {
+describe("claiming a client token", () => {
   let node: SingleNode;
   /**
    * `first` and `second` hold two item ids each. The four items and the token's claim are all in different partitions.
@@ -58,7 +58,7 @@ describe("the claim of a token", () => {
     };
   }
 
-  it("is made beside the prepares, and the decision waits for it", async () => {
+  it("runs in parallel with the prepares, and the decision waits for it", async () => {
     const write = node.partitions.write.bind(node.partitions);
     let release!: () => void;
     const released = new Promise<void>((resolve) => (release = resolve));
@@ -80,7 +80,7 @@ describe("the claim of a token", () => {
   });
 
   describe.each([1, 2])("for a transaction over %i partitions", (count) => {
-    it("refuses another request, which leaves no item and no lock", async () => {
+    it("refuses a different request with that token, and leaves no item or lock behind", async () => {
       await put(first.slice(0, count));
       await expect(put(second.slice(0, count))).rejects.toMatchObject(MISMATCH);
       expect(locks()).toEqual([]);
@@ -94,7 +94,7 @@ describe("the claim of a token", () => {
       await expect(put(second.slice(0, count), {}, condition)).rejects.toMatchObject(MISMATCH);
     });
 
-    it("lets nothing happen while it cannot be checked", async () => {
+    it("leaves no item or lock behind if the token cannot be checked", async () => {
       failClaims();
       await expect(put(first.slice(0, count))).rejects.toMatchObject({
         code: "ServiceUnavailable",
@@ -105,7 +105,7 @@ describe("the claim of a token", () => {
       expect(await stored()).toEqual([]);
     });
 
-    it("does not tell a retry that nothing happened when it cannot be checked (R11)", async () => {
+    it("does not tell a retry that nothing happened if the token cannot be checked (R11)", async () => {
       await put(first.slice(0, count));
       failClaims();
       await expect(put(first.slice(0, count), { retry: true })).rejects.toMatchObject({ outcome: "unknown" });

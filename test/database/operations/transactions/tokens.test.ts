@@ -27,7 +27,7 @@ describe.each([1, 8])("a transaction's token on %i partitions", (partitionCount)
     sdk = await startAccounts(partitionCount);
   });
 
-  it("has it done once, and charged as reads after that", async () => {
+  it("makes the transaction run once, and repeats are charged as reads", async () => {
     await write(deposits);
     expect(await write(deposits, { ReturnConsumedCapacity: "TOTAL" })).toEqual({
       ConsumedCapacity: [{ TableName, CapacityUnits: 12, ReadCapacityUnits: 12 }],
@@ -54,7 +54,7 @@ describe.each([1, 8])("a transaction's token on %i partitions", (partitionCount)
     ["item", put("a", 1), put("a", 2)],
     ["condition", check("a"), check("a", { ConditionExpression: "attribute_exists(balance)" })],
     ["kind of action", check("a"), remove("a", check("a").ConditionCheck)],
-  ])("is refused with another %s", async (_, first, second) => {
+  ])("is refused if it is reused with another %s", async (_, first, second) => {
     await write([first]);
     const before = await balances(sdk);
     await expect(write([second])).rejects.toMatchObject({
@@ -97,7 +97,7 @@ describe.each([1, 8])("a transaction's token on %i partitions", (partitionCount)
   });
 
   // Bypasses HTTP so that the two requests interleave.
-  it("has each of two requests done wholly or not at all that use it at the same time", async () => {
+  it("keeps two concurrent requests with the same token atomic", async () => {
     const random = new SeededRandom(7);
     const anyId = (): string => IDS[Math.floor(random.next() * IDS.length)]!;
     const expected = await balances(sdk);

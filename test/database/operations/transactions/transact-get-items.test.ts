@@ -54,7 +54,7 @@ describe("TransactGetItems", () => {
     );
   });
 
-  it("is canceled when an item changes all the time", async () => {
+  it("is canceled when an item keeps changing", async () => {
     const { partitions } = sdk.node;
     const readPartition = partitions.read.bind(partitions);
     partitions.read = async (...request) => {

@@ -44,7 +44,7 @@ describe.each([1, 8])("TransactWriteItems on %i partitions", (partitionCount) =>
     return [put("a", 1, members), add("b", amount, members), remove("c", members), check("d", members)];
   };
 
-  it.each([TableName, TABLE_ARN])("does all actions on %s", async (name) => {
+  it.each([TableName, TABLE_ARN])("applies all actions on %s", async (name) => {
     expect(await write([...conditional(3, { TableName: name }), add("new", 7), remove("nobody")])).toEqual(
       {},
     );
@@ -53,7 +53,7 @@ describe.each([1, 8])("TransactWriteItems on %i partitions", (partitionCount) =>
   });
 
   it.each([undefined, "NONE", "ALL_OLD"])(
-    "does nothing when conditions fail, and shows %s",
+    "does nothing when conditions fail, and returns %s",
     async (shown) => {
       const more = { ReturnValuesOnConditionCheckFailure: shown };
       const failed = ["a", "b", "c", "d"].map((id) =>
@@ -82,12 +82,12 @@ describe.each([1, 8])("TransactWriteItems on %i partitions", (partitionCount) =>
     );
   });
 
-  it("takes 100 actions", async () => {
+  it("accepts 100 actions", async () => {
     await write(numbered(100, put));
     expect(Object.keys(await balances(sdk))).toHaveLength(106);
   });
 
-  it("charges each table 2 units for each KB of an item, before or after", async () => {
+  it("charges each table 2 units per KB of the larger of the old and the new item", async () => {
     await createTable(sdk.node, "Others", "id:S");
     await write([putSized("b", 3000), putSized("c", 1024)]);
     const actions = [putSized("a", 1025), put("a", 1, { TableName: "Others" }), remove("b"), check("c")];
@@ -103,14 +103,14 @@ describe.each([1, 8])("TransactWriteItems on %i partitions", (partitionCount) =>
   });
 });
 
-describe("the limits of TransactWriteItems", () => {
+describe("the validation of TransactWriteItems", () => {
   beforeEach(async () => {
     sdk = await startAccounts(1);
   });
 
   const withText = (length: number) => ({ ExpressionAttributeValues: { ":t": { S: "x".repeat(length) } } });
 
-  it("takes 4 MB and not a byte more", async () => {
+  it("accepts 4 MB and not a byte more", async () => {
     const others = numbered(15, (id) => putSized(id, 2 ** 18));
     await write([...others, putSized("last", 2 ** 18)]);
     await expect(write([...others, putSized("last", 2 ** 18 + 1)])).rejects.toMatchObject(
