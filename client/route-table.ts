@@ -3,7 +3,7 @@
  *
  * Routing affects only latency, never correctness, because any node accepts any request and forwards it.
  */
-import { partitionOfToken } from "../core/token.js";
+import { PartitionMap } from "../core/partition-map.js";
 import type { Epoch, NodeId, PartitionId } from "../core/ids.js";
 
 export interface Topology {
@@ -42,6 +42,7 @@ export type Load = (nodeId: NodeId) => number | undefined;
 export class RouteTable {
   #topology: Topology | undefined;
   #leaders: (NodeId | undefined)[] = [];
+  #map: PartitionMap | undefined;
   #nodes = new Map<NodeId, TopologyNode>();
   /** Round-robin counter for breaking ties. */
   #turn = 0;
@@ -70,6 +71,7 @@ export class RouteTable {
     // only after contact with it.
     const nodes = topology.nodes.filter(({ address }) => address !== "");
     this.#topology = { ...topology, nodes };
+    this.#map = PartitionMap.even(topology.partitions.length);
     this.#leaders = topology.partitions.map(({ leader }) => leader);
     this.#nodes = new Map(nodes.map((node) => [node.nodeId, node]));
   }
@@ -85,7 +87,7 @@ export class RouteTable {
 
   /** Returns `undefined` until a topology is known. */
   partitionOf(token: number): PartitionId | undefined {
-    return this.#topology && partitionOfToken(token, this.#topology.partitions.length);
+    return this.#map?.of(token);
   }
 
   /**

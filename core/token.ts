@@ -6,6 +6,9 @@
  * Source: Appleby, MurmurHash3_x86_32, public domain reference and its test vectors.
  */
 
+/** Tokens go from 0 to one less than this. */
+export const TOKEN_COUNT = 2 ** 32;
+
 /**
  * Returns the token as an unsigned 32-bit integer. `key` is the order-preserving encoding of the partition key's value.
  */
@@ -33,19 +36,6 @@ export function tokenOf(key: Uint8Array, seed = 0): number {
   hash = Math.imul(hash, 0xc2b2ae35);
   hash ^= hash >>> 16;
   return hash >>> 0;
-}
-
-/**
- * Returns the partition that holds `token`. Partitions are equal, contiguous token ranges in ascending order, and
- * `partitionCount` is a power of two.
- */
-export function partitionOfToken(token: number, partitionCount: number): number {
-  return Math.floor((token / 4294967296) * partitionCount);
-}
-
-/** Returns the first token of a partition. Its range ends just before the next partition's first token. */
-export function firstTokenOf(partition: number, partitionCount: number): number {
-  return partition * (4294967296 / partitionCount);
 }
 
 function mix(k: number): number {

@@ -165,7 +165,7 @@ class Coordinator implements DatabaseWithJobs {
     this.#transactions = new Transactions({ partitions, newUuid, coordinator });
     this.#freshness = new Freshness(() => tables.refresh(), clock);
     // The sampler has its own generator, so that sampling changes no other random choice of a simulation.
-    const traffic = new TrafficSampler(partitions.partitionCount, clock, new SeededRandom(clock.wallMs()));
+    const traffic = new TrafficSampler(partitions, clock, new SeededRandom(clock.wallMs()));
     this.grants = new GrantExchange(coordinator.nodeId, clock, capacityPeers);
     this.capacity = new Capacity(this.grants, meter, traffic, config);
     const slice = new TimeSlice(clock);

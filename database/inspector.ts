@@ -5,7 +5,7 @@ import type { PartitionId } from "../core/ids.js";
 import type { KeyType } from "../core/items/attribute-value.js";
 import { canonicalValue } from "../core/items/item-codec.js";
 import { encodeKeyValue } from "../core/items/key-encoding.js";
-import { partitionOfToken, tokenOf } from "../core/token.js";
+import { tokenOf } from "../core/token.js";
 import type { Services } from "./operations/operation.js";
 import { itemPermission } from "./operations/permissions/item-permissions.js";
 import { targetOf } from "./operations/permissions/table-permissions.js";
@@ -82,10 +82,7 @@ export class Inspector {
     if (typeof given !== "string" && !(type in given)) throw validationError(expected);
     try {
       const value = canonicalValue(typeof given === "string" ? { [type]: given } : given);
-      const partition = partitionOfToken(
-        collectionOf(table, value).token,
-        this.#services.partitions.partitionCount,
-      );
+      const partition = this.#services.partitions.map.of(collectionOf(table, value).token);
       // Report the token that clients compute. The stored one would give away bits of an encrypted table's sealed key (E3).
       const token = tokenOf(encodeKeyValue(type, value[type]!));
       return { key: { name, value: valueOf(type, value[type]!) }, token, partition };

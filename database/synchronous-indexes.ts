@@ -6,7 +6,6 @@
 import type { Clock } from "../core/clock.js";
 import { CoveyError } from "../core/errors.js";
 import type { PartitionId } from "../core/ids.js";
-import { partitionOfToken } from "../core/token.js";
 import type { Partitions, ReadOptions } from "../replication/partitions.js";
 import { encodeReadRequest } from "./commands/read-request.js";
 import { decodeIsDelivered } from "./commands/read-result.js";
@@ -96,7 +95,7 @@ export class SynchronousIndexes {
   #byPartition(itemKeys: readonly Uint8Array[]): Map<PartitionId, Uint8Array[]> {
     const groups = new Map<PartitionId, Uint8Array[]>();
     for (const key of itemKeys) {
-      const partition = partitionOfToken(addressOfItemKey(key).token, this.#partitions.partitionCount);
+      const partition = this.#partitions.map.of(addressOfItemKey(key).token);
       const keys = groups.get(partition);
       if (keys === undefined) groups.set(partition, [key]);
       else keys.push(key);

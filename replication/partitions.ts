@@ -3,6 +3,7 @@
  * routed to a replica that can serve it, either locally or over the peer stream.
  */
 import type { LogIndex, PartitionId } from "../core/ids.js";
+import type { PartitionMap } from "../core/partition-map.js";
 import type { RequestTrace } from "../core/request-trace.js";
 import type { ViewRead } from "./machine.js";
 
@@ -51,8 +52,8 @@ export interface ReadOptions extends RequestOptions {
 }
 
 export interface Partitions {
-  /** Number of partitions (Q). They are numbered from 0, and `partitionOfToken` maps tokens to them. */
-  readonly partitionCount: number;
+  /** The data partitions and their tokens. The system group is not among them. */
+  readonly map: PartitionMap;
 
   /**
    * Evaluates a write at the partition's leader and returns its result once it is committed. Throws a CoveyError:

@@ -3,6 +3,7 @@
  * and new configurations to the components that handle them: open-replicas.ts for replicas, turn-scheduler.ts for
  * turns, and client-requests.ts and forwarding.ts for requests.
  */
+import { PartitionMap } from "../core/partition-map.js";
 import { AgreedTime } from "./agreed-time.js";
 import { bootIdOf, firstIdOf, type LogIndex, type NodeId, type PartitionId } from "../core/ids.js";
 import { OversizedError } from "./message-limits.js";
@@ -60,7 +61,8 @@ export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
 }
 
 export class ReplicationDriver implements Partitions, LocalPartitions, CachedPartitions {
-  readonly partitionCount: number;
+  readonly map: PartitionMap;
+  readonly systemPartition: PartitionId;
   readonly counters = new IntegrityCounters();
   readonly elections = new ElectionCounters();
   readonly handoff = new HandoffCounters();
@@ -86,7 +88,8 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
 
   constructor(options: ReplicationOptions) {
     this.#options = options;
-    this.partitionCount = options.configurations.length - 1;
+    this.systemPartition = options.configurations.length - 1;
+    this.map = PartitionMap.even(this.systemPartition);
     const { self, store, clock, random, settings, continueTrace } = options;
     const { systemPartition } = this;
     const transport = new CommitNotices({ ...options, waitMs: settings.tellCommitMs, systemPartition });
@@ -138,7 +141,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
       this.#standIns = new StandIns({
         context: this.#context,
         neighbourhood,
-        configurations: () => this.#replicas.configurations.slice(0, this.partitionCount),
+        configurations: () => this.#replicas.configurations.slice(0, systemPartition),
         replicaOf,
         appliedBy: (peer, partition) => this.appliedBy(peer, partition),
       });
@@ -221,10 +224,6 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   /** The number of replicas that hold a slot for catching up. */
   get catchUpCount(): number {
     return this.#context.catchUpSlots.taken + this.#context.yieldingSlots.taken;
-  }
-
-  get systemPartition(): PartitionId {
-    return this.partitionCount;
   }
 
   /** This node's replica of a partition, if it holds one. */

@@ -7,7 +7,7 @@
  * nodes), section 4.3 (preference lists).
  */
 import HashRing from "hashring";
-import { firstTokenOf } from "../core/token.js";
+import { PartitionMap } from "../core/partition-map.js";
 
 /** At `POINTS_PER_DIGEST` points each, this gives a node of weight 1 a total of 128 ring points. */
 const DIGESTS_PER_WEIGHT = 16;
@@ -43,11 +43,12 @@ export function walkRing(
   });
   const nodeAt = Uint16Array.from(ring.ring, (point) => numberOf.get(point.server)!);
 
-  return Array.from({ length: partitionCount }, (_, partition) => {
+  const map = PartitionMap.even(partitionCount);
+  return map.all.map((partition) => {
     const walk = new Uint16Array(nodes.length);
     const seen = new Uint8Array(nodes.length);
     let found = 0;
-    let position = ring.find(firstTokenOf(partition, partitionCount));
+    let position = ring.find(map.rangeOf(partition).firstToken);
     while (found < nodes.length) {
       const node = nodeAt[position]!;
       if (seen[node] === 0) {

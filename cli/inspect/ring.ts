@@ -1,5 +1,5 @@
 /** `covey ring` shows which nodes hold each partition, or where one key lives. */
-import { firstTokenOf } from "../../core/token.js";
+import { PartitionMap } from "../../core/partition-map.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { CommandError, type CommandContext } from "../command-context.js";
 import { counted, escapeControls, formatToken, table } from "../format.js";
@@ -30,11 +30,12 @@ function partitionsOf(topology: RouteOutput<"topology">, live: RouteOutput<"part
   const names = new Map(topology.members.map(({ nodeId, name }) => [nodeId, name]));
   const nameOf = (nodeId: string): string => names.get(nodeId) ?? nodeId;
   const lost = new Set(topology.lostMajority.partitions);
+  const map = PartitionMap.even(topology.partitions.length);
   return topology.partitions.map(({ replicas, next, target = next }, partition) => {
     const { leader, hints } = live.partitions[partition]!;
     return {
       partition,
-      firstToken: firstTokenOf(partition, topology.partitions.length),
+      firstToken: map.rangeOf(partition).firstToken,
       leader: leader && nameOf(leader),
       replicas: replicas.map(nameOf),
       movingTo: target?.map(nameOf),

@@ -220,7 +220,7 @@ export class TopologyDriver {
   #watchedGroups(): PartitionId[] {
     const { self, replication } = this.#options;
     const isMember = this.topology.members.some(({ nodeId }) => nodeId === self);
-    return isMember ? [...Array(replication.partitionCount + 1).keys()] : [];
+    return isMember ? [...replication.map.all, replication.systemPartition] : [];
   }
 
   get progress() {

@@ -146,11 +146,14 @@ export class KeyRotation implements WrappedKeys {
     const { id: tableId, keyring } = this.#sealedTable(name);
     const step = { ...stateOf(keyring), resealed: 0, unreadable: 0 };
     const endMs = clock.monotonicMs() + durationMs;
-    for (let next = from ?? { partition: 0 }; next.partition < partitions.partitionCount;) {
+    // A 0.1.0 node can return a cursor that is past the last partition.
+    for (let next = from ?? { partition: partitions.map.of(0) }; partitions.map.has(next.partition);) {
       const { partition } = next;
       const keys = await this.#nextKeys(tableId, next);
       if (keys.length === 0) {
-        next = { partition: partition + 1 };
+        const following = partitions.map.after(partition);
+        if (following === undefined) break;
+        next = { partition: following };
       } else {
         const command = encodeCommand({ kind: "reseal", tableId, keyId: step.keyId, keys });
         const result = decodeResealResult(

@@ -45,7 +45,7 @@ export class StreamRemover implements Job<StreamTask> {
       newestMs: disabledAtMs,
       isWhole: true,
     });
-    for (let partition = 0; partition < partitions.partitionCount; partition++) {
+    for (const partition of partitions.map.all) {
       // Stop if the partition says that it is too early to delete the records. The next poll tries again.
       if (!isRetainDone(await partitions.write(partition, command, {}))) return;
     }

@@ -31,7 +31,7 @@ export class TableCloser {
    * fails.
    */
   async close(tableId: number): Promise<number[]> {
-    const partitions = Array.from({ length: this.#partitions.partitionCount }, (_, partition) => partition);
+    const partitions = this.#partitions.map.all;
     const mayHaveRows = await Promise.all(
       partitions.map(async (partition) => {
         const closing = this.#open.get(partition) ?? this.#begin(partition);
@@ -39,7 +39,7 @@ export class TableCloser {
         return (await closing.withRows).includes(tableId);
       }),
     );
-    return partitions.filter((partition) => mayHaveRows[partition]);
+    return partitions.filter((_, i) => mayHaveRows[i]);
   }
 
   #begin(partition: number): Closing {

@@ -10,7 +10,6 @@ import type { TableDefinition } from "./table-definition.js";
 export async function adoptEverywhere(partitions: Partitions, table: TableDefinition): Promise<void> {
   const { revision } = derivedDataOf(table);
   const command = encodeCommand({ kind: "adopt", tableId: table.id, revision });
-  const all = Array.from({ length: partitions.partitionCount }, (_, partition) => partition);
   // No concurrency limit is needed, because the entries are small and share disk syncs.
-  await Promise.all(all.map((partition) => partitions.write(partition, command, REPEATABLE)));
+  await Promise.all(partitions.map.all.map((partition) => partitions.write(partition, command, REPEATABLE)));
 }

@@ -6,7 +6,6 @@
 import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
-import { forEachBounded } from "../../core/for-each-bounded.js";
 import type { LocalPartitions } from "../../replication/local-partitions.js";
 import type { Partitions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
@@ -58,9 +57,7 @@ export class TableStatistics {
   }
 
   #hasAllPartitions(): boolean {
-    for (let partition = 0; partition < this.#partitions.partitionCount; partition++)
-      if (this.#local.localPartition(partition) === undefined) return false;
-    return true;
+    return this.#partitions.map.all.every((partition) => this.#local.localPartition(partition) !== undefined);
   }
 
   async #sum(table: TableDefinition): Promise<ReadonlyMap<number, ItemStats>> {
@@ -79,8 +76,7 @@ export class TableStatistics {
   /** Sends `request` to every partition. Its result has one entry for each of `numbers`. */
   async #sumShares(request: Uint8Array, numbers: readonly number[]): Promise<ReadonlyMap<number, ItemStats>> {
     const sums = numbers.map(() => ({ count: 0, bytes: 0 }));
-    const partitions = Array.from({ length: this.#partitions.partitionCount }, (_, partition) => partition);
-    await forEachBounded(partitions, PARTITION_CONCURRENCY, async (partition) => {
+    await this.#partitions.map.everywhere(PARTITION_CONCURRENCY, async (partition) => {
       const share = await this.#share(partition, request);
       share.forEach(({ count, bytes }, i) => {
         sums[i]!.count += count;

@@ -6,7 +6,7 @@ import type { Clock } from "../../core/clock.js";
 import type { PartitionId } from "../../core/ids.js";
 import type { AttributeValue, Item } from "../../core/items/attribute-value.js";
 import type { Random } from "../../core/random.js";
-import { partitionOfToken } from "../../core/token.js";
+import type { Partitions } from "../../replication/partitions.js";
 import { schemaOf } from "../tables/query-range.js";
 import { isGlobalIndex, type TableDefinition, type TableIndex } from "../tables/table-definition.js";
 import { SpaceSaving } from "./space-saving.js";
@@ -54,8 +54,9 @@ class Window {
 }
 
 export class TrafficSampler {
-  /** The exact number of accesses to each partition since the node started. */
-  readonly accesses: Float64Array;
+  /** The exact number of accesses since the node started, indexed by partition. */
+  readonly accesses: number[] = [];
+  readonly #partitions: Pick<Partitions, "map">;
   readonly #clock: Clock;
   readonly #random: Random;
   #current: Window;
@@ -64,8 +65,9 @@ export class TrafficSampler {
   #countdown = 1;
   #weight = 1;
 
-  constructor(partitionCount: number, clock: Clock, random: Random) {
-    this.accesses = new Float64Array(partitionCount);
+  constructor(partitions: Pick<Partitions, "map">, clock: Clock, random: Random) {
+    this.#partitions = partitions;
+    for (const partition of partitions.map.all) this.accesses[partition] = 0;
     this.#clock = clock;
     this.#random = random;
     this.#current = new Window(clock.monotonicMs());
@@ -74,7 +76,7 @@ export class TrafficSampler {
 
   /** Counts an access to one item. `item` is the item or its key, and has been checked against the table. */
   countItem(access: Access, table: TableDefinition, token: number, item: Item): void {
-    const partition = partitionOfToken(token, this.accesses.length);
+    const partition = this.#partitions.map.of(token);
     if (this.#isSampled(partition))
       this.#sample(access, table, undefined, partition, [item[table.key.partition.name]!]);
   }
@@ -86,7 +88,7 @@ export class TrafficSampler {
     token: number,
     key: readonly AttributeValue[],
   ): void {
-    const partition = partitionOfToken(token, this.accesses.length);
+    const partition = this.#partitions.map.of(token);
     if (this.#isSampled(partition)) this.#sample("reads", table, index, partition, key);
   }
 

@@ -37,10 +37,6 @@ export class ParticipantClient {
     this.#partitions = partitions;
   }
 
-  get partitionCount(): number {
-    return this.#partitions.partitionCount;
-  }
-
   async send(
     partition: PartitionId,
     command: TransactionCommand,

@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import type { PartitionId } from "../../core/ids.js";
-import { partitionOfToken, tokenOf } from "../../core/token.js";
+import { tokenOf } from "../../core/token.js";
 import { CoveyError, errorForRetriedWrite } from "../../core/errors.js";
 import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
@@ -149,7 +149,7 @@ export class Transactions {
   }
 
   #partitionOf(token: string): PartitionId {
-    return partitionOfToken(tokenOf(Buffer.from(token)), this.#options.partitions.partitionCount);
+    return this.#options.partitions.map.of(tokenOf(Buffer.from(token)));
   }
 
   #inBackground(work: Promise<unknown>): void {

@@ -6,7 +6,7 @@ import { randomTableKey } from "../../access/sealing/table-keyring.js";
 import { Background } from "../../core/background.js";
 import { CoveyError } from "../../core/errors.js";
 import { ANY_REGION, type NodeId, type OperationId, type PartitionId } from "../../core/ids.js";
-import { partitionOfToken, tokenOf } from "../../core/token.js";
+import { tokenOf } from "../../core/token.js";
 import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
 import { BARRIER } from "../../database/commands/write-command.js";
@@ -280,7 +280,7 @@ export class ClusterServices {
       isFirstReplica: (partition) => this.#firstReplicaOf(partition) === directory.nodeId,
       capacityPeers: {
         transport,
-        keeperOf: (tableId) => this.#firstReplicaOf(tableId % topology.partitionCount),
+        keeperOf: (tableId) => this.#firstReplicaOf(replication.map.ownerOf(tableId)),
         nodeCount: () => this.topology.topology.members.length,
       },
       expiryLeadMs: () => this.expiryLeadMs,
@@ -312,9 +312,8 @@ export class ClusterServices {
 
   /** Returns the node that keeps the count of an operation's refused attempts, unless that is this node or cannot be asked. */
   refusalKeeperOf(id: OperationId): NodeId | undefined {
-    const { clusterVersion, partitionCount } = this.topology.topology;
-    if (clusterVersion < CLUSTER_VERSION_0_2) return undefined;
-    const keeper = this.#firstReplicaOf(partitionOfToken(tokenOf(Buffer.from(id)), partitionCount));
+    if (this.topology.topology.clusterVersion < CLUSTER_VERSION_0_2) return undefined;
+    const keeper = this.#firstReplicaOf(this.replication.map.of(tokenOf(Buffer.from(id))));
     return keeper !== undefined && this.#options.transport.isLinked(keeper) ? keeper : undefined;
   }
 

@@ -9,7 +9,8 @@ import {
   type CoveyClientOptions,
 } from "../../client/index.js";
 import { encodeKeyValue } from "../../core/items/key-encoding.js";
-import { partitionOfToken, tokenOf } from "../../core/token.js";
+import { PartitionMap } from "../../core/partition-map.js";
+import { tokenOf } from "../../core/token.js";
 import type { Execution } from "../node/grpc/fake-database.js";
 import { nodeView, startFixture, type Fixture } from "../node/grpc/grpc-fixture.js";
 import { SteppedClock } from "../node/http/stepped-clock.js";
@@ -33,7 +34,7 @@ const DESCRIPTION = {
 };
 
 function partitionOf(chatId: string): number {
-  return partitionOfToken(tokenOf(encodeKeyValue("S", chatId)), PARTITIONS);
+  return PartitionMap.even(PARTITIONS).of(tokenOf(encodeKeyValue("S", chatId)));
 }
 
 describe("CoveyClient", () => {

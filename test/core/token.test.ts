@@ -1,8 +1,6 @@
-import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { firstTokenOf, partitionOfToken, tokenOf } from "../../core/token.js";
+import { tokenOf } from "../../core/token.js";
 
-const LAST_TOKEN = 2 ** 32 - 1;
 const hex = (digits: string): Uint8Array => Buffer.from(digits, "hex");
 const text = (characters: string): Uint8Array => Buffer.from(characters, "utf8");
 
@@ -42,33 +40,8 @@ describe("the token of a key", () => {
   });
 });
 
-describe("the partition of a token", () => {
-  it.each([1, 2, 128, 2 ** 16])(
-    "covers all tokens without gap or overlap with %d partitions",
-    (partitionCount) => {
-      expect(partitionOfToken(0, partitionCount)).toBe(0);
-      expect(partitionOfToken(LAST_TOKEN, partitionCount)).toBe(partitionCount - 1);
-      for (let partition = 1; partition < partitionCount; partition = partition * 2 + 1) {
-        const first = firstTokenOf(partition, partitionCount);
-        expect(partitionOfToken(first, partitionCount)).toBe(partition);
-        expect(partitionOfToken(first - 1, partitionCount)).toBe(partition - 1);
-      }
-    },
-  );
-
-  it("is the token's highest bits", () => {
-    fc.assert(
-      fc.property(fc.integer({ min: 0, max: LAST_TOKEN }), fc.nat(20), (token, bits) => {
-        const highest = BigInt(token) >> BigInt(32 - bits);
-        expect(partitionOfToken(token, 2 ** bits)).toBe(Number(highest));
-      }),
-      { numRuns: 500 },
-    );
-  });
-
-  it("is spread evenly for keys that are nearly the same", () => {
-    const counts = new Array<number>(16).fill(0);
-    for (let i = 0; i < 16_000; i++) counts[partitionOfToken(tokenOf(text(`user#${i}`)), 16)]!++;
-    for (const count of counts) expect(Math.abs(count - 1_000)).toBeLessThan(150);
-  });
+it("spreads the tokens of similar keys evenly", () => {
+  const counts = new Array<number>(16).fill(0);
+  for (let i = 0; i < 16_000; i++) counts[tokenOf(text(`user#${i}`)) >>> 28]!++;
+  for (const count of counts) expect(Math.abs(count - 1_000)).toBeLessThan(150);
 });

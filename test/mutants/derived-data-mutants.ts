@@ -37,8 +37,8 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
     "an index is active before all of its rows have arrived",
     patch(
       SCHEMA_CHANGER,
-      "      await this.#everywhere((partition) => backfill.untilDelivered(partition, done[partition]!));\n",
-      "    done.length = 0;\n",
+      "      await this.#everywhere((partition) => backfill.untilDelivered(partition, done.get(partition)!));\n",
+      "    void done;\n",
     ),
   ),
   mutant(

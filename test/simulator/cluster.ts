@@ -272,14 +272,14 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
 
   /** Puts the disturbances between the database and the data partitions. */
   #disturb(clock: SimulatedClock, { replication }: ClusterServices): void {
-    const { partitionCount } = replication;
+    const { map } = replication;
     const direct: Partitions = {
-      partitionCount,
+      map,
       read: replication.read.bind(replication),
       write: replication.write.bind(replication),
     };
     const disturbed = [...this.disturbances].reduce((inner, around) => around(inner, clock), direct);
-    const wayTo = (partition: number): Partitions => (partition < partitionCount ? disturbed : direct);
+    const wayTo = (partition: number): Partitions => (map.has(partition) ? disturbed : direct);
     replication.read = (partition, ...rest) => wayTo(partition).read(partition, ...rest);
     replication.write = (partition, ...rest) => wayTo(partition).write(partition, ...rest);
   }

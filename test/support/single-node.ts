@@ -10,9 +10,10 @@ import { ClusterSecret } from "../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import { bytesToMapKey } from "../../core/bytes.js";
 import type { Clock } from "../../core/clock.js";
+import { PartitionMap } from "../../core/partition-map.js";
 import { decodePosition, POSITION_NONE, type Position } from "../../core/position.js";
 import { RecordKind } from "../../core/record-kind.js";
-import { partitionOfToken } from "../../core/token.js";
+import { TOKEN_COUNT } from "../../core/token.js";
 import type { FedChange } from "../../database/commands/feed-command.js";
 import { encodeCommand } from "../../database/commands/write-command.js";
 import {
@@ -223,9 +224,23 @@ class LocalView implements PartitionView {
   }
 }
 
-/** Runs the state machine on a store, with one write at a time per partition. */
+/**
+ * Returns a map whose ranges are unequal, and numbered against the order of their tokens. The database's tests run on it, so
+ * that they fail for code that computes with partition numbers. The numbers are `step` apart.
+ */
+export function unevenMap(count: number, step = 1): PartitionMap {
+  const firstTokenOf = (i: number): number => Math.floor((i / count) ** 1.2 * TOKEN_COUNT);
+  return new PartitionMap(
+    Array.from({ length: count }, (_, i) => ({
+      partition: (count - 1 - i) * step,
+      firstToken: firstTokenOf(i),
+    })),
+  );
+}
+
+/** Runs the state machine on a store, with one write at a time per partition. Throws for a partition that is not in the map. */
 export class LocalPartitions implements Partitions, Replicas {
-  readonly partitionCount: number;
+  readonly map: PartitionMap;
   /** Called when new outbox rows of a partition become readable. */
   onOutbox: FeedDriver["notice"] | undefined;
   /** Whether the local replicas report themselves as leaders. */
@@ -243,11 +258,16 @@ export class LocalPartitions implements Partitions, Replicas {
   readonly #positions: Position[];
   #index = 0;
 
-  constructor(store: CachedStore, machine: PartitionMachine, clock: Clock) {
+  constructor(
+    store: CachedStore,
+    machine: PartitionMachine,
+    clock: Clock,
+    map = PartitionMap.even(store.partitionCount),
+  ) {
     this.#store = store;
     this.#machine = machine;
     this.#clock = clock;
-    this.partitionCount = store.partitionCount;
+    this.map = map;
     this.#last = Array.from({ length: store.partitionCount }, () => Promise.resolve());
     this.#positions = this.#last.map(() => POSITION_NONE);
     this.#views = this.#last.map((_, partition) => new LocalView(store, partition));
@@ -255,7 +275,7 @@ export class LocalPartitions implements Partitions, Replicas {
   }
 
   localPartitions(): readonly LocalPartition[] {
-    return this.#replicas;
+    return this.#replicas.filter(({ partition }) => this.map.has(partition));
   }
 
   localPartition(partition: number): LocalPartition | undefined {
@@ -282,6 +302,7 @@ export class LocalPartitions implements Partitions, Replicas {
   }
 
   async write(partition: number, command: Uint8Array, options: WriteOptions): Promise<Uint8Array> {
+    this.map.rangeOf(partition);
     this.intercept?.("write", partition);
     checkPayload("command", command);
     const turn = this.#last[partition]!.then(() => this.#evaluate(partition, command, options.operationId));
@@ -290,6 +311,7 @@ export class LocalPartitions implements Partitions, Replicas {
   }
 
   async read(partition: number, request: Uint8Array, { readHere }: ReadOptions): Promise<Uint8Array> {
+    this.map.rangeOf(partition);
     this.intercept?.("read", partition);
     const view = this.#views[partition]!;
     return checkPayload("result", await (readHere?.(view) ?? this.#machine.read(request, view)));
@@ -309,7 +331,7 @@ export class LocalPartitions implements Partitions, Replicas {
 
   /** Changes a row in every partition directly, bypassing the state machine. */
   async rewrite(key: Uint8Array, change: (value: Uint8Array | undefined) => Uint8Array): Promise<void> {
-    for (let family = 0; family < this.partitionCount; family++) {
+    for (const family of this.map.all) {
       const value = change(await this.#store.get(family, key));
       await this.#store.write([{ family, key, value }], { sync: "none" });
     }
@@ -317,11 +339,16 @@ export class LocalPartitions implements Partitions, Replicas {
 
   /** Returns all raw rows of a partition, for tests that inspect storage. */
   async rows(partition: number): Promise<readonly { key: Uint8Array; value: Uint8Array }[]> {
+    this.map.rangeOf(partition);
     return await this.#store.scan(partition, {
       gte: Uint8Array.of(0),
       lt: Uint8Array.of(0xff),
       limit: 1_000_000,
     });
+  }
+
+  async allRows(): Promise<readonly { key: Uint8Array; value: Uint8Array }[]> {
+    return (await Promise.all(this.map.all.map((partition) => this.rows(partition)))).flat();
   }
 
   async #evaluate(
@@ -390,6 +417,8 @@ export class SingleNode {
   constructor(
     options: {
       readonly partitionCount?: number;
+      /** Defaults to an `unevenMap` of `partitionCount`. */
+      readonly map?: PartitionMap;
       readonly config?: Partial<DatabaseConfig>;
       readonly meter?: TableMeter;
       readonly indexes?: IndexMode;
@@ -403,7 +432,8 @@ export class SingleNode {
     } = {},
   ) {
     const newKey = options.encryptAtRest === false ? undefined : seededKeys(new SeededRandom(1));
-    const store = new CachedStore(new MemoryStore({ partitionCount: options.partitionCount ?? 8 }), {
+    const { map = unevenMap(options.partitionCount ?? 8) } = options;
+    const store = new CachedStore(new MemoryStore({ partitionCount: Math.max(...map.all) + 1 }), {
       budgetBytes: options.cacheBytes ?? ROOMY_CACHE_BYTES,
       layout: CACHED_KEYS,
     });
@@ -425,7 +455,7 @@ export class SingleNode {
         delivery: (itemKeys) => this.feeding.delivery(itemKeys),
       },
     });
-    const partitions = new LocalPartitions(store, machine, this.clock);
+    const partitions = new LocalPartitions(store, machine, this.clock, map);
     this.partitions = partitions;
     partitions.onOutbox = (partition, added) => this.feeding.notice(partition, added);
     const log = (fields: object, message: string): void => void this.logged.push({ ...fields, message });
@@ -474,13 +504,13 @@ export class SingleNode {
 
   /** Drains all outboxes, so that the global indexes reflect every write so far. */
   async feed(): Promise<void> {
-    const { partitionCount } = this.partitions;
-    for (let source = 0; source < partitionCount; source++) {
+    const { map } = this.partitions;
+    for (const source of map.all) {
       const rows = (await this.partitions.rows(source)).filter(({ key }) => key[0] === RecordKind.outbox);
       const runs = new Map<number, FedChange[]>();
       for (const { key: outboxKey, value } of rows) {
         const key = rowKeyOfOutboxKey(outboxKey);
-        const target = partitionOfToken(tokenOfGlobalIndexKey(key), partitionCount);
+        const target = map.of(tokenOfGlobalIndexKey(key));
         const change = {
           position: decodePosition(positionBytesOfOutboxKey(outboxKey)),
           key,

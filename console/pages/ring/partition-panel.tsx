@@ -3,7 +3,7 @@ import type { ClusterNode } from "../../api/cluster.js";
 import { counted, formatBytes, formatToken } from "../../components/format.js";
 import { Condition, NodeName } from "../../components/nodes.js";
 import { Panel } from "../../components/page.js";
-import { TOKENS, type Partition } from "./partitions.js";
+import { type Partition } from "./partitions.js";
 
 export function PartitionPanel({
   nodes,
@@ -23,12 +23,11 @@ export function PartitionPanel({
         </Text>
       </Panel>
     );
-  const size = TOKENS / partitions.length;
   const note = noteOn(partition);
   return (
     <Panel
       title={`Partition ${id}`}
-      description={`Tokens ${formatToken(id * size)} to ${formatToken((id + 1) * size - 1)}`}
+      description={`Tokens ${formatToken(partition.firstToken)} to ${formatToken(partition.lastToken)}`}
       mih={172}
     >
       <Stack gap={8}>

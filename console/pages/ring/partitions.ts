@@ -1,8 +1,7 @@
 /** Joins the topology with the current leaders and hints. */
+import { PartitionMap, type TokenRange } from "../../../core/partition-map.js";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import type { Topology } from "../../api/cluster.js";
-
-export const TOKENS = 2 ** 32;
 
 /** The conditions that the ring marks on a partition, worst first. */
 export const MARKS = {
@@ -20,7 +19,7 @@ export interface Replica {
   readonly hints: number;
 }
 
-export interface Partition {
+export interface Partition extends TokenRange {
   readonly replicas: readonly Replica[];
   readonly mark: keyof typeof MARKS | undefined;
   readonly move: Topology["progress"]["moves"][number] | undefined;
@@ -29,6 +28,7 @@ export interface Partition {
 export function partitionsOf(topology: Topology, live: RouteOutput<"partitions"> | undefined): Partition[] {
   const lost = new Set(topology.lostMajority.partitions);
   const moves = new Map(topology.progress.moves.map((move) => [move.partition, move]));
+  const map = PartitionMap.even(topology.partitions.length);
   return topology.partitions.map(({ replicas, next, target }, id) => {
     const { leader, hints = [] } = live?.partitions[id] ?? {};
     const goal = target ?? next;
@@ -38,6 +38,7 @@ export function partitionsOf(topology: Topology, live: RouteOutput<"partitions">
     };
     const marks = { lost: lost.has(id), moving: goal !== undefined, hints: hints.length > 0 };
     return {
+      ...map.rangeOf(id),
       replicas: Array.from(new Set([...replicas, ...(goal ?? [])]), (nodeId) => ({
         nodeId,
         role: roleOf(nodeId),

@@ -3,11 +3,12 @@
  * too many nodes for that, a slice shows only its own replicas.
  */
 import { useMemo, type CSSProperties, type KeyboardEvent, type MouseEvent } from "react";
+import { TOKEN_COUNT } from "../../../core/token.js";
 import type { ClusterNode } from "../../api/cluster.js";
 import { counted, formatToken } from "../../components/format.js";
 import { nodeColor } from "../../components/nodes.js";
 import { cellPath, pointAt, turnAt } from "./geometry.js";
-import { MARKS, TOKENS, type Partition, type Replica } from "./partitions.js";
+import { MARKS, type Partition, type Replica } from "./partitions.js";
 
 const HALF = 300;
 const OUTER = 256;
@@ -65,8 +66,8 @@ export function RingPicture({ nodes, partitions, current, token, onPoint, onSele
   };
   const labelStep = Math.ceil(count / LABELS_MAX);
   const caption =
-    current === undefined ? counted(nodes.length, "node") : formatToken((current * TOKENS) / count);
-  const [tail, head] = [inner - 10, OUTER + 20].map((radius) => pointAt((token ?? 0) / TOKENS, radius));
+    current === undefined ? counted(nodes.length, "node") : formatToken(partitions[current]!.firstToken);
+  const [tail, head] = [inner - 10, OUTER + 20].map((radius) => pointAt((token ?? 0) / TOKEN_COUNT, radius));
 
   return (
     <svg

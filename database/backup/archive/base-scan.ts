@@ -3,6 +3,7 @@
  * after each object, so any node can continue. Of two nodes that scan at once, the one that fails to save stops.
  */
 import { CoveyError } from "../../../core/errors.js";
+import type { PartitionId } from "../../../core/ids.js";
 import { Turns } from "../../../core/turns.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import { BaseWriter } from "../objects/base-writer.js";
@@ -77,21 +78,21 @@ export class BaseScan {
     const { changes, partitions, stores, newUuid, background } = this.#context;
     const signal = this.#signal();
     const writer = new BaseWriter(await stores.own(signal), archive.id, scan.start, newUuid, scan.written);
-    let { partition } = scan;
+    let partition: PartitionId | undefined = scan.partition;
     let after: Uint8Array | undefined =
       scan.after === undefined ? undefined : Buffer.from(scan.after, "base64");
     const scanPage = async (): Promise<Uint8Array | undefined> => {
-      const { items, next } = await changes.scanItems(partition, archive.tableId, after);
+      const { items, next } = await changes.scanItems(partition!, archive.tableId, after);
       for (const item of items) writer.add(item);
       return next;
     };
-    while (partition < partitions.partitionCount && !writer.isFull) {
+    while (partition !== undefined && !writer.isFull) {
       if (signal.aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
       if (!this.#isCurrent(archive) || !isWanted()) return undefined;
       after = await background.step("archive", scanPage, signal);
-      if (after === undefined) partition++;
+      if (after === undefined) partition = partitions.map.after(partition);
     }
-    if (partition === partitions.partitionCount) return await writer.finish(signal);
+    if (partition === undefined) return await writer.finish(signal);
     const cursor = { partition, ...(after && { after: Buffer.from(after).toString("base64") }) };
     return { start: scan.start, logFrom: scan.logFrom, ...cursor, written: await writer.flush(signal) };
   }
@@ -122,9 +123,10 @@ export class BaseScan {
 
   /** A later base starts at the end of the last round, so no transaction from before its start is unfinished (B9). */
   #newScan(archive: Archive): Scan {
-    const { archives } = this.#context;
-    if (archive.bases.length === 0) return { partition: 0, start: archive.start!, logFrom: 0 };
-    return { partition: 0, start: archives.end, logFrom: archives.logOf(archive).end };
+    const { archives, partitions } = this.#context;
+    const partition = partitions.map.of(0);
+    if (archive.bases.length === 0) return { partition, start: archive.start!, logFrom: 0 };
+    return { partition, start: archives.end, logFrom: archives.logOf(archive).end };
   }
 
   /** Whether the archive is still open, and no other node has completed a base since `archive` was read. */

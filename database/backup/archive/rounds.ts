@@ -31,6 +31,8 @@ const TIME_WAIT_MS = 1_000;
 const BUFFER_BYTES = 16 * 2 ** 20;
 const SEGMENT_BYTES_MIN = 256 * 2 ** 10;
 
+type Marked = ClockState & { readonly partition: PartitionId; readonly recoveryEpoch: Epoch };
+
 /** What a round has learned from the partitions. */
 interface Collected {
   /** The round's end. It is lower than the marked second if there were too many changes. */
@@ -60,7 +62,10 @@ export class Rounds {
   readonly #mark = sharedRuns(() => {
     const mark = { second: this.#secondToMark, trimBelow: this.#head.end };
     this.#secondToMark = 0;
-    return this.#everywhere(MARK_CONCURRENCY, (partition) => this.#context.changes.mark(partition, mark));
+    return this.#everywhere(MARK_CONCURRENCY, async (partition) => ({
+      partition,
+      ...(await this.#context.changes.mark(partition, mark)),
+    }));
   });
   readonly #storeHead = sharedRuns(() => this.#putHead());
 
@@ -110,7 +115,7 @@ export class Rounds {
   /**
    * Raises every partition's clock to `second` (B5), and deletes the change rows that this node's last head covers (B7).
    */
-  mark(second: number): Promise<(ClockState & { readonly recoveryEpoch: Epoch })[]> {
+  mark(second: number): Promise<Marked[]> {
     this.#secondToMark = Math.max(this.#secondToMark, second);
     return this.#mark();
   }
@@ -257,19 +262,19 @@ export class Rounds {
   }
 
   /** Waits until every transaction that can still get a second below `second` has finished (B6). */
-  async #untilUnlocked(states: readonly ClockState[], second: number): Promise<void> {
+  async #untilUnlocked(marked: readonly Marked[], second: number): Promise<void> {
     const { changes, clock } = this.#context;
     const deadlineMs = clock.monotonicMs() + LOCK_WAIT_MS;
-    await this.#everywhere(MARK_CONCURRENCY, async (partition) => {
-      let state = states[partition]!;
-      while (state.lowestLock !== undefined && state.lowestLock < second) {
+    this.#checkRunning();
+    await forEachBounded(marked, MARK_CONCURRENCY, async ({ partition, lowestLock }) => {
+      while (lowestLock !== undefined && lowestLock < second) {
         if (clock.monotonicMs() > deadlineMs)
           throw new CoveyError(
             "ServiceUnavailable",
             `a transaction in partition ${partition} has not finished`,
           );
         await this.#pause(LOCK_POLL_MS);
-        state = await changes.readClock(partition);
+        ({ lowestLock } = await changes.readClock(partition));
       }
     });
   }
@@ -354,8 +359,7 @@ export class Rounds {
 
   #everywhere<R>(concurrency: number, work: (partition: PartitionId) => Promise<R>): Promise<R[]> {
     this.#checkRunning();
-    const all = Array.from({ length: this.#context.partitions.partitionCount }, (_, partition) => partition);
-    return forEachBounded(all, concurrency, work);
+    return forEachBounded(this.#context.partitions.map.all, concurrency, work);
   }
 
   async #pause(delayMs: number): Promise<void> {

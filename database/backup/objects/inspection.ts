@@ -3,10 +3,11 @@
  * report all of them. The store's other errors are thrown.
  */
 import { createHash } from "node:crypto";
+import { TOKEN_COUNT } from "../../../core/token.js";
 import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
 import { baseObjects, fetchAhead, SEGMENT_CONCURRENCY, segmentsFor } from "./archive-objects.js";
 import { splitReferences } from "./lines.js";
-import { basePrefix, LIST_SUFFIX, TOKEN_COUNT, tokensIn } from "./names.js";
+import { basePrefix, LIST_SUFFIX, tokensIn } from "./names.js";
 import type { Point } from "./point.js";
 import { readPoint, type ReadOptions } from "./read-point.js";
 

@@ -16,7 +16,6 @@ export type ParsedName =
   | { readonly kind: "segment"; readonly from: number; readonly to: number }
   | { readonly kind: "part"; readonly from: number };
 
-export const TOKEN_COUNT = 2 ** 32;
 const ALL_TOKENS = "00000000-ffffffff";
 const NAME = new RegExp(
   `/base/(\\d{12})/[^/]+$|/log/(\\d{12})(?:-(\\d{12})\\.${ALL_TOKENS}(?:\\.list)?|\\.[^/]+)$`,

@@ -1,10 +1,10 @@
 /** The reader: makes the items of a point from a base and the segments after its start. */
 import type { Clock } from "../../../core/clock.js";
+import { TOKEN_COUNT } from "../../../core/token.js";
 import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
 import { baseObjects, changesFor, fetchAhead, readLines } from "./archive-objects.js";
 import { ChangeSorter, mergeLines, throwIfStopped, type SortLimits } from "./change-sorter.js";
 import { itemsOf, type Line } from "./lines.js";
-import { TOKEN_COUNT } from "./names.js";
 import type { Point } from "./point.js";
 import type { Scratch } from "./scratch.js";
 

@@ -13,7 +13,7 @@ export interface BackupTask extends Task {
 }
 
 /** The random part of the backup's id picks the partition, which spreads the tasks over the nodes. */
-export function backupTask({ id, tableName }: BackupRecord, { partitionCount }: Partitions): BackupTask {
-  const partition = parseInt(id.slice(-8), 16) % partitionCount;
+export function backupTask({ id, tableName }: BackupRecord, { map }: Partitions): BackupTask {
+  const partition = map.ownerOf(parseInt(id.slice(-8), 16));
   return { id: `backup ${id} of table ${tableName}`, partition, backupId: id };
 }

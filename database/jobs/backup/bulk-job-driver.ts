@@ -170,7 +170,7 @@ export class BulkJobDriver<State> implements Job<BulkTask> {
   }
 
   #taskFor({ id, version, startedAtMs }: BulkJob<State>): BulkTask {
-    const partition = startedAtMs % this.#context.partitions.partitionCount;
+    const partition = this.#context.partitions.map.ownerOf(startedAtMs);
     return { id: `${this.name} ${id}`, partition, jobId: id, version };
   }
 }

@@ -4,7 +4,6 @@ import { CoveyError } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { CanonicalItem } from "../../../core/items/item-codec.js";
-import { partitionOfToken } from "../../../core/token.js";
 import { REPEATABLE, type Partitions } from "../../../replication/partitions.js";
 import { NO_CLAUSES } from "../../commands/clauses.js";
 import { decodeBackfillResult } from "../../commands/derived-commands.js";
@@ -22,7 +21,7 @@ import { itemKey } from "../../records/record-key.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
 import { indexCountOf, type TableDefinition } from "../../tables/table-definition.js";
 import { addressOfItem } from "../../tables/table-key.js";
-import { forEachPartition, untilDelivered } from "../indexes/partition-steps.js";
+import { untilDelivered } from "../indexes/partition-steps.js";
 import type { Attempt } from "../runner/job.js";
 
 /** A larger item gets a command of its own. */
@@ -63,7 +62,7 @@ export class TableLoader {
   add({ item, json, size }: LoadedItem): void {
     const address = addressOfItem(this.#table, item);
     const key = itemKey(address);
-    const partition = partitionOfToken(address.token, this.#partitions.partitionCount);
+    const partition = this.#partitions.map.of(address.token);
     let puts = this.#buffer.get(partition);
     if (puts === undefined) this.#buffer.set(partition, (puts = new Map<string, PutCommand>()));
     const put = { kind: "put", key, returns: "NONE", failsWithItem: false, clauses: NO_CLAUSES } as const;
@@ -84,14 +83,14 @@ export class TableLoader {
   /** Makes every partition refuse further loads, and waits until the global indexes have all rows. Safe to repeat. */
   async end(): Promise<void> {
     const partitions = this.#partitions;
-    const positions = await forEachPartition(partitions, END_CONCURRENCY, async (partition) => {
+    const positions = await partitions.map.everywhere(END_CONCURRENCY, async (partition) => {
       const result = await this.#load(partition, { term: FINAL_TERM, sequence: 0, puts: [] });
       if (result.kind !== "loaded") throw refusedBy(partition);
       return result.position;
     });
     if (derivedDataOf(this.#table).globalIndexes.length === 0) return;
-    await forEachPartition(partitions, END_CONCURRENCY, (partition) =>
-      untilDelivered(partitions, partition, positions[partition]!, this.#attempt.pause),
+    await partitions.map.everywhere(END_CONCURRENCY, (partition) =>
+      untilDelivered(partitions, partition, positions.get(partition)!, this.#attempt.pause),
     );
   }
 

@@ -4,7 +4,6 @@
  */
 import { compareBytes } from "../../../core/bytes.js";
 import type { PartitionId } from "../../../core/ids.js";
-import { partitionOfToken } from "../../../core/token.js";
 import type { LocalPartition } from "../../../replication/local-partitions.js";
 import type { Row } from "../../../replication/machine.js";
 import { REPEATABLE } from "../../../replication/partitions.js";
@@ -124,10 +123,9 @@ export class FeedDriver implements Job, OutboxPressure {
 
   fullness(itemToken: number, rowToken: number): number {
     const { partitions, targetBytesMax = TARGET_BYTES_MAX } = this.#options;
-    const { partitionCount } = partitions;
-    const feeder = this.#sources.get(partitionOfToken(itemToken, partitionCount))?.feeder;
+    const feeder = this.#sources.get(partitions.map.of(itemToken))?.feeder;
     if (feeder === undefined || feeder.waitingBytes === 0) return 0;
-    const forTarget = feeder.waitingBytesFor(partitionOfToken(rowToken, partitionCount));
+    const forTarget = feeder.waitingBytesFor(partitions.map.of(rowToken));
     return Math.max(forTarget / targetBytesMax, feeder.waitingBytes / OUTBOX_BYTES_MAX);
   }
 
@@ -137,7 +135,7 @@ export class FeedDriver implements Job, OutboxPressure {
    */
   async delivery(itemKeys: readonly Uint8Array[]): Promise<Delivery> {
     const { local, partitions } = this.#options;
-    const partition = partitionOfToken(addressOfItemKey(itemKeys[0]!).token, partitions.partitionCount);
+    const partition = partitions.map.of(addressOfItemKey(itemKeys[0]!).token);
     const replica = local.localPartition(partition);
     if (this.#runner === undefined || replica?.isProposing !== true) return "notLeader";
     // A new leader may not have started to feed what its predecessor left in the outbox.

@@ -8,7 +8,6 @@ import type { Clock } from "../../../core/clock.js";
 import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
 import { comparePositions, decodePosition, POSITION_NONE, type Position } from "../../../core/position.js";
-import { partitionOfToken } from "../../../core/token.js";
 import type { LocalPartition } from "../../../replication/local-partitions.js";
 import type { Row } from "../../../replication/machine.js";
 import { BATCH_BYTES_MAX } from "../../../replication/message-limits.js";
@@ -265,7 +264,7 @@ export class SourceFeed {
 function outboxRow(key: Uint8Array, value: Uint8Array, { partitions, tables }: SourceFeedOptions): OutboxRow {
   const rowKey = rowKeyOfOutboxKey(key);
   return {
-    target: partitionOfToken(tokenOfGlobalIndexKey(rowKey), partitions.partitionCount),
+    target: partitions.map.of(tokenOfGlobalIndexKey(rowKey)),
     position: decodePosition(positionBytesOfOutboxKey(key)),
     key: rowKey,
     value: value.length === 0 ? undefined : value,

@@ -2,7 +2,6 @@
 import { compareBytes } from "../../../core/bytes.js";
 import { decodeItem } from "../../../core/items/item-codec.js";
 import type { PartitionId } from "../../../core/ids.js";
-import { partitionOfToken } from "../../../core/token.js";
 import type { Partitions } from "../../../replication/partitions.js";
 import { NO_CLAUSES } from "../../commands/clauses.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
@@ -72,7 +71,7 @@ export class IndexCheck {
     const { tableId, item } = addressOfGlobalIndexKey(rowKey, this.#index.sort.length);
     const { token } = storedPartitionKey(this.#table, plainPartitionKey(this.#table, item.partitionKey));
     return {
-      source: partitionOfToken(token, this.#partitions.partitionCount),
+      source: this.#partitions.map.of(token),
       key: itemKey({ tableId, token, ...item }),
     };
   }
@@ -103,7 +102,7 @@ export class IndexCheck {
   ): Promise<readonly (Uint8Array | undefined)[]> {
     const places = new Map<PartitionId, number[]>();
     keys.forEach((key, i) => {
-      const partition = partitionOfToken(tokenOfKey(key), this.#partitions.partitionCount);
+      const partition = this.#partitions.map.of(tokenOfKey(key));
       const there = places.get(partition);
       if (there === undefined) places.set(partition, [i]);
       else there.push(i);

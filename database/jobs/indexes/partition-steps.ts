@@ -3,7 +3,6 @@
  * read or write.
  */
 import type { Step } from "../../../core/background.js";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { Position } from "../../../core/position.js";
 import { RecordKind } from "../../../core/record-kind.js";
@@ -24,16 +23,6 @@ import { sweepRanges } from "../../tables/range-sweep.js";
  * Poll interval while waiting for an outbox to drain. Rows stay in the outbox for a second after they are delivered.
  */
 const ARRIVAL_POLL_MS = 250;
-
-/** Runs `forEachBounded` over all partitions. The results are indexed by partition. */
-export async function forEachPartition<R>(
-  { partitionCount }: Partitions,
-  concurrency: number,
-  work: (partition: PartitionId) => Promise<R>,
-): Promise<R[]> {
-  const all = Array.from({ length: partitionCount }, (_, partition) => partition);
-  return await forEachBounded(all, concurrency, work);
-}
 
 /** Deletes a partition's rows for the dropped indexes numbered `id` through `lastId`. */
 export async function sweepDerivedData(

@@ -23,7 +23,7 @@ import {
 import type { TableChanges } from "../table-changes.js";
 import { Backfill } from "./backfill.js";
 import type { IndexRepair } from "./index-repair.js";
-import { forEachPartition, sweepDerivedData } from "./partition-steps.js";
+import { sweepDerivedData } from "./partition-steps.js";
 
 const PARTITION_CONCURRENCY = 8;
 /** Poll interval while a backfilled index waits for the table's indexes to be repaired. */
@@ -128,7 +128,7 @@ export class SchemaChanger implements Job<TableTask> {
     if (!isWanted()) return false;
     // Expiry rows do not go through the outbox.
     if (id !== derivedDataOf(table).expiry?.id)
-      await this.#everywhere((partition) => backfill.untilDelivered(partition, done[partition]!));
+      await this.#everywhere((partition) => backfill.untilDelivered(partition, done.get(partition)!));
     while (isWanted() && this.#repair.repairIfNeeded(tables.byId(table.id)!)) await pause(REPAIR_POLL_MS);
     return isWanted();
   }
@@ -146,8 +146,8 @@ export class SchemaChanger implements Job<TableTask> {
     });
   }
 
-  async #everywhere<R>(work: (partition: PartitionId) => Promise<R>): Promise<R[]> {
-    return await forEachPartition(this.#context.partitions, PARTITION_CONCURRENCY, work);
+  async #everywhere<R>(work: (partition: PartitionId) => Promise<R>): Promise<ReadonlyMap<PartitionId, R>> {
+    return await this.#context.partitions.map.everywhere(PARTITION_CONCURRENCY, work);
   }
 
   async #progressOf(table: TableDefinition): Promise<string> {
@@ -162,7 +162,7 @@ export class SchemaChanger implements Job<TableTask> {
       }
       return texts;
     });
-    return JSON.stringify([table.revision, states]);
+    return JSON.stringify([table.revision, ...states.values()]);
   }
 }
 

@@ -34,7 +34,7 @@ import { readKeys } from "../../tables/read-keys.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { BackfillPace } from "./backfill-pace.js";
 import { IndexCheck, isUnchanged, type Difference } from "./index-check.js";
-import { forEachPartition, sweepDerivedData, untilDelivered } from "./partition-steps.js";
+import { sweepDerivedData, untilDelivered } from "./partition-steps.js";
 import type { RepairProgress } from "./repair-progress.js";
 
 const PARTITION_CONCURRENCY = 4;
@@ -127,7 +127,7 @@ export class TableRepair {
       await this.#untilDelivered(source, position);
       return { source, position };
     });
-    const command = encodeCommand({ kind: "fence", positions });
+    const command = encodeCommand({ kind: "fence", positions: [...positions.values()] });
     await this.#everywhere((target) => partitions.write(target, command, REPEATABLE));
     step.isDone = true;
   }
@@ -252,8 +252,8 @@ export class TableRepair {
     await untilDelivered(this.#options.partitions, source, position, this.#options.pause);
   }
 
-  async #everywhere<R>(work: (partition: PartitionId) => Promise<R>): Promise<R[]> {
-    return await forEachPartition(this.#options.partitions, PARTITION_CONCURRENCY, work);
+  async #everywhere<R>(work: (partition: PartitionId) => Promise<R>): Promise<ReadonlyMap<PartitionId, R>> {
+    return await this.#options.partitions.map.everywhere(PARTITION_CONCURRENCY, work);
   }
 }
 

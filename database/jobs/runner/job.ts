@@ -119,7 +119,7 @@ export function partitionTask(partition: PartitionId): Task {
 /** Creates the task for a table. Table ids are mapped to partitions, which spreads the tasks over the nodes. */
 export function tableTask(
   { id, name }: Pick<TableDefinition, "id" | "name">,
-  { partitionCount }: Partitions,
+  { map }: Partitions,
 ): TableTask {
-  return { id: `table ${name} (id ${id})`, partition: id % partitionCount, tableId: id };
+  return { id: `table ${name} (id ${id})`, partition: map.ownerOf(id), tableId: id };
 }

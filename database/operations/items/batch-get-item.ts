@@ -3,7 +3,6 @@ import { concatInSlices } from "../../../core/byte-slices.js";
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { canonicalAttributes } from "../../../core/items/item-codec.js";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
-import { partitionOfToken } from "../../../core/token.js";
 import {
   consumedCapacity,
   READ_UNITS_MIN,
@@ -178,7 +177,7 @@ function placed(
   asked.keys.forEach((key, position) => {
     const address = addressOfKey(table, key);
     traffic.countItem("reads", table, address.token, key);
-    const partition = partitionOfToken(address.token, partitions.partitionCount);
+    const partition = partitions.map.of(address.token);
     let read = reads.get(partition);
     if (read === undefined) {
       read = { asked, table, partition, positions: [], storageKeys: [] };

@@ -1,5 +1,4 @@
 import { canonicalAttributes } from "../../../core/items/item-codec.js";
-import { partitionOfToken } from "../../../core/token.js";
 import {
   consumedCapacity,
   READ_UNITS_MIN,
@@ -80,7 +79,7 @@ export async function runGetItem<T>(
 
   services.traffic.countItem("reads", table, address.token, key);
   const access = services.capacity.admit({ direction: "read", table, units: READ_UNITS_MIN }, context);
-  const partition = partitionOfToken(address.token, services.partitions.partitionCount);
+  const partition = services.partitions.map.of(address.token);
   const read = { partition, keys: [itemKey(address)], clauses };
   const items = await readItems(read, readOptions(request, context), services);
   countItems(context, items);

@@ -1,6 +1,5 @@
 import { compareBytes } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
-import { partitionOfToken } from "../../../core/token.js";
 import type { PageRequest } from "../../commands/read-request.js";
 import type { Page } from "../../commands/read-result.js";
 import {
@@ -133,7 +132,7 @@ export const query: Operation<QueryRequest> = {
     const { partitions, localReads, capacity, traffic } = services;
     traffic.countQuery(table, index, range.token, key.partition);
     const access = capacity.admit(pageAccess(source), context);
-    const partition = partitionOfToken(range.token, partitions.partitionCount);
+    const partition = partitions.map.of(range.token);
     const options = pageReadOptions(request, source, context, services);
     // If at most one item can match, there is no next page, so omit the last evaluated key.
     const buildResponse = (page: Page): Uint8Array => {

@@ -1,5 +1,6 @@
 import { validationError } from "../../../core/errors.js";
 import type { Item } from "../../../core/items/attribute-value.js";
+import { TOKEN_COUNT } from "../../../core/token.js";
 import { keyAfter } from "../../records/record-key.js";
 import { scanRange } from "../../tables/query-range.js";
 import { invalidStartKey, startKeyOf, type StartKey } from "../../tables/start-key.js";
@@ -34,7 +35,6 @@ interface ScanRequest extends PageMembers {
 }
 
 const TOTAL_SEGMENTS_MAX = 1_000_000;
-const TOKENS = 2 ** 32;
 
 const PARAMETERS: ExpressionParameters = {
   expressions: ["ProjectionExpression", "FilterExpression"],
@@ -139,7 +139,7 @@ interface Tokens {
 }
 
 function segmentTokens({ Segment: segment = 0, TotalSegments: total = 1 }: ScanRequest): Tokens {
-  const firstOf = (number: number): number => Math.ceil((TOKENS * number) / total);
+  const firstOf = (number: number): number => Math.ceil((TOKEN_COUNT * number) / total);
   return { first: firstOf(segment), last: firstOf(segment + 1) - 1 };
 }
 

@@ -1,14 +1,12 @@
 /** Scans a token range one partition at a time, in token order. */
-import { partitionOfToken } from "../../../core/token.js";
+import type { TokenRange } from "../../../core/partition-map.js";
 import type { Partitions, ReadOptions } from "../../../replication/partitions.js";
 import { encodeReadRequest, type PageRequest } from "../../commands/read-request.js";
 import { decodePage, type Page } from "../../commands/read-result.js";
 import type { KeyRange } from "../../records/record-key.js";
 import { readSteps } from "./page-steps.js";
 
-export interface TokenScan {
-  readonly firstToken: number;
-  readonly lastToken: number;
+export interface TokenScan extends TokenRange {
   /** The storage key range of those tokens, beginning after the start key if there is one. */
   readonly range: KeyRange;
   /** Maximum rows to evaluate, or 0 for no limit. */
@@ -20,11 +18,9 @@ export interface TokenScan {
 }
 
 export async function scanTokens(partitions: Partitions, scan: TokenScan): Promise<Page> {
-  const { partitionCount } = partitions;
-  const first = partitionOfToken(scan.firstToken, partitionCount);
-  const last = partitionOfToken(scan.lastToken, partitionCount);
+  const covering = partitions.map.covering(scan);
   return await readSteps({
-    count: last - first + 1,
+    count: covering.length,
     limit: scan.limit,
     read: async (step, budget) => {
       const request = encodeReadRequest({
@@ -34,8 +30,8 @@ export async function scanTokens(partitions: Partitions, scan: TokenScan): Promi
         ...budget,
         ...scan.request,
       });
-      scan.onRead(first + step);
-      return decodePage(await partitions.read(first + step, request, scan.options));
+      scan.onRead(covering[step]!);
+      return decodePage(await partitions.read(covering[step]!, request, scan.options));
     },
   });
 }

@@ -1,6 +1,5 @@
 /** Helpers shared by the single-item write operations. */
 import { validationError } from "../../../core/errors.js";
-import { partitionOfToken } from "../../../core/token.js";
 import type { Item } from "../../../core/items/attribute-value.js";
 import type { Access } from "../../capacity/capacity.js";
 import { writeUnits } from "../../responses/capacity.js";
@@ -104,7 +103,7 @@ export async function writeItem(
   { partitions, synchronousIndexes, capacity }: Services,
 ): Promise<Written> {
   const { table } = access;
-  const partition = partitionOfToken(address.token, partitions.partitionCount);
+  const partition = partitions.map.of(address.token);
   const bytes = await partitions.write(
     partition,
     encodeItemCommand(sharingBudget(command, context.sharedBy), table.keyring?.lookup),

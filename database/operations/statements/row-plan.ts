@@ -3,7 +3,6 @@
  * table or index.
  */
 import { compareBytes } from "../../../core/bytes.js";
-import { partitionOfToken } from "../../../core/token.js";
 import type { Partitions, ReadOptions } from "../../../replication/partitions.js";
 import { encodeReadRequest, type PageRequest } from "../../commands/read-request.js";
 import { decodePage, type Page } from "../../commands/read-result.js";
@@ -85,7 +84,7 @@ export async function readRows(
     limit,
     read: async (step, budget) => {
       const { token, gte, lt } = ranges[step]!;
-      const partition = partitionOfToken(token, partitions.partitionCount);
+      const partition = partitions.map.of(token);
       const read = encodeReadRequest({ kind: "page", gte, lt, reverse, ...budget, ...request });
       return decodePage(await partitions.read(partition, read, options));
     },

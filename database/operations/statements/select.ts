@@ -6,7 +6,6 @@ import type { AttributeValue, Item } from "../../../core/items/attribute-value.j
 import { compareBytes } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
 import { decodeItem, encodeItem } from "../../../core/items/item-codec.js";
-import { partitionOfToken } from "../../../core/token.js";
 import type { ReadOptions } from "../../../replication/partitions.js";
 import type { ConsumedCapacity } from "../../responses/capacity.js";
 import { jsonList, jsonText, splicedResponse } from "../../responses/json-bytes.js";
@@ -133,7 +132,7 @@ async function finishDecidedTransactions(
   const items = ranges.filter(({ gte, lt }) => compareBytes(keyAfter(gte), lt) === 0);
   await Promise.all(
     items.map(({ token, gte }) => {
-      const partition = partitionOfToken(token, partitions.partitionCount);
+      const partition = partitions.map.of(token);
       return transactions.items.read({ partition, keys: [gte], clauses: NO_CLAUSES }, options, false);
     }),
   );

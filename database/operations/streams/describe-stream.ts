@@ -64,8 +64,11 @@ export const describeStream: Operation<DescribeStreamRequest> = {
     }
     const { table, stream, arn } = found;
     // Shards have no children, so a CHILD_SHARDS filter matches nothing.
-    const shardCount = filter === undefined ? services.partitions.partitionCount : 0;
-    const ids = Array.from({ length: shardCount }, (_, i) => shardId(stream, i)).filter((id) => id > start);
+    const partitions = filter === undefined ? services.partitions.map.all : [];
+    const ids = partitions
+      .map((partition) => shardId(stream, partition))
+      .filter((id) => id > start)
+      .sort();
     const page = ids.slice(0, limit);
     const range = {
       StartingSequenceNumber: FIRST_SEQUENCE_NUMBER,

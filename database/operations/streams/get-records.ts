@@ -58,7 +58,7 @@ export const getRecords: Operation<GetRecordsRequest> = {
     const iterator = decodeShardIterator(text, clock.wallMs());
     const { partition, from } = iterator;
     const found = streamOfArn(iterator.arn, services);
-    if (found === undefined || partition >= partitions.partitionCount) throw notFound("Stream");
+    if (found === undefined || !partitions.map.has(partition)) throw notFound("Stream");
     const { table, stream, arn } = found;
 
     const read = async (start: StreamPoint, count: number, consistency: Consistency): Promise<StreamPage> => {

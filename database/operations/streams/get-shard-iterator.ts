@@ -58,8 +58,7 @@ export const getShardIterator: Operation<GetShardIteratorRequest> = {
     checkStartPosition(request, nowMs);
     const found = streamOfArn(request.StreamArn, services);
     if (found === undefined) throw notFound("Stream");
-    const { partitionCount } = services.partitions;
-    const partition = partitionOfShard(found.stream, request.ShardId, partitionCount);
+    const partition = partitionOfShard(found.stream, request.ShardId, services.partitions.map);
     if (partition === undefined) throw notFound("Shard");
     const ask = (timeMs?: number): Promise<StreamSeekResult> =>
       placeAt({ found, partition, timeMs }, context, services);

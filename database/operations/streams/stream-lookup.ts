@@ -1,5 +1,6 @@
 /** Resolves the stream ARNs and shard ids in requests to streams and partitions. */
 import { CoveyError } from "../../../core/errors.js";
+import type { PartitionMap } from "../../../core/partition-map.js";
 import { derivedDataOf, type TableStream } from "../../tables/derived-data.js";
 import { streamArn } from "../../tables/table-description.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
@@ -46,11 +47,7 @@ export function shardId({ createdAtMs }: TableStream, partition: number): string
   return `shardId-${String(createdAtMs).padStart(20, "0")}-${String(partition).padStart(8, "0")}`;
 }
 
-export function partitionOfShard(
-  stream: TableStream,
-  id: string,
-  partitionCount: number,
-): number | undefined {
+export function partitionOfShard(stream: TableStream, id: string, map: PartitionMap): number | undefined {
   const partition = Number(id.slice(-8));
-  return partition < partitionCount && shardId(stream, partition) === id ? partition : undefined;
+  return map.has(partition) && shardId(stream, partition) === id ? partition : undefined;
 }

@@ -1,5 +1,4 @@
 import { canonicalAttributes } from "../../../core/items/item-codec.js";
-import { partitionOfToken } from "../../../core/token.js";
 import {
   consumedCapacity,
   readUnits,
@@ -124,7 +123,7 @@ function checkGet(get: Get, { tables, partitions, traffic }: Services): () => Tr
     const address = addressOfKey(table, key);
     refusePathsIntoKeys(table, projection?.paths);
     traffic.countItem("reads", table, address.token, key);
-    const partition = partitionOfToken(address.token, partitions.partitionCount);
+    const partition = partitions.map.of(address.token);
     return { table, partition, keys: [itemKey(address)], clauses };
   };
 }

@@ -1,7 +1,6 @@
 import { bytesToMapKey } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
 import { itemSize } from "../../../core/items/item-size.js";
-import { partitionOfToken } from "../../../core/token.js";
 import {
   consumedCapacity,
   mergeIndexUnits,
@@ -156,7 +155,7 @@ export async function runTransaction(
     traffic.countItem(isCheck ? "reads" : "writes", table, address.token, item);
   const names = { clientToken: request.ClientRequestToken, request: writes.map(identityOf) };
   const actions = writes.map(({ table, address, isCheck, command }) => ({
-    partition: partitionOfToken(address.token, partitions.partitionCount),
+    partition: partitions.map.of(address.token),
     action: { isCheck, write: sharingBudget(command, writes.length), lookup: table.keyring?.lookup },
   }));
   const accesses = writes.map(({ table, command }) => {

@@ -22,7 +22,7 @@ async function start(options: ConstructorParameters<typeof SingleNode>[0] = {}, 
   const node = new SingleNode({ partitionCount: 1, ...options });
   await createTable(node, TableName, "id:S");
   const { changes } = node.database.backup;
-  const partitions = Array.from({ length: node.partitions.partitionCount }, (_, partition) => partition);
+  const partitions = node.partitions.map.all;
   if (hasOldItems !== undefined) {
     const { table } = await node.tables.change(TableName, ({ table: now }) =>
       withDerivedData(now, { ...derivedDataOf(now), archive: { id: "a", hasOldItems } }),

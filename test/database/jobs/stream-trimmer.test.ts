@@ -87,17 +87,20 @@ describe("the trimmer of streams", () => {
     for (const pk of ["a", "b", "c", "d", "e", "f"]) await client.put("Things", pk);
     client.node.clock.advance(25 * HOUR_MS);
     const { partitions } = client.node;
-    const rows = await Promise.all([0, 1, 2, 3].map((partition) => partitions.rows(partition)));
+    const rows = await Promise.all(partitions.map.all.map((partition) => partitions.rows(partition)));
     const recordsIn = rows.map((all) => all.filter(({ key }) => key[0] === RecordKind.stream).length);
     const corrupt = recordsIn.findIndex((count) => count > 0);
     const error = new Error("Corruption: block checksum mismatch");
     const failures: unknown[] = [];
     const replicas = partitions.localPartitions().map((replica) => {
-      if (replica.partition !== corrupt) return replica;
+      if (replica.partition !== partitions.map.all[corrupt]) return replica;
       const view = { ...replica.view, scan: () => Promise.reject(error) };
       return { ...replica, view, readFailed: (failure: unknown) => failures.push(failure) };
     });
-    const local = { localPartitions: () => replicas, localPartition: (id: number) => replicas[id] };
+    const local = {
+      localPartitions: () => replicas,
+      localPartition: (id: number) => replicas.find(({ partition }) => partition === id),
+    };
     await trim({ local });
     expect(failures).toEqual([error]);
     expect(await client.readAll(arn)).toHaveLength(recordsIn[corrupt]! / 2);
@@ -119,8 +122,8 @@ describe("the trimmer of streams", () => {
     await client.node.adoptDerivedData("Things");
     await trim();
     expect(client.node.tables.usable("Things").derived!.streams).toEqual([]);
-    const rows = await Promise.all([0, 1, 2, 3].map((partition) => client.node.partitions.rows(partition)));
-    expect(rows.flat().filter(({ key }) => key[0] === RecordKind.stream)).toEqual([]);
+    const rows = await client.node.partitions.allRows();
+    expect(rows.filter(({ key }) => key[0] === RecordKind.stream)).toEqual([]);
     const { Table } = await client.node.run("DescribeTable", { TableName: "Things" });
     expect(Table.LatestStreamArn).toBeUndefined();
   });

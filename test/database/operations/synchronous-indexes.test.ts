@@ -37,7 +37,7 @@ async function start(tag: string | undefined, indexes: IndexMode = "asynchronous
 afterEach(() => node.feedRunner.stop());
 
 /** Holds back the index changes for some partitions, by default all, and returns a function that releases them. */
-function hold(partitions = Array.from({ length: node.partitions.partitionCount }, (_, i) => i)): () => void {
+function hold(partitions = node.partitions.map.all): () => void {
   let release!: () => void;
   const released = new Promise<void>((resolve) => (release = resolve));
   for (const partition of partitions) held.set(partition, released);

@@ -1,7 +1,6 @@
 /** Tests the command that deletes an expired item, including when the item changed after the command was sent. */
 import { beforeEach, describe, expect, it } from "vitest";
 import { RecordKind } from "../../../core/record-kind.js";
-import { partitionOfToken } from "../../../core/token.js";
 import { encodeCommand } from "../../../database/commands/write-command.js";
 import { decodeWriteResult } from "../../../database/commands/write-result.js";
 import { itemKey } from "../../../database/records/record-key.js";
@@ -37,7 +36,7 @@ describe("an expired item", () => {
   const expire = async (second: number, derivedId = EXPIRY) => {
     const address = addressOfItem(node.tables.usable(TableName), Key);
     const command = encodeCommand({ kind: "expire", key: itemKey(address), derivedId, second });
-    const partition = partitionOfToken(address.token, node.partitions.partitionCount);
+    const partition = node.partitions.map.of(address.token);
     return decodeWriteResult(await node.partitions.write(partition, command, {})).kind;
   };
 
@@ -55,7 +54,7 @@ describe("an expired item", () => {
     );
     await expire(nowSecond);
     const { token } = addressOfItem(node.tables.usable(TableName), Key);
-    const partition = partitionOfToken(token, node.partitions.partitionCount);
+    const partition = node.partitions.map.of(token);
     const { changes } = await node.database.backup.changes.readChanges(partition, {
       from: 0,
       to: nowSecond + 1,

@@ -114,9 +114,9 @@ describe("the table catalog", () => {
     node.partitions.intercept = () => writes++;
     const found = await Promise.all(NAMES.map((_, i) => closer.close(i)));
     expect(found).toEqual(NAMES.map(() => []));
-    expect(writes).toBe(node.partitions.partitionCount);
+    expect(writes).toBe(node.partitions.map.all.length);
     // Closing the table again reports all partitions, because its rows may not have been deleted yet.
-    expect(await closer.close(7)).toHaveLength(node.partitions.partitionCount);
+    expect(await closer.close(7)).toHaveLength(node.partitions.map.all.length);
   });
 
   it("tries again soon when the rows of a deleted table could not be deleted", async () => {

@@ -13,7 +13,8 @@ import {
 } from "@aws-sdk/client-dynamodb";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
-import { partitionOfToken, tokenOf } from "../../../core/token.js";
+import { PartitionMap } from "../../../core/partition-map.js";
+import { tokenOf } from "../../../core/token.js";
 import { IS_LONG } from "../../harness/mode.js";
 import type { LocalNodes } from "../../support/local-nodes.js";
 import { tableRequest } from "../../support/tables.js";
@@ -137,6 +138,6 @@ async function keysOn(nodes: LocalNodes, i: number): Promise<string[]> {
     "/topology",
   );
   return Array.from({ length: 100 }, (_, number) => `key ${number}`).filter((key) =>
-    partitions[partitionOfToken(tokenOf(Buffer.from(key)), partitions.length)]!.replicas.includes(nodeId),
+    partitions[PartitionMap.even(partitions.length).of(tokenOf(Buffer.from(key)))]!.replicas.includes(nodeId),
   );
 }

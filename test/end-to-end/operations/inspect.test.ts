@@ -23,7 +23,8 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { AdminClient } from "../../../cli/admin/admin-client.js";
 import { Connection } from "../../../cli/connection.js";
 import { CoveyClient } from "../../../client/index.js";
-import { partitionOfToken, tokenOf } from "../../../core/token.js";
+import { PartitionMap } from "../../../core/partition-map.js";
+import { tokenOf } from "../../../core/token.js";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { needs } from "../../harness/requirements.js";
 import { MAIN } from "../../support/local-nodes.js";
@@ -35,7 +36,7 @@ import { tableRequest } from "../../support/tables.js";
 
 const PARTITIONS = 8;
 const HOT = "garden";
-const HOT_PARTITION = partitionOfToken(tokenOf(Buffer.from(HOT)), PARTITIONS);
+const HOT_PARTITION = PartitionMap.even(PARTITIONS).of(tokenOf(Buffer.from(HOT)));
 
 const nodes = useNodes({ security: "full", environment: { COVEY_PARTITIONS: String(PARTITIONS) } });
 let sdks: ReturnType<ReturnType<typeof nodes>["sdk"]>[];

@@ -17,7 +17,7 @@ export async function startDatabaseFixture(): Promise<DatabaseFixture> {
     clusterId: "c1",
     epoch: 1,
     nodes: [nodeView("a", fixture.address)],
-    partitions: Array.from({ length: node.partitions.partitionCount }, () => ({
+    partitions: Array.from({ length: node.partitions.map.all.length }, () => ({
       replicas: ["a"],
       leader: "a",
     })),

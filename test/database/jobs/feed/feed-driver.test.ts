@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { quorumUnavailable } from "../../../../core/errors.js";
 import { RecordKind } from "../../../../core/record-kind.js";
-import { partitionOfToken, tokenOf } from "../../../../core/token.js";
+import { tokenOf } from "../../../../core/token.js";
 import { tokenOfGlobalIndexKey } from "../../../../database/records/derived-key.js";
 import { FIRST_DERIVED_ID } from "../../../../database/tables/derived-data.js";
 import { SingleNode } from "../../../support/single-node.js";
@@ -68,7 +68,7 @@ describe("the feed of global indexes", () => {
   it("does not scan the outbox for rows that were just applied", async () => {
     await put("id", "first");
     await expect.poll(() => node.feeding.counters.rows).toBe(1);
-    const source = partitionOfToken(tokenOf(Buffer.from("id")), PARTITIONS);
+    const source = node.partitions.map.of(tokenOf(Buffer.from("id")));
     const scan = vi.spyOn(node.partitions.localPartition(source)!.view, "scan");
     for (let i = 0; i < 10; i++) await put("id", `color${i}`);
     await expect.poll(() => node.feeding.counters.rows).toBe(21);
@@ -81,15 +81,12 @@ describe("the feed of global indexes", () => {
     const text = "x".repeat(390_000);
     await put("first", "red");
     await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(1);
-    const red = partitionOfToken(
-      tokenOfGlobalIndexKey((await rowsOf(RecordKind.globalIndex))[0]!.key),
-      PARTITIONS,
-    );
+    const red = node.partitions.map.of(tokenOfGlobalIndexKey((await rowsOf(RecordKind.globalIndex))[0]!.key));
     // Avoid items in the target partition itself, which is about to reject all writes.
     const ids: string[] = [];
     for (let i = 0; ids.length < 40; i++) {
       await put(`id${i}`, "green");
-      if (partitionOfToken(tokenOf(Buffer.from(`id${i}`)), PARTITIONS) !== red) ids.push(`id${i}`);
+      if (node.partitions.map.of(tokenOf(Buffer.from(`id${i}`))) !== red) ids.push(`id${i}`);
     }
     refuse((partition) => partition === red);
     let refusal: { code: string; details: unknown } | undefined;

@@ -5,7 +5,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { quorumUnavailable } from "../../../../core/errors.js";
 import { RecordKind } from "../../../../core/record-kind.js";
-import { partitionOfToken, tokenOf } from "../../../../core/token.js";
+import { tokenOf } from "../../../../core/token.js";
 import { SchemaChanger } from "../../../../database/jobs/indexes/schema-changer.js";
 import { JobRunner } from "../../../../database/jobs/runner/job-runner.js";
 import { TableChanges } from "../../../../database/jobs/table-changes.js";
@@ -83,7 +83,7 @@ describe("the schema changer", () => {
 
   it("batches backfill rows into few log entries, and stops deferring rows once the index is active", async () => {
     const ids = Array.from({ length: 12_000 }, (_, id) => id).filter(
-      (id) => partitionOfToken(tokenOf(Buffer.from(`id${id}`)), PARTITIONS) === 0,
+      (id) => node.partitions.map.of(tokenOf(Buffer.from(`id${id}`))) === 0,
     );
     for (const id of ids) await put(id, `color${id}`);
     await createIndex();

@@ -4,7 +4,7 @@ import type { BackupDependencies } from "../../../../database/backup/backup-serv
 import { readPoint } from "../../../../database/backup/objects/read-point.js";
 import type { RequestContext } from "../../../../database/database.js";
 import { runFor, runThrough, runUntil } from "../../../support/run-clock.js";
-import { SingleNode } from "../../../support/single-node.js";
+import { SingleNode, unevenMap } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
 export const TableName = "Orders";
@@ -21,7 +21,7 @@ export interface Summary {
 
 export class BackupNode extends SingleNode {
   static async start(backup: Partial<BackupDependencies> = {}): Promise<BackupNode> {
-    const node = new BackupNode({ partitionCount: 2, backup });
+    const node = new BackupNode({ map: unevenMap(2, 3), backup });
     node.database.start();
     onTestFinished(() => node.database.stop());
     await createTable(node, TableName, "id:S");
@@ -123,6 +123,7 @@ export class BackupNode extends SingleNode {
   async dropBacklog(): Promise<void> {
     const { changes } = this.database.backup;
     const second = Math.floor(this.clock.nowMs / 1000) + 2;
-    for (const partition of [0, 1]) await changes.mark(partition, { second, trimBelow: second });
+    for (const partition of this.partitions.map.all)
+      await changes.mark(partition, { second, trimBelow: second });
   }
 }

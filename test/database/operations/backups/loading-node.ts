@@ -2,11 +2,11 @@
 import { onTestFinished } from "vitest";
 import type { Item } from "../../../../core/items/attribute-value.js";
 import { runThrough, runUntil } from "../../../support/run-clock.js";
-import { SingleNode } from "../../../support/single-node.js";
+import { SingleNode, unevenMap } from "../../../support/single-node.js";
 
 export class LoadingNode extends SingleNode {
   constructor(options: ConstructorParameters<typeof SingleNode>[0] = {}) {
-    super({ partitionCount: 2, ...options });
+    super({ map: unevenMap(2, 3), ...options });
     this.database.start();
     onTestFinished(() => this.database.stop());
   }

@@ -70,7 +70,7 @@ describe("a restore to a point in time", () => {
     const [source, copy] = [node.tables.usable("Source"), node.tables.usable("Copy")];
     expect([copy.tags, copy.recovery, table.StreamSpecification]).toEqual([[], undefined, undefined]);
     expect(copy.keyring!.wrappedKeys()).not.toEqual(source.keyring!.wrappedKeys());
-    const rows = [...(await node.partitions.rows(0)), ...(await node.partitions.rows(1))];
+    const rows = await node.partitions.allRows();
     expect(rows.filter(({ value }) => Buffer.from(value).includes('"S":'))).toEqual([]);
     expect(node.database.backup.restores.list()).toMatchObject([{ fraction: 1, itemCount: 6 }]);
     expect(pinsOf(node)).toEqual([]);
@@ -311,7 +311,7 @@ describe("the bulk loads of a restore", () => {
     expect(results).toEqual(["refused", "refused"]);
 
     await node.call("DeleteTable", { TableName: "Copy" });
-    const rows = [...(await node.partitions.rows(0)), ...(await node.partitions.rows(1))];
+    const rows = await node.partitions.allRows();
     expect(
       rows.filter(({ key }) => key[0] === RecordKind.meta && Buffer.from(key).includes("load/")),
     ).toEqual([]);

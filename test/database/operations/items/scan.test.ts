@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { beforeEach, describe, expect, it } from "vitest";
-import { SingleNode } from "../../../support/single-node.js";
+import { SingleNode, unevenMap } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
 const ITEMS = 60;
@@ -24,7 +24,7 @@ describe("Scan", () => {
   }
 
   beforeEach(async () => {
-    node = new SingleNode({ partitionCount: 32 });
+    node = new SingleNode({ map: unevenMap(32, 3) });
     await createTable(node, "Things", "pk:S");
     await createTable(node, "Others", "pk:S");
     for (let i = 0; i < ITEMS; i++) {

@@ -8,7 +8,7 @@ import {
   type GetRecordsCommandOutput,
 } from "@aws-sdk/client-dynamodb-streams";
 import { Endpoint } from "../../../node/http/endpoint.js";
-import { SingleNode } from "../../../support/single-node.js";
+import { SingleNode, unevenMap } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
 export const HOUR_MS = 60 * 60 * 1000;
@@ -30,7 +30,7 @@ export class StreamClient {
   }
 
   static async start(partitionCount = 4): Promise<StreamClient> {
-    const node = new SingleNode({ partitionCount });
+    const node = new SingleNode({ map: unevenMap(partitionCount, 3) });
     return new StreamClient(node, await new Endpoint({ database: node.database }).start());
   }
 

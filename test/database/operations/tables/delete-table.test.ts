@@ -7,7 +7,6 @@ import { RecordKind } from "../../../../core/record-kind.js";
 import { itemKey, tableIdOfItemKey } from "../../../../database/records/record-key.js";
 import { storedItem } from "../../../../database/records/stored-item.js";
 import { addressOfKey } from "../../../../database/tables/table-key.js";
-import { partitionOfToken } from "../../../../core/token.js";
 import { runFor } from "../../../support/run-clock.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
@@ -30,7 +29,7 @@ describe("DeleteTable", () => {
   /** Counts the table's item and local index rows across all partitions. */
   async function rowsOf(tableId: number): Promise<number> {
     let count = 0;
-    for (let p = 0; p < node.partitions.partitionCount; p++) {
+    for (const p of node.partitions.map.all) {
       const rows = await node.partitions.rows(p);
       count += rows.filter(
         ({ key }) => key[0]! < 0x10 && Buffer.from(key).readUInt32BE(1) === tableId,
@@ -157,7 +156,7 @@ describe("DeleteTable", () => {
       json,
     });
     const write = async () => {
-      const partition = partitionOfToken(address.token, node.partitions.partitionCount);
+      const partition = node.partitions.map.of(address.token);
       return decodeWriteResult(await node.partitions.write(partition, command, {}));
     };
     const record = node.group.get(`table/${TableName}`)!;

@@ -56,7 +56,7 @@ describe("DescribeTable", () => {
     expect(reads).toBe(0);
     node.clock.advance(LATER_MS);
     expect(await Promise.all([describe(), describe()])).toEqual([1, 1]);
-    expect(reads).toBe(node.partitions.partitionCount);
+    expect(reads).toBe(node.partitions.map.all.length);
   });
 
   it("describes a table though a partition is out of reach", async () => {

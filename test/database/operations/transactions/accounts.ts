@@ -7,7 +7,7 @@ import { decodeCommand } from "../../../../database/commands/write-command.js";
 import { collectionKey } from "../../../../database/records/record-key.js";
 import { collectionOf } from "../../../../database/tables/table-key.js";
 import { SdkNode } from "../../../support/sdk-node.js";
-import { SingleNode } from "../../../support/single-node.js";
+import { SingleNode, unevenMap } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
 export const TableName = "Accounts";
@@ -58,7 +58,7 @@ export function canceledFor(
 
 /** Starts a node with a balance of 10 for each of `IDS`. It stops when the test ends. */
 export async function startAccounts(partitionCount = 8): Promise<SdkNode> {
-  const sdk = await SdkNode.start(new SingleNode({ partitionCount }));
+  const sdk = await SdkNode.start(new SingleNode({ map: unevenMap(partitionCount, 3) }));
   onTestFinished(() => sdk.stop());
   await createTable(sdk.node, TableName, "id:S");
   for (const id of IDS) await sdk.node.run("PutItem", put(id, 10).Put);

@@ -4,15 +4,15 @@
  */
 import { beforeEach, describe, expect, it } from "vitest";
 import { CoveyError, unknownOutcome } from "../../../../core/errors.js";
-import { partitionOfToken, tokenOf } from "../../../../core/token.js";
+import { tokenOf } from "../../../../core/token.js";
 import type { RequestContext } from "../../../../database/database.js";
-import { SingleNode } from "../../../support/single-node.js";
+import { unevenMap, SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
 const TableName = "Accounts";
 const TOKEN = "token";
 const PARTITIONS = 8;
-const CLAIM_PARTITION = partitionOfToken(tokenOf(Buffer.from(TOKEN)), PARTITIONS);
+const CLAIM_PARTITION = unevenMap(PARTITIONS).of(tokenOf(Buffer.from(TOKEN)));
 const MISMATCH = { code: "IdempotentParameterMismatchException", outcome: "none" };
 
 describe("claiming a client token", () => {

@@ -4,7 +4,8 @@
  */
 import type { AttributeValue, Item } from "../../../../core/items/attribute-value.js";
 import { encodeKeyValue } from "../../../../core/items/key-encoding.js";
-import { partitionOfToken, tokenOf } from "../../../../core/token.js";
+import { PartitionMap } from "../../../../core/partition-map.js";
+import { tokenOf } from "../../../../core/token.js";
 import { nextInteger, type Random } from "../../../../core/random.js";
 import { tableRequest } from "../../../support/tables.js";
 import { EPOCH_MS } from "../../world/clock.js";
@@ -42,7 +43,8 @@ export function nowSecond(world: World): number {
 /** Returns a key that hashes to `partition`. */
 export function keyIn(partition: number, partitionCount: number): string {
   for (let i = 0; ; i++)
-    if (partitionOfToken(tokenOf(encodeKeyValue("S", `k${i}`)), partitionCount) === partition) return `k${i}`;
+    if (PartitionMap.even(partitionCount).of(tokenOf(encodeKeyValue("S", `k${i}`))) === partition)
+      return `k${i}`;
 }
 
 export function anyKey(random: Random): string {

@@ -1,0 +1,81 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { PartitionMap } from "../../core/partition-map.js";
+
+const LAST_TOKEN = 2 ** 32 - 1;
+const token = fc.integer({ min: 0, max: LAST_TOKEN });
+
+describe("a map of equal partitions", () => {
+  it("takes a token's highest bits as its partition, as stored data and older clients do", () => {
+    fc.assert(
+      fc.property(token, fc.nat(10), (token, bits) => {
+        const map = PartitionMap.even(2 ** bits);
+        const partition = Number(BigInt(token) >> BigInt(32 - bits));
+        const size = 2 ** (32 - bits);
+        expect(map.of(token)).toBe(partition);
+        expect(map.rangeOf(partition)).toEqual({
+          firstToken: partition * size,
+          lastToken: (partition + 1) * size - 1,
+        });
+      }),
+    );
+  });
+
+  it("picks the same owner for an id as a 0.1.0 node does", () => {
+    expect([0, 7, 8, 1_700_000_000_003].map((id) => PartitionMap.even(8).ownerOf(id))).toEqual([0, 7, 0, 3]);
+  });
+});
+
+describe("a map of unequal partitions with scattered numbers", () => {
+  const map = new PartitionMap([
+    { partition: 9, firstToken: 0 },
+    { partition: 2, firstToken: 10 },
+    { partition: 40, firstToken: 11 },
+    { partition: 0, firstToken: LAST_TOKEN },
+  ]);
+
+  it("finds the partition on each side of every boundary", () => {
+    expect([0, 9, 10, 11, LAST_TOKEN - 1, LAST_TOKEN].map((token) => map.of(token))).toEqual([
+      9, 9, 2, 40, 40, 0,
+    ]);
+    expect(map.rangeOf(2)).toEqual({ firstToken: 10, lastToken: 10 });
+    expect(map.rangeOf(0)).toEqual({ firstToken: LAST_TOKEN, lastToken: LAST_TOKEN });
+  });
+
+  it("lists partitions in token order", async () => {
+    expect(map.covering({ firstToken: 9, lastToken: 11 })).toEqual([9, 2, 40]);
+    expect(map.covering({ firstToken: 12, lastToken: 13 })).toEqual([40]);
+    expect(map.all.map((partition) => map.after(partition))).toEqual([2, 40, 0, undefined]);
+    const doubled = await map.everywhere(2, async (partition) => 2 * partition);
+    expect([...doubled].flat()).toEqual([9, 18, 2, 4, 40, 80, 0, 0]);
+  });
+
+  it("picks only partitions that exist as owners", () => {
+    expect([0, 1, 2, 3, 4].map((id) => map.ownerOf(id))).toEqual([9, 2, 40, 0, 9]);
+    expect(map.has(1)).toBe(false);
+    expect(() => map.rangeOf(1)).toThrow("there is no partition 1");
+  });
+});
+
+it.each([
+  ["no range", []],
+  ["a gap before the first range", [[0, 1]]],
+  [
+    "an empty range",
+    [
+      [0, 0],
+      [1, 0],
+    ],
+  ],
+  [
+    "a partition with two ranges",
+    [
+      [0, 0],
+      [0, 5],
+    ],
+  ],
+] as const)("rejects a partition map with %s", (_, ranges) => {
+  expect(
+    () => new PartitionMap(ranges.map(([partition, firstToken]) => ({ partition, firstToken }))),
+  ).toThrow(RangeError);
+});
