@@ -44,18 +44,20 @@ import {
 } from "./records/table-statistics-record.js";
 import type { ReferenceTime } from "./reference-time.js";
 import { adoptWrite } from "./replica/adopt-write.js";
+import { keysOfItemWrite } from "./replica/apply-change.js";
 import { readChangePage, readClockState, readItemPage } from "./replica/archive-read.js";
 import { ChangeRows, markWrite } from "./replica/change-rows.js";
 import { feedWrite, fenceWrite } from "./replica/feed-write.js";
 import { backfillWrite } from "./replica/backfill-write.js";
 import { readVersionedItems, readStoredItems, readTransactionRow } from "./replica/item-read.js";
-import { evaluateItemWrite, keysOfItemWrite, refusal, tableNotFound } from "./replica/item-write.js";
+import { evaluateItemWrite, refusal, tableNotFound } from "./replica/item-write.js";
 import { loadWrite } from "./replica/load-write.js";
 import { readPage } from "./replica/page-read.js";
 import { readSizes } from "./replica/sizes-read.js";
 import { retainWrite } from "./replica/retain-write.js";
 import { readStreamPage, readStreamPlace } from "./replica/stream-read.js";
 import { OutboxBound } from "./replica/outbox-bound.js";
+import type { ParticipantInputs } from "./replica/transaction-participant.js";
 import { participantWrite } from "./replica/transaction-steps.js";
 import { resealWrite } from "./sealing/reseal-write.js";
 import type { TableLookup } from "./tables/table-catalog.js";
@@ -106,9 +108,7 @@ class DatabaseMachine implements PartitionMachine {
   readonly #tables: TableLookup;
   readonly #slice: TimeSlice;
   readonly #outboxes: MachineDependencies["outboxes"];
-  readonly #outboxBound: OutboxBound | undefined;
-  readonly #changeRows: ChangeRows;
-  readonly #finishBytesMax: number;
+  readonly #services: ParticipantInputs;
   readonly #expiryLeadMs: () => number;
   readonly #time: () => TimeBounds;
 
@@ -124,12 +124,15 @@ class DatabaseMachine implements PartitionMachine {
   }: MachineDependencies) {
     this.#time = time ?? (() => AS_READ);
     this.#expiryLeadMs = expiryLeadMs ?? (() => 0);
-    this.#finishBytesMax = finishBytesMax ?? FINISH_BYTES_MAX;
-    this.#changeRows = changeRows ?? new ChangeRows(() => clock.wallMs());
     this.#tables = tables;
     this.#slice = new TimeSlice(clock);
     this.#outboxes = outboxes;
-    this.#outboxBound = outboxes && new OutboxBound(outboxes, { ...DEFAULT_CONFIG, ...config });
+    this.#services = {
+      tables,
+      outboxBound: outboxes && new OutboxBound(outboxes, { ...DEFAULT_CONFIG, ...config }),
+      changeRows: changeRows ?? new ChangeRows(() => clock.wallMs()),
+      finishBytesMax: finishBytesMax ?? FINISH_BYTES_MAX,
+    };
   }
 
   decodeWrite(bytes: Uint8Array): WriteCommand {
@@ -150,23 +153,15 @@ class DatabaseMachine implements PartitionMachine {
       case "adopt":
         return adoptWrite(command, this.#tables);
       case "backfill":
-        return backfillWrite(command, this.#tables, this.#outboxBound);
+        return backfillWrite(command, this.#tables, this.#services.outboxBound);
       case "load":
-        return loadWrite(command, this.#tables, this.#outboxBound);
+        return loadWrite(command, this.#tables, this.#services);
       case "reseal":
         return resealWrite(command, this.#tables);
       case "mark":
         return markWrite(command);
       case "transaction":
-        return this.#at(
-          "latest",
-          participantWrite(command, {
-            tables: this.#tables,
-            outboxBound: this.#outboxBound,
-            changeRows: this.#changeRows,
-            finishBytesMax: this.#finishBytesMax,
-          }),
-        );
+        return this.#at("latest", participantWrite(command, this.#services));
       case "expire":
         return this.#expireWrite(command);
       default:
@@ -253,12 +248,10 @@ class DatabaseMachine implements PartitionMachine {
       keys: keysOfItemWrite(command.key, table),
       evaluate: (context) =>
         context.lockOf(command.key) === undefined
-          ? evaluateItemWrite(command, table, context, this.#outboxBound)
+          ? evaluateItemWrite(command, table, context, this.#services)
           : HELD,
     };
-    if (table.derived === undefined) return write;
-    const { archive } = table.derived;
-    return this.#at("latest", archive === undefined ? write : this.#changeRows.archived(write, archive));
+    return table.derived === undefined ? write : this.#at("latest", write);
   }
 }
 

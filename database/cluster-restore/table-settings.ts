@@ -1,7 +1,7 @@
 /** The settings that a restored table does not get from its backup, and how to give them back after the loss of a cluster. */
 import type { BackedUpTable } from "../backup/records/backup-record.js";
 import { newPolicy } from "../operations/policies/policy-members.js";
-import { derivedDataOf, liveDerivedData, type TableStream } from "../tables/derived-data.js";
+import { derivedDataOf, enabledStream, liveExpiry, type TableStream } from "../tables/derived-data.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
 import { TABLE_POLICY } from "../tables/table-definition.js";
 import { streamLabel } from "../tables/table-description.js";
@@ -93,7 +93,7 @@ function missingTags(old: BackedUpTable, table: BackedUpTable | undefined): Back
 }
 
 function streamOf(table: BackedUpTable): TableStream | undefined {
-  return liveDerivedData(derivedDataOf(table)).stream;
+  return enabledStream(derivedDataOf(table));
 }
 
 function streamPolicyOf(table: BackedUpTable): string | undefined {
@@ -102,7 +102,7 @@ function streamPolicyOf(table: BackedUpTable): string | undefined {
 }
 
 function ttlOf(table: BackedUpTable): string | undefined {
-  return liveDerivedData(derivedDataOf(table)).expiry?.attribute;
+  return liveExpiry(derivedDataOf(table))?.attribute;
 }
 
 /** PutResourcePolicy would refuse the text, because it names principals by ids that this cluster may not have yet (P8). */

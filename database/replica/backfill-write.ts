@@ -4,8 +4,6 @@
  */
 import { compareBytes } from "../../core/bytes.js";
 import { decodeItem } from "../../core/items/item-codec.js";
-import type { Position } from "../../core/position.js";
-import { RecordKind } from "../../core/record-kind.js";
 import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
 import { adoptedDerivedData } from "./derived-list.js";
 import {
@@ -13,18 +11,16 @@ import {
   type BackfillCommand,
   type BackfillResult,
 } from "../commands/derived-commands.js";
-import { expiryKey, backfillKey } from "../records/derived-key.js";
+import { backfillKey } from "../records/derived-key.js";
 import { decodeBackfillProgress, encodeBackfillProgress } from "../records/backfill-record.js";
 import { addressOfItemKey, statisticsKey } from "../records/record-key.js";
 import { jsonOfStored } from "../records/stored-item.js";
 import { isClosedTable } from "../records/table-statistics-record.js";
-import { openItem, sealItem, unlessUnreadable } from "../sealing/sealed-item.js";
-import type { LiveDerivedData } from "../tables/derived-data.js";
+import { openItem, sealEffect, unlessUnreadable } from "../sealing/sealed-item.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
-import { expirySecond } from "./derived-changes.js";
-import { globalIndexRow, outboxRows } from "./global-indexes.js";
-import type { IndexedItem, IndexRow } from "./index-row.js";
+import { placeRows, type DerivedIndex } from "./index-kinds.js";
+import type { IndexedItem } from "./index-row.js";
 import type { OutboxBound } from "./outbox-bound.js";
 
 /**
@@ -32,10 +28,6 @@ import type { OutboxBound } from "./outbox-bound.js";
  * last one included.
  */
 const ENTRY_BYTES_MAX = 256 * 1024;
-const NO_BYTES = new Uint8Array(0);
-
-/** Returns an item's row in the index being built, if it has one. */
-type RowOf = (itemKey: Uint8Array, stored: Uint8Array) => IndexRow | undefined;
 
 export function backfillWrite(
   command: BackfillCommand,
@@ -53,10 +45,12 @@ export function backfillWrite(
         return resultOnly({ kind: "notAdopted" });
       const derived = table && adoptedDerivedData(record, table);
       if (table === undefined || derived === "outdated") return { kind: "tooEarly" };
-      const rowOf = derived?.adopts === undefined && rowMaker(table, derivedId, derived?.fed);
-      if (!rowOf) return resultOnly({ kind: "notAdopted" });
+      const target = derived?.fed.indexes.find(({ index }) => index.id === derivedId);
+      if (target === undefined || derived?.adopts !== undefined) return resultOnly({ kind: "notAdopted" });
       return (
-        unlessUnreadable(() => evaluateBackfill(command, context, rowOf, outboxBound)) ?? { kind: "tooEarly" }
+        unlessUnreadable(() => evaluateBackfill(command, context, table, target, outboxBound)) ?? {
+          kind: "tooEarly",
+        }
       );
     },
   };
@@ -65,7 +59,8 @@ export function backfillWrite(
 function evaluateBackfill(
   { tableId, derivedId, purpose, items }: BackfillCommand,
   { values, position }: WriteContext,
-  rowOf: RowOf,
+  table: TableDefinition,
+  { kind, index }: DerivedIndex,
   outboxBound: OutboxBound | undefined,
 ): Evaluation {
   const { lastKey, completeAt } = decodeBackfillProgress(values[1]);
@@ -80,11 +75,12 @@ function evaluateBackfill(
     const { key, seen } = items[count]!;
     if (!isRepair && lastKey !== undefined && compareBytes(key, lastKey) <= 0) continue;
     const stored = values[2 + count];
-    const row = stored && rowOf(key, stored);
-    const rows: Effect[] = row === undefined ? [] : [row];
+    const owner = { table, itemKey: key, address: addressOfItemKey(key) };
+    const row = stored && kind.rowOf(index, owner, opened(table, key, stored));
+    const rows: Effect[] = row === undefined ? [] : [sealEffect(table, row)];
     if (seen !== undefined && (row === undefined || compareBytes(row.key, seen) !== 0))
       rows.push({ key: seen });
-    const made = madeIn(rows, position);
+    const made = placeRows(kind, position, rows);
     if (outboxBound?.isHalfFull(key, made) === true) break;
     effects.push(...made);
     bytes += stored?.length ?? 0;
@@ -104,37 +100,9 @@ function laterKey(a: Uint8Array | undefined, b: Uint8Array): Uint8Array {
   return a !== undefined && compareBytes(a, b) > 0 ? a : b;
 }
 
-function rowMaker(
-  table: TableDefinition,
-  derivedId: number,
-  fed: LiveDerivedData | undefined,
-): RowOf | undefined {
-  const index = fed?.globalIndexes.find(({ id }) => id === derivedId);
-  if (index !== undefined)
-    return (itemKey, stored) => {
-      const row = globalIndexRow(table, index, addressOfItemKey(itemKey), opened(table, itemKey, stored));
-      return row && { key: row.key, value: sealItem(table, row.key, row.value) };
-    };
-  const expiry = fed?.expiry;
-  if (expiry?.id !== derivedId) return undefined;
-  return (itemKey, stored) => {
-    const { item } = opened(table, itemKey, stored);
-    const second = expirySecond(item, expiry.attribute);
-    return second === undefined ? undefined : { key: expiryKey(expiry.id, second, itemKey), value: NO_BYTES };
-  };
-}
-
 function opened(table: TableDefinition, itemKey: Uint8Array, row: Uint8Array): IndexedItem {
   const stored = openItem(table, itemKey, row);
   return { item: decodeItem(jsonOfStored(stored)), stored };
-}
-
-/**
- * Routes global index rows through the outbox. Expiry rows are written directly, because they belong in the item's own
- * partition.
- */
-function madeIn(rows: readonly Effect[], position: Position): readonly Effect[] {
-  return rows[0]?.key[0] === RecordKind.globalIndex ? outboxRows(position, rows) : rows;
 }
 
 function resultOnly(result: BackfillResult): Evaluation {

@@ -5,8 +5,7 @@
  * older than the revision that the partition has adopted (X1), and an archive starts only after every partition has
  * adopted it (B9).
  */
-import { CoveyError } from "../../core/errors.js";
-import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
+import type { Effect, WriteCommand, WriteContext } from "../../replication/machine.js";
 import { encodeMarkResult, type MarkCommand } from "../commands/change-commands.js";
 import {
   changeKey,
@@ -17,8 +16,6 @@ import {
   type PartitionClock,
 } from "../records/change-record.js";
 import type { TableArchive } from "../tables/derived-data.js";
-import { checkEntrySize } from "./entry-size.js";
-import { refusal } from "./item-write.js";
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -57,23 +54,6 @@ export class ChangeRows {
     return nowMs === undefined ? undefined : Math.max(clock, Math.floor(nowMs / 1_000));
   }
 
-  /** Makes a single-item write leave change rows. The first of its keys must be the item's. */
-  archived(write: WriteCommand, archive: TableArchive): WriteCommand {
-    return {
-      keys: [...write.keys, CLOCK_KEY],
-      evaluate: (context) => {
-        const evaluation = write.evaluate(context);
-        if (evaluation.kind !== "write") return evaluation;
-        const clock = decodeClock(context.values[write.keys.length]);
-        const second = this.secondOf(clock, context);
-        if (second === undefined) return { kind: "tooEarly" };
-        const effects = this.addTo(evaluation.effects, { archive, clock, second, number: 0, context });
-        const stamped = { kind: "write", effects, result: evaluation.result } as const;
-        return archive.hasOldItems ? unlessTooLarge(stamped) : stamped;
-      },
-    };
-  }
-
   /**
    * Returns an item write's effects with its change rows and the raised clock. The first effect must be the item. The
    * change row shares that value, so the log entry of a single write holds it once.
@@ -88,16 +68,6 @@ export class ChangeRows {
     all.push({ key: changeKey(address, 0), value: value ?? NO_BYTES });
     if (archive.hasOldItems) all.push({ key: changeKey(address, 1), value: context.values[0] ?? NO_BYTES });
     return all;
-  }
-}
-
-function unlessTooLarge(write: Extract<Evaluation, { kind: "write" }>): Evaluation {
-  try {
-    checkEntrySize(write.effects);
-    return write;
-  } catch (error) {
-    if (!(error instanceof CoveyError)) throw error;
-    return refusal(error.code, error.message);
   }
 }
 

@@ -2,15 +2,16 @@
  * Determines which indexes and streams a write must update (X1). The partition's own record is authoritative, because a
  * leader with a stale catalog would skip a new index and leave outdated rows in it forever.
  */
-import {
-  derivedDataOf,
-  numbersOf,
-  liveDerivedData,
-  type DerivedData,
-  type LiveDerivedData,
-} from "../tables/derived-data.js";
+import { derivedDataOf, enabledStream, type DerivedData, type TableStream } from "../tables/derived-data.js";
 import { readDerivedList, type DerivedList } from "../records/table-statistics-record.js";
 import type { TableDefinition } from "../tables/table-definition.js";
+import { derivedIndexesOf, type DerivedIndex } from "./index-kinds.js";
+
+/** The indexes and stream that an item write must update. */
+export interface LiveDerivedData {
+  readonly indexes: readonly DerivedIndex[];
+  readonly stream: TableStream | undefined;
+}
 
 export interface AdoptedDerivedData {
   readonly fed: LiveDerivedData;
@@ -25,7 +26,12 @@ export interface AdoptedDerivedData {
 export function derivedListOf(table: TableDefinition): DerivedList {
   const derived = derivedDataOf(table);
   const { revision, lastId } = derived;
-  return { revision, lastId, numbers: numbersOf(liveDerivedData(derived)) };
+  const { indexes, stream } = liveOf(derived);
+  return {
+    revision,
+    lastId,
+    numbers: [...indexes.map(({ index }) => index.id), ...(stream ? [stream.id] : [])],
+  };
 }
 
 /**
@@ -47,30 +53,26 @@ export function adoptedDerivedData(
   if (table.derived !== undefined) {
     const { adopted = 0 } = table.derived;
     if (record === undefined || (list?.revision ?? 0) < adopted)
-      return { fed: openOf(table.derived), adopts: derivedListOf(table) };
+      return { fed: liveOf(table.derived), adopts: derivedListOf(table) };
   }
   if (list === undefined) return undefined;
   const known = derivedDataOf(table);
   if (known.revision < list.revision) return "outdated";
   if (list.numbers.length === 0) return undefined;
-  if (known.revision === list.revision) return { fed: openOf(known), adopts: undefined };
+  if (known.revision === list.revision) return { fed: liveOf(known), adopts: undefined };
   const isFed = ({ id }: { readonly id: number }): boolean => list.numbers.includes(id);
-  const { globalIndexes, streams, expiry } = known;
-  return {
-    fed: {
-      globalIndexes: globalIndexes.filter(isFed),
-      stream: streams.find(isFed),
-      expiry: expiry !== undefined && isFed(expiry) ? expiry : undefined,
-    },
-    adopts: undefined,
-  };
+  const indexes = derivedIndexesOf(known).filter(({ index }) => isFed(index));
+  return { fed: { indexes, stream: known.streams.find(isFed) }, adopts: undefined };
 }
 
-const OPEN = new WeakMap<DerivedData, LiveDerivedData>();
+const LIVE = new WeakMap<DerivedData, LiveDerivedData>();
 
-/** Cached version of `liveDerivedData`, which every write to the table needs. */
-function openOf(derived: DerivedData): LiveDerivedData {
-  let open = OPEN.get(derived);
-  if (open === undefined) OPEN.set(derived, (open = liveDerivedData(derived)));
-  return open;
+/** Returns the indexes that are not closing and the stream that is enabled. Cached, because every write needs them. */
+function liveOf(derived: DerivedData): LiveDerivedData {
+  let live = LIVE.get(derived);
+  if (live === undefined) {
+    const indexes = derivedIndexesOf(derived).filter(({ index }) => index.state !== "closing");
+    LIVE.set(derived, (live = { indexes, stream: enabledStream(derived) }));
+  }
+  return live;
 }

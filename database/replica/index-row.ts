@@ -35,22 +35,16 @@ export function indexRow(
   return { key, value: storedItem(itemSize(projected), encodeItem(projected)) };
 }
 
-/** Appends the effects of changing one index row and returns their write units, or 0 if the row is unchanged. */
-export function changeRow(old: IndexRow | undefined, made: IndexRow | undefined, effects: Effect[]): number {
-  if (old === undefined && made === undefined) return 0;
-  if (old !== undefined && made !== undefined && compareBytes(old.key, made.key) === 0) {
-    if (compareBytes(old.value, made.value) === 0) return 0;
-    effects.push(made);
-    return writeUnits(Math.max(sizeOfStored(old.value), sizeOfStored(made.value)));
-  }
-  let cost = 0;
-  if (old !== undefined) {
-    effects.push({ key: old.key });
-    cost += writeUnits(sizeOfStored(old.value));
-  }
-  if (made !== undefined) {
-    effects.push(made);
-    cost += writeUnits(sizeOfStored(made.value));
-  }
-  return cost;
+/** Returns the effects that replace an item's `old` row with `made`. There are none if the row is unchanged. */
+export function rowEffects(old: IndexRow | undefined, made: IndexRow | undefined): readonly Effect[] {
+  if (old === undefined) return made === undefined ? [] : [made];
+  if (made === undefined) return [{ key: old.key }];
+  if (compareBytes(old.key, made.key) !== 0) return [{ key: old.key }, made];
+  return compareBytes(old.value, made.value) === 0 ? [] : [made];
+}
+
+/** Returns the write units for a row that has changed. A new key costs a delete and a put. */
+export function rowUnits(old: IndexRow | undefined, made: IndexRow | undefined): number {
+  const [before, after] = [old, made].map((row) => (row ? writeUnits(sizeOfStored(row.value)) : 0));
+  return old && made && compareBytes(old.key, made.key) === 0 ? Math.max(before!, after!) : before! + after!;
 }

@@ -1,6 +1,6 @@
 /**
- * Evaluates a single-item write on the partition's leader: checks the condition, builds the new item, and computes all
- * resulting changes. The stored item is parsed only if the outcome depends on its contents. An unconditional put just
+ * Evaluates a single-item write on the partition's leader: checks the condition, builds the new item, and hands
+ * the change to `applyChange`. The stored item is parsed only if the outcome depends on its contents. An unconditional put just
  * copies bytes, and a condition on key attributes only needs to know whether the item exists.
  */
 import type { Item } from "../../core/items/attribute-value.js";
@@ -8,12 +8,12 @@ import { CoveyError, type ErrorCode, validationError } from "../../core/errors.j
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX, itemSize } from "../../core/items/item-size.js";
 import { WorkBudget, type TransactionBudget } from "../../core/items/work-budget.js";
-import type { Effect, Evaluation, WriteContext } from "../../replication/machine.js";
-import { adoptedDerivedData, type AdoptedDerivedData } from "./derived-list.js";
+import type { Evaluation, WriteContext } from "../../replication/machine.js";
+import { adoptedDerivedData } from "./derived-list.js";
 import { bindTrusted, NO_CLAUSES, type BoundClauses } from "../commands/clauses.js";
 import type { ExpireCommand } from "../commands/expire-command.js";
 import type { ItemWriteCommand } from "../commands/item-command.js";
-import { encodeWriteResult, type IndexUnits, type WriteResult } from "../commands/write-result.js";
+import { encodeWriteResult, type WriteResult } from "../commands/write-result.js";
 import {
   applyUpdate,
   evaluateCondition,
@@ -21,81 +21,55 @@ import {
   type Updated,
 } from "../expressions/expressions.js";
 import { UPDATE_TOO_LARGE } from "../expressions/update.js";
-import { addressOfItemKey, collectionKey, statisticsKey } from "../records/record-key.js";
+import { addressOfItemKey } from "../records/record-key.js";
 import { jsonOfStored, sizeOfStored, storedItem } from "../records/stored-item.js";
-import {
-  changedTableRecord,
-  isClosedTable,
-  withDerivedList,
-  type StatsChange,
-} from "../records/table-statistics-record.js";
-import { openItem, sealItemWrite } from "../sealing/sealed-item.js";
+import { isClosedTable } from "../records/table-statistics-record.js";
+import { openItem } from "../sealing/sealed-item.js";
 import { sealResultAttributes } from "../sealing/sealed-result.js";
 import { derivedDataOf } from "../tables/derived-data.js";
 import { keyNames, type TableDefinition } from "../tables/table-definition.js";
 import { checkIndexKeys, checkUpdatedIndexKeys } from "../tables/index-keys.js";
 import { keyItemOf } from "../tables/table-key.js";
-import { expirySecond, addDerivedChanges } from "./derived-changes.js";
-import { checkEntrySize } from "./entry-size.js";
-import { localIndexChanges } from "./local-indexes.js";
-import type { OutboxBound } from "./outbox-bound.js";
+import {
+  applyChange,
+  collectionBytesOf,
+  type AppliedChange,
+  type ChangeInputs,
+  type ChangeServices,
+  type WriteRole,
+} from "./apply-change.js";
+import { expirySecond } from "./index-kinds.js";
 
-/** Size limit for one partition key's items and local index entries, in a table with local indexes. */
-const COLLECTION_BYTES_MAX = 10 * 1024 ** 3;
-const COLLECTION_VALUE_BYTES = 6;
 const NO_TABLE = encodeWriteResult({
   kind: "refused",
   code: "ResourceNotFoundException",
   message: "Requested resource not found",
 });
 
-/** Returns the keys whose values `evaluateItemWrite` needs, in the order it expects them. */
-export function keysOfItemWrite(itemKey: Uint8Array, table: TableDefinition): readonly Uint8Array[] {
-  const keys = [itemKey, statisticsKey(table.id)];
-  if (table.localIndexes.length > 0) keys.push(collectionKey(addressOfItemKey(itemKey)));
-  return keys;
-}
+const WHOLE_ENTRY: WriteRole = { number: 0, isCheck: false, isDecided: false, second: "own" };
 
-/** A write's role in its log entry. */
-export interface WriteRole {
-  /** Index of this item among the items that the log entry changes. */
-  readonly number: number;
-  /** True if only the condition is evaluated. */
-  readonly isCheck: boolean;
-  /** True if the write belongs to a committed transaction, so it has passed all checks and must not fail. */
-  readonly isDecided: boolean;
-  /** Work budget shared with the other writes in the log entry. */
-  readonly budget?: TransactionBudget | undefined;
-}
-
-const WHOLE_ENTRY: WriteRole = { number: 0, isCheck: false, isDecided: false };
-
+/** `context` has the values of `keysOfItemWrite`. */
 export function evaluateItemWrite(
   command: ItemWriteCommand | ExpireCommand,
   table: TableDefinition,
   context: WriteContext,
-  outboxBound: OutboxBound | undefined,
-  part = WHOLE_ENTRY,
+  services: ChangeServices,
+  role = WHOLE_ENTRY,
 ): Evaluation {
-  const [row, statistics, collection] = context.values;
+  const [row, statistics] = context.values;
   if (isClosedTable(statistics)) return tableNotFound(statistics);
   const derived = adoptedDerivedData(statistics, table);
   if (derived === "outdated") return { kind: "tooEarly" };
-  const inputs = { statistics, collection, derived, context, outboxBound, part };
+  const inputs = { table, itemKey: command.key, context, derived, role, services };
   try {
     const stored = row && openItem(table, command.key, row);
-    if (command.kind === "expire") {
-      const expired = new ItemWrite(deletionOf(command), table, stored).expire(command, inputs);
-      return sealItemWrite(table, expired, row);
-    }
-    const write = new ItemWrite(command, table, stored, part.budget);
-    if (part.isCheck) return write.check();
-    const evaluation = sealItemWrite(table, write.evaluate(inputs), row);
-    if (evaluation.kind === "write" && !part.isDecided) checkEntrySize(evaluation.effects);
-    return evaluation;
+    if (command.kind === "expire")
+      return new ItemWrite(deletionOf(command), table, stored).expire(command, inputs);
+    const write = new ItemWrite(command, table, stored, role.budget);
+    return role.isCheck ? write.check() : write.evaluate(inputs, false);
   } catch (error) {
     if (!(error instanceof CoveyError)) throw error;
-    if (mustWait(error, part)) return { kind: "tooEarly" };
+    if (mustWait(error, role)) return { kind: "tooEarly" };
     // Turn the error into a refusal. A valid expression can still fail on the stored item, for example because of
     // operand types, sizes or paths.
     return refusal(error.code, error.message, error.details);
@@ -138,29 +112,9 @@ interface NewItem {
   readonly size: number;
   readonly json: Uint8Array;
   /** Decodes the item lazily. */
-  item(): Item;
+  readonly item: () => Item;
   readonly updated?: Updated | undefined;
 }
-
-/** The inputs of an evaluation other than the command and the item. */
-interface ItemWriteInputs {
-  /** The table's statistics record in this partition. */
-  readonly statistics: Uint8Array | undefined;
-  readonly collection: Uint8Array | undefined;
-  readonly derived: AdoptedDerivedData | undefined;
-  readonly context: WriteContext;
-  readonly outboxBound: OutboxBound | undefined;
-  readonly part: WriteRole;
-}
-
-/** The side effects of an item change that the write's result reports. */
-interface SideEffects {
-  readonly units: readonly IndexUnits[];
-  /** New size of the item's collection, or `undefined` if it did not change. */
-  readonly collectionBytes: number | undefined;
-}
-
-const NO_SIDE_EFFECTS: SideEffects = { units: [], collectionBytes: undefined };
 
 class ItemWrite {
   readonly #command: ItemWriteCommand;
@@ -168,7 +122,6 @@ class ItemWrite {
   readonly #stored: Uint8Array | undefined;
   readonly #transaction: TransactionBudget | undefined;
   #old: Item | undefined;
-  #byService = false;
   #budget: WorkBudget | undefined;
 
   constructor(
@@ -198,88 +151,39 @@ class ItemWrite {
     });
   }
 
-  evaluate(inputs: ItemWriteInputs): Evaluation {
+  evaluate(inputs: ChangeInputs, byService: boolean): Evaluation {
     const bound = bindTrusted(this.#command.clauses, "ConditionExpression");
     if (bound.condition !== undefined && !this.#holds(bound.condition)) return this.#conditionFailed();
 
-    const made = this.#newItem(bound, inputs.part);
-    const effects = this.#itemEffects(made);
-    const followed = effects.length > 0 ? this.#addSideEffects(made, inputs, effects) : NO_SIDE_EFFECTS;
-    if (followed === "tooEarly") return { kind: "tooEarly" };
+    const made = this.#newItem(bound, inputs.role);
+    let applied: AppliedChange | "tooEarly" | undefined;
+    if (this.#differsFrom(made)) {
+      const before = this.#stored && { stored: this.#stored, item: () => this.#oldItem()! };
+      const after = made && { stored: storedItem(made.size, made.json), item: made.item };
+      applied = applyChange({ before, after, byService }, inputs);
+    }
+    if (applied === "tooEarly") return { kind: "tooEarly" };
     const result = encodeWriteResult({
       kind: "written",
       oldSize: this.#stored && sizeOfStored(this.#stored),
       newSize: made?.size,
-      collectionBytes:
-        this.#table.localIndexes.length > 0
-          ? (followed.collectionBytes ?? readCollection(inputs.collection))
-          : undefined,
-      indexUnits: followed.units,
+      collectionBytes: applied ? applied.collectionBytes : collectionBytesOf(inputs),
+      indexUnits: applied?.indexUnits ?? [],
       attributes: sealResultAttributes(this.#table, this.#command.key, this.#attributes(made)),
     });
-    return effects.length > 0 ? { kind: "write", effects, result } : { kind: "result", result };
+    return applied ? { kind: "write", effects: applied.effects, result } : { kind: "result", result };
   }
 
   /** Deletes the item if its expiry time is unchanged (X15). The caller has checked that it has passed. */
-  expire({ derivedId, second }: ExpireCommand, inputs: ItemWriteInputs): Evaluation {
-    const expiry = inputs.derived?.fed.expiry;
+  expire({ derivedId, second }: ExpireCommand, inputs: ChangeInputs): Evaluation {
+    const { expiry } = derivedDataOf(this.#table);
     const hasExpired =
       expiry?.id === derivedId &&
       expiry.state === "active" &&
+      inputs.derived?.fed.indexes.some(({ index }) => index.id === derivedId) === true &&
       this.#stored !== undefined &&
       expirySecond(this.#oldItem()!, expiry.attribute) === second;
-    if (!hasExpired) return this.#conditionFailed();
-    this.#byService = true;
-    return this.evaluate(inputs);
-  }
-
-  /** Appends the index, stream and statistics changes caused by the item change, which must be the first effect. */
-  #addSideEffects(
-    made: NewItem | undefined,
-    { statistics, collection, derived, context, outboxBound, part }: ItemWriteInputs,
-    effects: Effect[],
-  ): SideEffects | "tooEarly" {
-    const stats: StatsChange[] = [
-      {
-        indexId: 0,
-        count: (made ? 1 : 0) - (this.#stored ? 1 : 0),
-        bytes: (made?.size ?? 0) - (this.#stored ? sizeOfStored(this.#stored) : 0),
-      },
-    ];
-    let units: readonly IndexUnits[] = [];
-    let collectionBytes: number | undefined;
-    const hasLocalIndexes = this.#table.localIndexes.length > 0;
-    if (hasLocalIndexes || derived !== undefined) {
-      const before = this.#stored && { item: this.#oldItem()!, stored: this.#stored };
-      const after = made && { item: made.item(), stored: effects[0]!.value! };
-      if (hasLocalIndexes) {
-        const indexes = localIndexChanges(this.#table, addressOfItemKey(this.#command.key), before, after);
-        effects.push(...indexes.effects);
-        stats.push(...indexes.stats);
-        units = indexes.units;
-        collectionBytes = this.#changeCollection(collection, stats, effects, part);
-      }
-      if (derived !== undefined) {
-        const agreedMs = context.agreedMs();
-        if (agreedMs === undefined) return "tooEarly";
-        const { position } = context;
-        const { number } = part;
-        const change = { table: this.#table, itemKey: this.#command.key, position, number, before, after };
-        const fed = addDerivedChanges(
-          derived.fed,
-          { ...change, agreedMs, byService: this.#byService },
-          effects,
-        );
-        if (fed.length > 0) outboxBound?.check(this.#table, this.#command.key, effects, this.#byService);
-        units = [...units, ...fed];
-      }
-    }
-    const adopted = derived?.adopts && withDerivedList(statistics, derived.adopts);
-    const localIndexCount = this.#table.localIndexes.length;
-    const deletedAt = made === undefined ? context.position.index : undefined;
-    const record = changedTableRecord(adopted ?? statistics, localIndexCount, stats, deletedAt) ?? adopted;
-    if (record !== undefined) effects.push({ key: statisticsKey(this.#table.id), value: record });
-    return { units, collectionBytes };
+    return hasExpired ? this.evaluate(inputs, true) : this.#conditionFailed();
   }
 
   /** Evaluates the condition. Skips parsing the item if the condition reads only key attributes. */
@@ -336,28 +240,9 @@ class ItemWrite {
     return { size, json: encodeItem(item), item: () => item, updated };
   }
 
-  /** Returns the effect that stores or deletes the item, or no effects if the item is unchanged. */
-  #itemEffects(made: NewItem | undefined): Effect[] {
-    const key = this.#command.key;
-    if (made === undefined) return this.#stored === undefined ? [] : [{ key }];
-    if (this.#stored !== undefined && Buffer.compare(jsonOfStored(this.#stored), made.json) === 0) return [];
-    return [{ key, value: storedItem(made.size, made.json) }];
-  }
-
-  #changeCollection(
-    collection: Uint8Array | undefined,
-    stats: readonly StatsChange[],
-    effects: Effect[],
-    { isDecided }: WriteRole,
-  ): number {
-    const growth = stats.reduce((sum, change) => sum + change.bytes, 0);
-    const bytes = readCollection(collection) + growth;
-    if (growth > 0 && bytes > COLLECTION_BYTES_MAX && !isDecided) {
-      throw new CoveyError("ItemCollectionSizeLimitExceededException", "Collection size exceeded.");
-    }
-    const key = collectionKey(addressOfItemKey(this.#command.key));
-    effects.push(bytes === 0 ? { key } : { key, value: collectionValue(bytes) });
-    return bytes;
+  #differsFrom(made: NewItem | undefined): boolean {
+    if (made === undefined || this.#stored === undefined) return made !== this.#stored;
+    return Buffer.compare(jsonOfStored(this.#stored), made.json) !== 0;
   }
 
   #attributes(made: NewItem | undefined): Uint8Array | undefined {
@@ -394,16 +279,4 @@ class ItemWrite {
 
 function encodeShown(item: Item | undefined): Uint8Array | undefined {
   return item && encodeItem(item);
-}
-
-function readCollection(value: Uint8Array | undefined): number {
-  return value === undefined
-    ? 0
-    : Buffer.from(value.buffer, value.byteOffset, value.byteLength).readUIntBE(0, COLLECTION_VALUE_BYTES);
-}
-
-function collectionValue(bytes: number): Uint8Array {
-  const value = Buffer.alloc(COLLECTION_VALUE_BYTES);
-  value.writeUIntBE(bytes, 0, COLLECTION_VALUE_BYTES);
-  return value;
 }

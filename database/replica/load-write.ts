@@ -18,21 +18,17 @@ import { lastLoadKey, statisticsKey } from "../records/record-key.js";
 import { isClosedTable } from "../records/table-statistics-record.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import { indexCountOf, type TableDefinition } from "../tables/table-definition.js";
+import { keysOfItemWrite, type ChangeServices } from "./apply-change.js";
 import { distinctKeys, Draft } from "./draft.js";
 import { bytesOfEffects } from "./entry-size.js";
-import { evaluateItemWrite, keysOfItemWrite } from "./item-write.js";
-import type { OutboxBound } from "./outbox-bound.js";
+import { evaluateItemWrite } from "./item-write.js";
 import { isNewIndexRow } from "./prepared-write.js";
 
 /** Limit for one log entry, with index rows. The put that reaches the limit is the last one included. */
 const ENTRY_BYTES_MAX = 1024 * 1024;
 const TOO_EARLY: Evaluation = { kind: "tooEarly" };
 
-export function loadWrite(
-  command: LoadCommand,
-  tables: TableLookup,
-  outboxBound: OutboxBound | undefined,
-): WriteCommand {
+export function loadWrite(command: LoadCommand, tables: TableLookup, services: ChangeServices): WriteCommand {
   const { tableId, term, sequence, puts } = command;
   const table = tables.byId(tableId);
   if (table === undefined) {
@@ -57,10 +53,10 @@ export function loadWrite(
       let bytes = 0;
       let count = 0;
       for (; count < puts.length && bytes < ENTRY_BYTES_MAX; count++) {
-        const effects = effectsOf(puts[count]!, count, table, draft, context);
+        const effects = effectsOf(puts[count]!, count, table, draft, context, services);
         if (effects === undefined) return TOO_EARLY;
         // Like a backfill, a load leaves half of the outbox to clients (X8).
-        if (outboxBound?.isHalfFull(puts[count]!.key, effects) === true) break;
+        if (services.outboxBound?.isHalfFull(puts[count]!.key, effects) === true) break;
         draft.add(effects);
         bytes += bytesOfEffects(effects);
       }
@@ -81,10 +77,11 @@ function effectsOf(
   table: TableDefinition,
   draft: Draft,
   context: WriteContext,
+  services: ChangeServices,
 ): readonly Effect[] | undefined {
   const values = keysOfItemWrite(put.key, table).map((key) => draft.get(key));
-  const role = { number, isCheck: false, isDecided: true };
-  const evaluation = evaluateItemWrite(put, table, { ...context, values }, undefined, role);
+  const role = { number, isCheck: false, isDecided: true, second: "own" } as const;
+  const evaluation = evaluateItemWrite(put, table, { ...context, values }, services, role);
   if (evaluation.kind === "tooEarly") return undefined;
   if (evaluation.kind === "result") return [];
   const { effects } = evaluation;

@@ -10,7 +10,7 @@ import { sizeOfStored } from "../records/stored-item.js";
 import type { StatsChange } from "../records/table-statistics-record.js";
 import type { LocalIndex, TableDefinition } from "../tables/table-definition.js";
 import type { Effect } from "../../replication/machine.js";
-import { changeRow, indexRow, type IndexedItem, type IndexRow } from "./index-row.js";
+import { indexRow, rowEffects, rowUnits, type IndexedItem, type IndexRow } from "./index-row.js";
 
 export interface LocalIndexChanges {
   readonly effects: readonly Effect[];
@@ -35,9 +35,10 @@ export function localIndexChanges(
   for (const index of table.localIndexes) {
     const old = before && rowOf(table, index, address, before);
     const made = after && rowOf(table, index, address, after);
-    const cost = changeRow(old, made, effects);
-    if (cost === 0) continue;
-    units.push({ indexId: index.id, units: cost });
+    const rows = rowEffects(old, made);
+    if (rows.length === 0) continue;
+    effects.push(...rows);
+    units.push({ indexId: index.id, units: rowUnits(old, made) });
     stats.push({
       indexId: index.id,
       count: (made ? 1 : 0) - (old ? 1 : 0),

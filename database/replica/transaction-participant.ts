@@ -55,17 +55,14 @@ import {
 } from "../records/transaction-record.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import { needsItems, type TableDefinition } from "../tables/table-definition.js";
-import type { ChangeRows } from "./change-rows.js";
+import { keysOfItemWrite, type ChangeServices, type WriteRole } from "./apply-change.js";
 import type { Draft } from "./draft.js";
 import { bytesOfEffects } from "./entry-size.js";
-import { evaluateItemWrite, keysOfItemWrite, tableNotFound, type WriteRole } from "./item-write.js";
-import type { OutboxBound } from "./outbox-bound.js";
+import { evaluateItemWrite, tableNotFound } from "./item-write.js";
 import { applyPrepared } from "./prepared-write.js";
 
-export interface ParticipantInputs {
+export interface ParticipantInputs extends ChangeServices {
   readonly tables: TableLookup;
-  readonly outboxBound: OutboxBound | undefined;
-  readonly changeRows: ChangeRows;
   /** Maximum bytes that one `finish` entry applies (T17). */
   readonly finishBytesMax: number;
 }
@@ -131,7 +128,7 @@ export class TransactionWrite {
     if (isOther) return resultOnly({ kind: "mismatch" });
     if (record?.kind === "prepared" && !sameAttempt(record.attempt, attempt))
       return resultOnly({ kind: "inProgress", attempt: record.attempt });
-    const results = this.#evaluate(actions, undefined, record?.kind === "prepared");
+    const results = this.#evaluate(actions, "none", record?.kind === "prepared");
     if (results === undefined) return TOO_EARLY;
     reached("a prepare arrives twice", record?.kind === "prepared");
     // Even a duplicate can be refused, if its table was deleted or its outbox has filled up since the original.
@@ -265,13 +262,10 @@ export class TransactionWrite {
     return decodeClock(this.#draft.get(CLOCK_KEY));
   }
 
-  /**
-   * Returns each action's result or refusal, or `undefined` if this node is not ready to evaluate them. A prepare has no
-   * `second`, because it changes no item.
-   */
+  /** Returns each action's result or refusal, or `undefined` if this node is not ready to evaluate them. */
   #evaluate(
     actions: readonly TransactionAction[],
-    second: number | undefined,
+    second: number | "none",
     isHeldByUs = false,
   ): readonly Uint8Array[] | undefined {
     const results: Uint8Array[] = [];
@@ -284,7 +278,7 @@ export class TransactionWrite {
         results.push(CONFLICT);
         continue;
       }
-      const evaluation = this.#evaluateOne(write, { number, isCheck, isDecided: false, budget }, second);
+      const evaluation = this.#evaluateOne(write, { number, isCheck, isDecided: false, second, budget });
       if (evaluation.kind === "tooEarly") return undefined;
       if (evaluation.kind === "write") this.#draft.add(evaluation.effects);
       results.push(evaluation.result);
@@ -307,34 +301,22 @@ export class TransactionWrite {
       tables: this.#inputs.tables,
       bytesMax,
       evaluate: (write, number) =>
-        this.#evaluateOne(write, { number, isCheck: false, isDecided: true }, second),
+        this.#evaluateOne(write, { number, isCheck: false, isDecided: true, second }),
     });
     // B3: later writes to these items must not get an earlier second, even if this entry has no change rows.
     this.#draft.add(raiseClock(this.#clock, { clock: second }));
     return left;
   }
 
-  #evaluateOne(write: ItemWriteCommand, part: WriteRole, second: number | undefined): Evaluation {
-    const { tables, outboxBound, changeRows } = this.#inputs;
-    const table = usableTable(write.key, tables, part);
+  #evaluateOne(write: ItemWriteCommand, role: WriteRole): Evaluation {
+    const table = usableTable(write.key, this.#inputs.tables, role);
     if (table === "unknown") return TOO_EARLY;
     if (table === "dropped") return tableNotFound(this.#tableRecordOf(write.key));
     const keys = keysOfItemWrite(write.key, table);
     // Retry later if rows are missing. This happens if the node did not know the table yet when it loaded them.
     if (!keys.every((key) => this.#draft.isLoaded(key))) return TOO_EARLY;
     const values = keys.map((key) => this.#draft.get(key));
-    const context = { ...this.#context, values };
-    const evaluation = evaluateItemWrite(
-      write,
-      table,
-      context,
-      part.isDecided ? undefined : outboxBound,
-      part,
-    );
-    const archive = table.derived?.archive;
-    if (evaluation.kind !== "write" || archive === undefined || second === undefined) return evaluation;
-    const stamped = { archive, clock: this.#clock, second, number: part.number, context };
-    return { ...evaluation, effects: changeRows.addTo(evaluation.effects, stamped) };
+    return evaluateItemWrite(write, table, { ...this.#context, values }, this.#inputs, role);
   }
 
   #granted(results: readonly Uint8Array[], clock: number): TransactionResult {

@@ -9,7 +9,7 @@
 import type { TableKeyring } from "../../access/sealing/table-keyring.js";
 import { CoveyError } from "../../core/errors.js";
 import { RecordKind } from "../../core/record-kind.js";
-import type { Effect, Evaluation } from "../../replication/machine.js";
+import type { Effect } from "../../replication/machine.js";
 import { partOfStreamKey, rowKeyOfOutboxKey } from "../records/derived-key.js";
 import { isCollectionKey, tableIdOfItemKey } from "../records/record-key.js";
 import { jsonOfStored, SIZE_BYTES, sizeOfStored, storedItem } from "../records/stored-item.js";
@@ -71,18 +71,18 @@ function openJson(
  * Seals the values stored by a single-item write. The first effect must be the item itself; `before` is its old row,
  * still sealed.
  */
-export function sealItemWrite(
+export function sealItemEffects(
   table: TableDefinition,
-  evaluation: Evaluation,
+  effects: readonly Effect[],
   before: Uint8Array | undefined,
-): Evaluation {
-  if (table.keyring === undefined || evaluation.kind !== "write") return evaluation;
-  const plain = evaluation.effects[0]!;
+): readonly Effect[] {
+  if (table.keyring === undefined) return effects;
+  const plain = effects[0]!;
   const item = sealEffect(table, plain);
   const { notes } = table.keyring;
   if (notes !== undefined && item !== plain)
     rememberJson(notes, item.key, item.value!, jsonOfStored(plain.value!));
-  const effects = evaluation.effects.map((effect, i): Effect => {
+  return effects.map((effect, i): Effect => {
     if (i === 0) return item;
     const { key, value } = effect;
     if (key[0] !== RecordKind.stream) return sealEffect(table, effect);
@@ -90,10 +90,10 @@ export function sealItemWrite(
     const head = decodeStreamRecordHead(value!);
     return { key, value: encodeStreamRecordHead({ ...head, oldImage: head.oldImage && before }) };
   });
-  return { kind: "write", effects, result: evaluation.result };
 }
 
-function sealEffect(table: TableDefinition, effect: Effect): Effect {
+/** Encrypts the effect's value, if it holds an item or an index row. */
+export function sealEffect(table: TableDefinition, effect: Effect): Effect {
   const { key, value } = effect;
   if (value === undefined || value.length === 0 || key[0] === RecordKind.meta || isCollectionKey(key))
     return effect;

@@ -154,24 +154,13 @@ export function skipDerivedIds(derived: DerivedData): DerivedData {
   return { ...derived, lastId: Math.min(derived.lastId + DERIVED_IDS_SKIPPED, LAST_DERIVED_ID) };
 }
 
-/** The indexes and stream that an item write must update. */
-export interface LiveDerivedData {
-  readonly globalIndexes: readonly GlobalIndex[];
-  readonly stream: TableStream | undefined;
-  readonly expiry: Expiry | undefined;
+export function enabledStream({ streams }: DerivedData): TableStream | undefined {
+  return streams.find(({ disabledAtMs }) => disabledAtMs === undefined);
 }
 
-/** Returns the indexes that are not closing and the stream that is enabled. */
-export function liveDerivedData({ globalIndexes, streams, expiry }: DerivedData): LiveDerivedData {
-  return {
-    globalIndexes: globalIndexes.filter(({ state }) => state !== "closing"),
-    stream: streams.find(({ disabledAtMs }) => disabledAtMs === undefined),
-    expiry: expiry?.state === "closing" ? undefined : expiry,
-  };
-}
-
-export function numbersOf({ globalIndexes, stream, expiry }: LiveDerivedData): readonly number[] {
-  return [...globalIndexes, ...(stream ? [stream] : []), ...(expiry ? [expiry] : [])].map(({ id }) => id);
+/** Returns the expiry index, unless it is being removed. */
+export function liveExpiry({ expiry }: DerivedData): Expiry | undefined {
+  return expiry?.state === "closing" ? undefined : expiry;
 }
 
 /** Returns the most recent stream, even if it has been disabled. */

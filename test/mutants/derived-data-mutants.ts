@@ -4,7 +4,7 @@ import { caughtBy, patch, type Mutant } from "./mutant.js";
 const ITEM_WRITE = "database/replica/item-write.ts";
 const FILL_WRITE = "database/replica/backfill-write.ts";
 const FEED_WRITE = "database/replica/feed-write.ts";
-const CHANGES = "database/replica/derived-changes.ts";
+const CHANGES = "database/replica/apply-change.ts";
 const FEEDER = "database/jobs/feed/feeder.ts";
 const FEED_DRIVER = "database/jobs/feed/feed-driver.ts";
 const SOURCE = "database/jobs/feed/source-feed.ts";

@@ -5,7 +5,6 @@
 import type { Step } from "../../../core/background.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { Position } from "../../../core/position.js";
-import { RecordKind } from "../../../core/record-kind.js";
 import type { Partitions } from "../../../replication/partitions.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
 import { decodeKeys } from "../../commands/read-result.js";
@@ -17,6 +16,7 @@ import {
   rangeOfDerived,
 } from "../../records/derived-key.js";
 import { rangeOfPrefix, type KeyRange } from "../../records/record-key.js";
+import { INDEX_KINDS } from "../../replica/index-kinds.js";
 import { sweepRanges } from "../../tables/range-sweep.js";
 
 /**
@@ -32,8 +32,7 @@ export async function sweepDerivedData(
   step: Step,
 ): Promise<void> {
   const rangesOf = (derivedId: number): readonly KeyRange[] => [
-    rangeOfDerived(RecordKind.globalIndex, tableId, derivedId),
-    rangeOfDerived(RecordKind.expiry, tableId, derivedId),
+    ...INDEX_KINDS.map(({ recordKind }) => rangeOfDerived(recordKind, tableId, derivedId)),
     rangeOfPrefix(indexStatisticsKey(tableId, derivedId)),
     rangeOfPrefix(backfillKey(tableId, derivedId)),
   ];

@@ -9,8 +9,9 @@
  */
 import type { PartitionId } from "../../../core/ids.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
+import { derivedIndexesOf, type DerivedIndex } from "../../replica/index-kinds.js";
 import { adoptEverywhere } from "../../tables/adopt-everywhere.js";
-import { derivedDataOf, type DerivedData, type Expiry, type GlobalIndex } from "../../tables/derived-data.js";
+import { derivedDataOf, type DerivedData, type IndexState } from "../../tables/derived-data.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import {
   tableTask,
@@ -30,8 +31,6 @@ const PARTITION_CONCURRENCY = 8;
 const REPAIR_POLL_MS = 1_000;
 
 /** An index whose rows this job backfills or sweeps. */
-type Kept = GlobalIndex | Expiry;
-
 export class SchemaChanger implements Job<TableTask> {
   readonly name = "schema-change";
   readonly owner = "firstReplica";
@@ -98,36 +97,38 @@ export class SchemaChanger implements Job<TableTask> {
     const derived = derivedDataOf(table);
     await adoptEverywhere(this.#context.partitions, table);
     if (!isAdopted(derived)) return await this.#change(table, withAdopted);
-    const closing = maintainedIndexesOf(derived).find(({ state }) => state === "closing");
+    const [closing] = indexesIn(derived, "closing");
     if (closing !== undefined) {
       const { partitions } = this.#context;
-      const swept = { tableId: table.id, id: closing.id };
+      const swept = { tableId: table.id, id: closing.index.id };
       await this.#everywhere((partition) => sweepDerivedData(partitions, partition, swept, attempt.step));
-      return await this.#change(table, (now) => without(now, closing.id));
+      return await this.#change(table, (now) => closing.kind.remove(now, closing.index));
     }
-    const added = maintainedIndexesOf(derived).find(({ state }) => state === "building")!;
+    const added = indexesIn(derived, "building")[0]!;
     const isBackfilled = await this.#backfill(table, added, attempt);
-    if (isBackfilled) await this.#change(table, (now) => withActive(now, added.id));
+    if (isBackfilled) await this.#change(table, (now) => added.kind.activate(now, added.index));
   }
 
   /**
    * Backfills the index in every partition and waits for its rows to be delivered. Resolves to false if the index or
    * table was deleted, or the index became active, in the meantime.
    */
-  async #backfill(table: TableDefinition, { id }: Kept, { pause, step }: Attempt): Promise<boolean> {
+  async #backfill(
+    table: TableDefinition,
+    { kind, index: { id } }: DerivedIndex,
+    { pause, step }: Attempt,
+  ): Promise<boolean> {
     const { partitions, tables } = this.#context;
     const isWanted = (): boolean => {
       const now = tables.byId(table.id);
       return (
-        now !== undefined &&
-        maintainedIndexesOf(derivedDataOf(now)).some((one) => one.id === id && one.state === "building")
+        now !== undefined && indexesIn(derivedDataOf(now), "building").some(({ index }) => index.id === id)
       );
     };
     const backfill = new Backfill({ partitions, tableId: table.id, derivedId: id, isWanted, pause, step });
     const done = await this.#everywhere((partition) => backfill.run(partition));
     if (!isWanted()) return false;
-    // Expiry rows do not go through the outbox.
-    if (id !== derivedDataOf(table).expiry?.id)
+    if (kind.placement === "fed")
       await this.#everywhere((partition) => backfill.untilDelivered(partition, done.get(partition)!));
     while (isWanted() && this.#repair.repairIfNeeded(tables.byId(table.id)!)) await pause(REPAIR_POLL_MS);
     return isWanted();
@@ -155,8 +156,8 @@ export class SchemaChanger implements Job<TableTask> {
     const derived = derivedDataOf(table);
     const states = await this.#everywhere(async (partition) => {
       const texts: string[] = [];
-      for (const { id } of maintainedIndexesOf(derived).filter(({ state }) => state !== "active")) {
-        const request = encodeReadRequest({ kind: "derived", tableId: table.id, derivedId: id });
+      for (const { index } of indexesIn(derived, "building", "closing")) {
+        const request = encodeReadRequest({ kind: "derived", tableId: table.id, derivedId: index.id });
         const state = await partitions.read(partition, request, { consistency: "eventual" });
         texts.push(Buffer.from(state).toString("base64"));
       }
@@ -169,11 +170,11 @@ export class SchemaChanger implements Job<TableTask> {
 function hasWork(table: TableDefinition): boolean {
   const derived = derivedDataOf(table);
   if (table.deletedAtMs !== undefined) return false;
-  return !isAdopted(derived) || maintainedIndexesOf(derived).some(({ state }) => state !== "active");
+  return !isAdopted(derived) || indexesIn(derived, "building", "closing").length > 0;
 }
 
-function maintainedIndexesOf({ globalIndexes, expiry }: DerivedData): readonly Kept[] {
-  return expiry === undefined ? globalIndexes : [...globalIndexes, expiry];
+function indexesIn(derived: DerivedData, ...states: IndexState[]): readonly DerivedIndex[] {
+  return derivedIndexesOf(derived).filter(({ index }) => states.includes(index.state));
 }
 
 /**
@@ -191,26 +192,5 @@ function withAdopted(derived: DerivedData): DerivedData {
     globalIndexes: derived.globalIndexes.map((index) =>
       index.state === "building" ? { ...index, backfilling: true } : index,
     ),
-  };
-}
-
-function withActive(derived: DerivedData, id: number): DerivedData {
-  const { expiry } = derived;
-  return {
-    ...derived,
-    globalIndexes: derived.globalIndexes.map((index) => {
-      if (index.id !== id) return index;
-      return { ...index, state: "active", backfilling: false };
-    }),
-    ...(expiry?.id === id && { expiry: { ...expiry, state: "active" } }),
-  };
-}
-
-function without(derived: DerivedData, id: number): DerivedData {
-  const { expiry, ...others } = derived;
-  return {
-    ...others,
-    globalIndexes: derived.globalIndexes.filter((index) => index.id !== id),
-    ...(expiry !== undefined && expiry.id !== id && { expiry }),
   };
 }

@@ -21,12 +21,12 @@ import { decodeBackfillResult, type BackfilledItem } from "../../commands/derive
 import { encodeCommand } from "../../commands/write-command.js";
 import { addressOfExpiryKey, rangeOfDerived } from "../../records/derived-key.js";
 import { rangeOfKind, type KeyRange } from "../../records/record-key.js";
+import { derivedListOf } from "../../replica/derived-list.js";
 import { adoptEverywhere } from "../../tables/adopt-everywhere.js";
 import {
   derivedDataOf,
   FIRST_DERIVED_ID,
-  numbersOf,
-  liveDerivedData,
+  liveExpiry,
   type Expiry,
   type GlobalIndex,
 } from "../../tables/derived-data.js";
@@ -86,11 +86,10 @@ export class TableRepair {
   async #restore(): Promise<void> {
     const { partitions, table, step } = this.#options;
     const derived = derivedDataOf(table);
-    const open = liveDerivedData(derived);
-    const { expiry } = open;
+    const expiry = liveExpiry(derived);
     // Sweep every id that is not live, including indexes still listed as closing, because the recovery may have undone
     // an earlier sweep.
-    const fed = [...numbersOf(open)].sort((a, b) => a - b);
+    const fed = [...derivedListOf(table).numbers].sort((a, b) => a - b);
     await this.#everywhere(async (partition) => {
       let id = FIRST_DERIVED_ID;
       for (const next of [...fed, derived.lastId + 1]) {
@@ -258,5 +257,5 @@ export class TableRepair {
 }
 
 export function indexesOf(table: TableDefinition): readonly GlobalIndex[] {
-  return liveDerivedData(derivedDataOf(table)).globalIndexes;
+  return derivedDataOf(table).globalIndexes.filter(({ state }) => state !== "closing");
 }

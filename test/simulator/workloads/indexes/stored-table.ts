@@ -9,7 +9,7 @@ import {
 } from "../../../../database/records/derived-key.js";
 import { rangeOfKind, tableIdOfItemKey } from "../../../../database/records/record-key.js";
 import { readTableStats } from "../../../../database/records/table-statistics-record.js";
-import { expirySecond } from "../../../../database/replica/derived-changes.js";
+import { expirySecond } from "../../../../database/replica/index-kinds.js";
 import { jsonOfRow } from "../../../../database/sealing/sealed-item.js";
 import { derivedDataOf } from "../../../../database/tables/derived-data.js";
 import type { TableDefinition } from "../../../../database/tables/table-definition.js";

@@ -1,0 +1,223 @@
+/**
+ * Decides which rows a change of one item writes: the item, its rows in the indexes, the stream record, the table's
+ * statistics and the archive's change rows. Single writes, transactions, loads and expiry all come through `applyChange`, so
+ * whatever must follow every change of an item belongs here.
+ */
+import { CoveyError } from "../../core/errors.js";
+import { sameValue } from "../../core/items/value-comparison.js";
+import type { Item } from "../../core/items/attribute-value.js";
+import type { TransactionBudget } from "../../core/items/work-budget.js";
+import type { Effect, WriteContext } from "../../replication/machine.js";
+import type { IndexUnits } from "../commands/write-result.js";
+import { CLOCK_KEY, decodeClock } from "../records/change-record.js";
+import { streamKey } from "../records/derived-key.js";
+import { addressOfItemKey, collectionKey, statisticsKey } from "../records/record-key.js";
+import { sizeOfStored } from "../records/stored-item.js";
+import { encodeStreamRecordHead } from "../records/stream-record.js";
+import { changedTableRecord, withDerivedList, type StatsChange } from "../records/table-statistics-record.js";
+import { sealItemEffects } from "../sealing/sealed-item.js";
+import type { TableStream } from "../tables/derived-data.js";
+import type { TableDefinition } from "../tables/table-definition.js";
+import type { ChangeRows } from "./change-rows.js";
+import type { AdoptedDerivedData } from "./derived-list.js";
+import { checkEntrySize } from "./entry-size.js";
+import { placeRows, type DerivedIndex } from "./index-kinds.js";
+import { rowEffects, rowUnits, type IndexedItem } from "./index-row.js";
+import { localIndexChanges } from "./local-indexes.js";
+import type { OutboxBound } from "./outbox-bound.js";
+
+/** Size limit for one partition key's items and local index entries, in a table with local indexes. */
+const COLLECTION_BYTES_MAX = 10 * 1024 ** 3;
+const COLLECTION_VALUE_BYTES = 6;
+
+/** The parts of the node that a change consults. */
+export interface ChangeServices {
+  readonly outboxBound: OutboxBound | undefined;
+  readonly changeRows: ChangeRows;
+}
+
+/** A write's role in its log entry. */
+export interface WriteRole {
+  /** Index of this item among the items that the log entry changes. */
+  readonly number: number;
+  /** True if only the condition is evaluated. */
+  readonly isCheck: boolean;
+  /** True if the write belongs to a committed transaction or to a load, so no limit may refuse it. */
+  readonly isDecided: boolean;
+  /** The second of its change rows: its transaction's, its `own` (B1), or `none` in a prepare, which changes no item. */
+  readonly second: number | "own" | "none";
+  /** Work budget shared with the other writes in the log entry. */
+  readonly budget?: TransactionBudget | undefined;
+}
+
+export interface ChangeInputs {
+  readonly table: TableDefinition;
+  readonly itemKey: Uint8Array;
+  /** Its values are those of `keysOfItemWrite`. */
+  readonly context: WriteContext;
+  readonly derived: AdoptedDerivedData | undefined;
+  readonly role: WriteRole;
+  readonly services: ChangeServices;
+}
+
+/** An unencrypted item. It is decoded only if the table has an index or a stream. */
+export interface ItemVersion {
+  readonly stored: Uint8Array;
+  item(): Item;
+}
+
+export interface ItemChange<Version = ItemVersion> {
+  /** Undefined if the item did not exist. */
+  readonly before: Version | undefined;
+  readonly after: Version | undefined;
+  /** True if the change is a TTL deletion. */
+  readonly byService: boolean;
+}
+
+export interface AppliedChange {
+  /** The item comes first. They are encrypted if the table is. */
+  readonly effects: readonly Effect[];
+  readonly indexUnits: readonly IndexUnits[];
+  /** The new size of the item's collection, if the table has local indexes. */
+  readonly collectionBytes: number | undefined;
+}
+
+/** Returns the keys of the rows that a write to the item needs, in the order that `ChangeInputs` expects. */
+export function keysOfItemWrite(itemKey: Uint8Array, table: TableDefinition): readonly Uint8Array[] {
+  const keys = [itemKey, statisticsKey(table.id)];
+  if (table.localIndexes.length > 0) keys.push(collectionKey(addressOfItemKey(itemKey)));
+  if (table.derived?.archive !== undefined) keys.push(CLOCK_KEY);
+  return keys;
+}
+
+/** Returns the size of the item's collection before the write, if the table has local indexes. */
+export function collectionBytesOf({ table, context }: ChangeInputs): number | undefined {
+  if (table.localIndexes.length === 0) return undefined;
+  const value = context.values[2];
+  return value === undefined ? 0 : Buffer.from(value).readUIntBE(0, COLLECTION_VALUE_BYTES);
+}
+
+/**
+ * Returns "tooEarly" if this node does not know the time yet. Throws CoveyError if this node cannot encrypt the rows, or if
+ * the change is not decided and the collection, the outbox or the log entry would become too large.
+ */
+export function applyChange(change: ItemChange, inputs: ChangeInputs): AppliedChange | "tooEarly" {
+  const { table, itemKey, context, derived, role, services } = inputs;
+  const { before, after, byService } = change;
+  const [row, statistics] = context.values;
+  const effects: Effect[] = [after ? { key: itemKey, value: after.stored } : { key: itemKey }];
+  const count = (after ? 1 : 0) - (before ? 1 : 0);
+  const stats: StatsChange[] = [{ indexId: 0, count, bytes: sizeOf(after) - sizeOf(before) }];
+  const indexUnits: IndexUnits[] = [];
+  let collectionBytes = collectionBytesOf(inputs);
+
+  if (collectionBytes !== undefined || derived !== undefined) {
+    const decoded = { before: decode(before), after: decode(after), byService };
+    if (collectionBytes !== undefined) {
+      const local = localIndexChanges(table, addressOfItemKey(itemKey), decoded.before, decoded.after);
+      stats.push(...local.stats);
+      indexUnits.push(...local.units);
+      const growth = stats.reduce((sum, { bytes }) => sum + bytes, 0);
+      collectionBytes += growth;
+      if (growth > 0 && collectionBytes > COLLECTION_BYTES_MAX && !role.isDecided)
+        throw new CoveyError("ItemCollectionSizeLimitExceededException", "Collection size exceeded.");
+      effects.push(...local.effects, collectionEffect(itemKey, collectionBytes));
+    }
+    if (derived !== undefined) {
+      const timeMs = context.agreedMs();
+      if (timeMs === undefined) return "tooEarly";
+      const { indexes, stream } = derived.fed;
+      const fedUnits = indexes.length > 0 ? addIndexRows(indexes, decoded, inputs, effects) : [];
+      if (stream !== undefined) addStreamRecord(stream, decoded, timeMs, inputs, effects);
+      if (fedUnits.length > 0 && !role.isDecided)
+        services.outboxBound?.check(table, itemKey, effects, byService);
+      indexUnits.push(...fedUnits);
+    }
+  }
+
+  const adopted = derived?.adopts && withDerivedList(statistics, derived.adopts);
+  const deletedAt = after === undefined ? context.position.index : undefined;
+  const record =
+    changedTableRecord(adopted ?? statistics, table.localIndexes.length, stats, deletedAt) ?? adopted;
+  if (record !== undefined) effects.push({ key: statisticsKey(table.id), value: record });
+
+  const sealed = sealItemEffects(table, effects, row);
+  if (!role.isDecided) checkEntrySize(sealed);
+  const archived = withChangeRows(sealed, inputs);
+  return archived === "tooEarly" ? archived : { effects: archived, indexUnits, collectionBytes };
+}
+
+function sizeOf(version: ItemVersion | undefined): number {
+  return version === undefined ? 0 : sizeOfStored(version.stored);
+}
+
+function decode(version: ItemVersion | undefined): IndexedItem | undefined {
+  return version && { item: version.item(), stored: version.stored };
+}
+
+function collectionEffect(itemKey: Uint8Array, bytes: number): Effect {
+  const key = collectionKey(addressOfItemKey(itemKey));
+  if (bytes === 0) return { key };
+  const value = Buffer.alloc(COLLECTION_VALUE_BYTES);
+  value.writeUIntBE(bytes, 0, COLLECTION_VALUE_BYTES);
+  return { key, value };
+}
+
+/** Appends the changes of the indexes to `effects`. Returns the write units of each fed index that changed. */
+function addIndexRows(
+  indexes: readonly DerivedIndex[],
+  { before, after }: ItemChange<IndexedItem>,
+  { table, itemKey, context }: ChangeInputs,
+  effects: Effect[],
+): readonly IndexUnits[] {
+  const owner = { table, itemKey, address: addressOfItemKey(itemKey) };
+  const units: IndexUnits[] = [];
+  for (const { kind, index } of indexes) {
+    const old = before && kind.rowOf(index, owner, before);
+    const made = after && kind.rowOf(index, owner, after);
+    const rows = rowEffects(old, made);
+    if (rows.length === 0) continue;
+    effects.push(...placeRows(kind, context.position, rows));
+    if (kind.placement === "fed") units.push({ indexId: index.id, units: rowUnits(old, made) });
+  }
+  return units;
+}
+
+/** Adds a stream record, unless the change only reordered the item's attributes (X13). */
+function addStreamRecord(
+  { id, view }: TableStream,
+  { before, after, byService }: ItemChange<IndexedItem>,
+  timeMs: number,
+  { table, itemKey, context: { position }, role: { number } }: ChangeInputs,
+  effects: Effect[],
+): void {
+  if (before !== undefined && after !== undefined && sameValue({ M: before.item }, { M: after.item })) return;
+  const showsOld = view === "OLD_IMAGE" || view === "NEW_AND_OLD_IMAGES";
+  const showsNew = view === "NEW_IMAGE" || view === "NEW_AND_OLD_IMAGES";
+  const head = encodeStreamRecordHead({
+    itemKey,
+    timeMs,
+    hadOld: before !== undefined,
+    hasNew: after !== undefined,
+    byService,
+    oldImage: showsOld ? before?.stored : undefined,
+  });
+  effects.push({ key: streamKey(table.id, id, position, number, 0), value: head });
+  if (showsNew && after !== undefined)
+    effects.push({ key: streamKey(table.id, id, position, number, 1), value: after.stored });
+}
+
+function withChangeRows(
+  effects: readonly Effect[],
+  { table, context, role, services: { changeRows } }: ChangeInputs,
+): readonly Effect[] | "tooEarly" {
+  const archive = table.derived?.archive;
+  if (archive === undefined || role.second === "none") return effects;
+  const clock = decodeClock(context.values[table.localIndexes.length > 0 ? 3 : 2]);
+  const second = role.second === "own" ? changeRows.secondOf(clock, context) : role.second;
+  if (second === undefined) return "tooEarly";
+  const all = changeRows.addTo(effects, { archive, clock, second, number: role.number, context });
+  // A transaction has a limit of its own on its old items.
+  if (archive.hasOldItems && role.second === "own" && !role.isDecided) checkEntrySize(all);
+  return all;
+}
