@@ -56,11 +56,35 @@ describe.each(paths.filter((path) => path.endsWith(".md")))("%s", (document) => 
   }
 });
 
-it("no two rules have the same id, because the code cites them by id alone", () => {
-  const ids = paths
+describe("numbered rules", () => {
+  const WORDS_MAX = 60;
+  /** A rule is a table row that starts with its id. Its further parts are the rows below whose first cell is empty. */
+  const rules = paths
     .filter((path) => path.endsWith(".md"))
-    .flatMap((path) => readFileSync(join(root, path), "utf8").match(/(?<=^\| )[A-Z]\d+(?= \|)/gm) ?? []);
-  expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
+    .flatMap((path) => readFileSync(join(root, path), "utf8").match(/^\| [A-Z]\d+ \|.*(\n\| +\|.*)*/gm) ?? [])
+    .map((rows) => rows.split("\n").map((row) => row.split(/(?<!\\)\|/).map((cell) => cell.trim())))
+    .map((rows) => ({ id: rows[0]![1]!, parts: rows.map((cells) => cells[2]!) }));
+  const ids = rules.map(({ id }) => id);
+
+  it("have unique ids, because the code cites them by id alone", () => {
+    expect(ids).toContain("R1");
+    expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
+  });
+
+  it("do not use the id S3, which reads as the storage service", () => {
+    expect(ids).not.toContain("S3");
+  });
+
+  it("start with a name of at most 8 words: bold for the rule, italic for each further part", () => {
+    const isNamed = (part: string, i: number) =>
+      /^(\*+)[^*\s]+(?: [^*\s]+){0,7}\.\1 \S/.exec(part)?.[1] === (i === 0 ? "**" : "*");
+    expect(rules.filter(({ parts }) => !parts.every(isNamed)).map(({ id }) => id)).toEqual([]);
+  });
+
+  it(`have no part of more than ${WORDS_MAX} words, not counting its name`, () => {
+    const isLong = (part: string) => part.replace(/^\*+[^*]+\*+ /, "").split(/\s+/).length > WORDS_MAX;
+    expect(rules.filter(({ parts }) => parts.some(isLong)).map(({ id }) => id)).toEqual([]);
+  });
 });
 
 describe("the promises of SECURITY.md", () => {
