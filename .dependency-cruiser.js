@@ -17,7 +17,7 @@ const below = {
   sinks: ["core", "storage", "client"],
   cli: ["core", "proto", "storage", "access", "node", "client", "sinks"],
   // Only their browser code, as listed below.
-  console: ["node", "client", "cli"],
+  console: ["node", "cli"],
 };
 
 /**
@@ -92,7 +92,7 @@ const packageHomes = {
   "@opentelemetry/api": ["node"],
   pino: ["node"],
   commander: ["cli"],
-  "@aws-sdk/client-dynamodb": ["cli/data", "client/dynamodb"],
+  "@aws-sdk/client-dynamodb": ["cli/data", "cli/dynamodb"],
   aws4fetch: ["console/api", "storage/objects"],
   "@aws-sdk/credential-provider-node": ["storage/objects"],
 };
@@ -101,7 +101,7 @@ const packageHomes = {
 const browserCode = [
   "^node/admin/api/",
   "^ring/replication-factor[.]ts$",
-  "^client/dynamodb/",
+  "^cli/dynamodb/",
   "^core/(random|record-splitter)[.]ts$",
   "^core/(expressions|partiql)/",
   "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",

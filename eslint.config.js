@@ -45,7 +45,7 @@ const impure = [
 export default tseslint.config(
   { ignores: ["node_modules", "dist", "proto/generated", "docs"] },
   {
-    files: [...simulated, "client/dynamodb/**/*.ts", "console/**/*.{ts,tsx}"],
+    files: [...simulated, "cli/dynamodb/**/*.ts", "console/**/*.{ts,tsx}"],
     languageOptions: { parser: tseslint.parser },
   },
   {
@@ -103,7 +103,7 @@ export default tseslint.config(
   },
   {
     // This folder also runs in a browser. .dependency-cruiser.js restricts its imports.
-    files: ["client/dynamodb/**/*.ts"],
+    files: ["cli/dynamodb/**/*.ts"],
     rules: { "no-restricted-globals": ["error", "Buffer", "process", "global", "setImmediate"] },
   },
   {

@@ -1,7 +1,7 @@
 /** `covey backup verify`. A node reads and checks the objects. A drill then restores them, as an operator would. */
 import { randomBytes } from "node:crypto";
-import type { Item } from "../../client/dynamodb/api.js";
-import { findTable } from "../../client/dynamodb/tables.js";
+import type { Item } from "../dynamodb/api.js";
+import { findTable } from "../dynamodb/tables.js";
 import { forEachBounded } from "../../core/for-each-bounded.js";
 import { formatTime } from "../../core/format-time.js";
 import { CommandError, EXIT_TIMEOUT } from "../command-context.js";

@@ -14,7 +14,7 @@ import {
   type Input,
   type OperationName,
   type Output,
-} from "../../client/dynamodb/api.js";
+} from "../dynamodb/api.js";
 import { tokenize } from "../../core/partiql/statement-reader.js";
 import type { Clock } from "../../core/clock.js";
 import { pause } from "../../core/pause.js";

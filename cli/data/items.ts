@@ -1,9 +1,9 @@
 /** `covey get`, `put`, `delete`, `query` and `scan`. */
 import { buffer } from "node:stream/consumers";
 import { isUtf8 } from "node:buffer";
-import type { Input, Item, Output, TableDescription } from "../../client/dynamodb/api.js";
-import { checkKey, keyCondition, keySchemaOf, parseKey } from "../../client/dynamodb/keys.js";
-import { parseItem, rowOf, type Row } from "../../client/dynamodb/values.js";
+import type { Input, Item, Output, TableDescription } from "../dynamodb/api.js";
+import { checkKey, keyCondition, keySchemaOf, parseKey } from "../dynamodb/keys.js";
+import { parseItem, rowOf, type Row } from "../dynamodb/values.js";
 import { CommandError } from "../command-context.js";
 import type { DataOptions } from "./context.js";
 import { printRow, printRows } from "./output.js";

@@ -1,6 +1,6 @@
 /** `covey sample`, and the `--sample` flag of `covey dev` and `npm start`. */
-import { runLiveLoad } from "../../client/dynamodb/samples/live-load.js";
-import { describeSamples, loadSamples } from "../../client/dynamodb/samples/load.js";
+import { runLiveLoad } from "../dynamodb/samples/live-load.js";
+import { describeSamples, loadSamples } from "../dynamodb/samples/load.js";
 import { SystemClock } from "../../core/system.js";
 import { CommandError } from "../command-context.js";
 import { counted } from "../format.js";

@@ -2,9 +2,9 @@
 import http from "node:http";
 import https from "node:https";
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
-import { ApiError, hasCode, type DynamoApi, type TableDescription } from "../../client/dynamodb/api.js";
-import { WaitTimeout } from "../../client/dynamodb/tables.js";
-import { InputError } from "../../client/dynamodb/values.js";
+import { ApiError, hasCode, type DynamoApi, type TableDescription } from "../dynamodb/api.js";
+import { WaitTimeout } from "../dynamodb/tables.js";
+import { InputError } from "../dynamodb/values.js";
 import { TLS_SETTINGS } from "../../core/connections/tls-settings.js";
 import type { Credentials } from "../../core/signature.js";
 import { CommandError, EXIT_FAILED, EXIT_TIMEOUT } from "../command-context.js";

@@ -1,6 +1,6 @@
 /** `covey table …`. Commands that change a table return when the change is complete. */
-import type { TableDescription } from "../../client/dynamodb/api.js";
-import { formatKeySchema, keySchemaOf, parseKeyAttributes } from "../../client/dynamodb/keys.js";
+import type { TableDescription } from "../dynamodb/api.js";
+import { formatKeySchema, keySchemaOf, parseKeyAttributes } from "../dynamodb/keys.js";
 import {
   addIndexChange,
   createTable,
@@ -15,7 +15,7 @@ import {
   type StreamView,
   type TableChange,
   type Waiting,
-} from "../../client/dynamodb/tables.js";
+} from "../dynamodb/tables.js";
 import { CommandError } from "../command-context.js";
 import { counted, formatBytes } from "../format.js";
 import type { DataOptions } from "./context.js";

@@ -3,8 +3,8 @@
  * the index's key, and then has no row in it. No such item can be written while the index exists. So the target does
  * without that index until it has caught up, and then builds it, as the source once did.
  */
-import type { Item, TableDescription } from "../../../client/dynamodb/api.js";
-import { removeIndexChange, untilActive } from "../../../client/dynamodb/tables.js";
+import type { Item, TableDescription } from "../../dynamodb/api.js";
+import { removeIndexChange, untilActive } from "../../dynamodb/tables.js";
 import { tableOf, waiting, type Run } from "./run.js";
 
 /** The limit of a sort key. A longer value may not fit. */

@@ -15,11 +15,11 @@ import {
   type Item,
   type TableDescription,
   type Wire,
-} from "../../../client/dynamodb/api.js";
-import { BatchWriter, keyedPart, type Entry, type Write } from "../../../client/dynamodb/batch-write.js";
-import { sleep } from "../../../client/dynamodb/sleep.js";
-import { RETENTION_MS, type StreamProgress } from "../../../client/dynamodb/stream-reader.js";
-import { createTable, deleteTable, untilActive } from "../../../client/dynamodb/tables.js";
+} from "../../dynamodb/api.js";
+import { BatchWriter, keyedPart, type Entry, type Write } from "../../dynamodb/batch-write.js";
+import { sleep } from "../../dynamodb/sleep.js";
+import { RETENTION_MS, type StreamProgress } from "../../dynamodb/stream-reader.js";
+import { createTable, deleteTable, untilActive } from "../../dynamodb/tables.js";
 import { Turns } from "../../../core/turns.js";
 import { scanPages, type Position } from "../transfer/parallel-scan.js";
 import { removeIndexesFor } from "./indexes.js";

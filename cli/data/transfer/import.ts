@@ -1,9 +1,9 @@
 /** `covey import`. */
 import { statSync, type Stats } from "node:fs";
 import { resolve } from "node:path";
-import { BatchWriter } from "../../../client/dynamodb/batch-write.js";
-import { ItemReader, parseColumnTypes, type Line } from "../../../client/dynamodb/read-items.js";
-import type { FileFormat } from "../../../client/dynamodb/write-items.js";
+import { BatchWriter } from "../../dynamodb/batch-write.js";
+import { ItemReader, parseColumnTypes, type Line } from "../../dynamodb/read-items.js";
+import type { FileFormat } from "../../dynamodb/write-items.js";
 import { CommandError } from "../../command-context.js";
 import { counted } from "../../format.js";
 import { describeTable, type Session } from "../session.js";

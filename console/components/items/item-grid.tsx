@@ -1,7 +1,7 @@
 import { ActionIcon, Checkbox, Group, Table, Text, VisuallyHidden } from "@mantine/core";
 import { KeyIcon, SidebarExpandIcon } from "@primer/octicons-react";
 import { memo } from "react";
-import type { Item } from "../../../client/dynamodb/api.js";
+import type { Item } from "../../../cli/dynamodb/api.js";
 import { counted } from "../format.js";
 import { Scrollable } from "../page.js";
 import { Value } from "./value.js";

@@ -13,15 +13,15 @@ import {
 import { FileIcon } from "@primer/octicons-react";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import type { DynamoApi, TableDescription } from "../../../client/dynamodb/api.js";
-import { BatchWriter } from "../../../client/dynamodb/batch-write.js";
+import type { DynamoApi, TableDescription } from "../../../cli/dynamodb/api.js";
+import { BatchWriter } from "../../../cli/dynamodb/batch-write.js";
 import {
   ItemReader,
   parseColumnTypes,
   type Line,
   type ReadOptions,
-} from "../../../client/dynamodb/read-items.js";
-import { InputError } from "../../../client/dynamodb/values.js";
+} from "../../../cli/dynamodb/read-items.js";
+import { InputError } from "../../../cli/dynamodb/values.js";
 import { useClients } from "../../api/clients.js";
 import { counted, formatCount } from "../../components/format.js";
 import { useUnmountSignal } from "../../components/items/unmount-signal.js";

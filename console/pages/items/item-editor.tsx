@@ -2,8 +2,8 @@ import { Alert, Button, Group, SegmentedControl, Stack, Text } from "@mantine/co
 import { AlertIcon, DuplicateIcon, TrashIcon } from "@primer/octicons-react";
 import { useMutation } from "@tanstack/react-query";
 import { lazy, Suspense, useState } from "react";
-import type { Item, TableDescription } from "../../../client/dynamodb/api.js";
-import { InputError, isPlain } from "../../../client/dynamodb/values.js";
+import type { Item, TableDescription } from "../../../cli/dynamodb/api.js";
+import { InputError, isPlain } from "../../../cli/dynamodb/values.js";
 import { useClients } from "../../api/clients.js";
 import { ErrorState, Loading } from "../../components/states.js";
 import { AttributeForm } from "./attribute-form.js";

@@ -1,8 +1,8 @@
 import { Anchor, Button, Progress, Stack, Table, Text, VisuallyHidden } from "@mantine/core";
 import { PlusIcon } from "@primer/octicons-react";
 import { useState } from "react";
-import type { TableDescription } from "../../../client/dynamodb/api.js";
-import { addIndexChange, removeIndexChange, type TableChange } from "../../../client/dynamodb/tables.js";
+import type { TableDescription } from "../../../cli/dynamodb/api.js";
+import { addIndexChange, removeIndexChange, type TableChange } from "../../../cli/dynamodb/tables.js";
 import { addressOf } from "../../api/address.js";
 import { useClients } from "../../api/clients.js";
 import { DESTRUCTIVE, IN_ROW } from "../../components/buttons.js";

@@ -6,14 +6,14 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Migration } from "../../../cli/data/migrate/migration.js";
 import type { State } from "../../../cli/data/migrate/progress-table.js";
 import type { Settings } from "../../../cli/data/migrate/run.js";
-import { ApiError, type DynamoApi, type Input, type Item } from "../../../client/dynamodb/api.js";
+import { ApiError, type DynamoApi, type Input, type Item } from "../../../cli/dynamodb/api.js";
 import {
   createTable,
   deleteTable,
   listTables,
   streamChange,
   type StreamView,
-} from "../../../client/dynamodb/tables.js";
+} from "../../../cli/dynamodb/tables.js";
 import { startDevNode, type DevNode } from "../support/dev-node.js";
 
 let node: DevNode;

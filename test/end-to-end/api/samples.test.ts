@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { ApiError, type DynamoApi, type Item } from "../../../client/dynamodb/api.js";
-import { runLiveLoad } from "../../../client/dynamodb/samples/live-load.js";
-import { describeSamples, loadSamples } from "../../../client/dynamodb/samples/load.js";
-import { createTable, deleteTable } from "../../../client/dynamodb/tables.js";
+import { ApiError, type DynamoApi, type Item } from "../../../cli/dynamodb/api.js";
+import { runLiveLoad } from "../../../cli/dynamodb/samples/live-load.js";
+import { describeSamples, loadSamples } from "../../../cli/dynamodb/samples/load.js";
+import { createTable, deleteTable } from "../../../cli/dynamodb/tables.js";
 import { startDevNode, type DevNode } from "../support/dev-node.js";
 
 const ALL = ["chat", "leaderboard", "carts", "sessions"] as const;

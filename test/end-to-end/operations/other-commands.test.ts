@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, it, onTestFinished } from "vitest";
-import { createTableInput } from "../../../client/dynamodb/tables.js";
+import { createTableInput } from "../../../cli/dynamodb/tables.js";
 import { MAIN, REPOSITORY } from "../../support/local-nodes.js";
 import { startDevNode } from "../support/dev-node.js";
 import { Program } from "../support/program.js";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { ApiError } from "../../../client/dynamodb/api.js";
-import { followStream, type FollowOptions } from "../../../client/dynamodb/follow-stream.js";
-import { StreamReader } from "../../../client/dynamodb/stream-reader.js";
+import { ApiError } from "../../../cli/dynamodb/api.js";
+import { followStream, type FollowOptions } from "../../../cli/dynamodb/follow-stream.js";
+import { StreamReader } from "../../../cli/dynamodb/stream-reader.js";
 import { apiOf } from "./stand-in.js";
 
 interface Shard {

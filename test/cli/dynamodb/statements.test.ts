@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { TableDescription } from "../../../client/dynamodb/api.js";
-import { completionsAt, planOf, readStatement, tableIn } from "../../../client/dynamodb/statements.js";
+import type { TableDescription } from "../../../cli/dynamodb/api.js";
+import { completionsAt, planOf, readStatement, tableIn } from "../../../cli/dynamodb/statements.js";
 import { parseStatement } from "../../../core/partiql/parser.js";
 import type { ParsedStatement, SelectStatement } from "../../../core/partiql/statement.js";
 import { checkedSelect } from "../../../database/operations/statements/select.js";

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import type { Item, TableDescription } from "../../../client/dynamodb/api.js";
-import { ItemReader, parseColumnTypes, type ReadOptions } from "../../../client/dynamodb/read-items.js";
-import { formatHeader, formatItems, type WriteOptions } from "../../../client/dynamodb/write-items.js";
+import type { Item, TableDescription } from "../../../cli/dynamodb/api.js";
+import { ItemReader, parseColumnTypes, type ReadOptions } from "../../../cli/dynamodb/read-items.js";
+import { formatHeader, formatItems, type WriteOptions } from "../../../cli/dynamodb/write-items.js";
 import { tableWithKey } from "./stand-in.js";
 
 const DIGITS = "12345678901234567890123456789012345678";
