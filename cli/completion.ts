@@ -111,7 +111,7 @@ async function tableNames(given: Given, context: DataContext): Promise<readonly 
 }
 
 async function nodeNames(address: string, given: Given): Promise<readonly string[]> {
-  const { AdminClient, Connection } = await import("./handlers.js");
+  const { AdminClient, Connection } = await import("./cluster/handlers.js");
   startTimeout();
   const { members } = await new AdminClient(address, Connection.of(given)).call("topology");
   return members.map(({ name }) => name);

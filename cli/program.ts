@@ -8,12 +8,12 @@ import { DEFAULT_LISTENERS, localAddressOf } from "../node/config/exposure.js";
 import type { StartNode } from "../node/node-process.js";
 import { VERSION } from "../core/version.js";
 import { addBackupCommands } from "./backup/commands.js";
-import { addClusterCommands, report } from "./commands.js";
+import { addClusterCommands, report } from "./cluster/commands.js";
 import type { ConnectionOptions } from "./connection.js";
 import { addDataCommands } from "./data/commands.js";
 import { defineNow } from "./late-definitions.js";
 import { addNodeCommands } from "./node-commands.js";
-import { addSinkCommand } from "./sink.js";
+import { addSinkCommand } from "./sink/commands.js";
 
 const FIRST_STEPS = `
 To try Covey, run "covey dev --sample". Then, in another terminal, run
@@ -51,7 +51,7 @@ export function createProgram(startNode: StartNode): Command {
   program.hook("preAction", async (_, command) => {
     if (command.getOptionValue("admin") !== shared.adminAddress || !isUnconfigured(command, process.env))
       return;
-    const { findLocalAdmin } = await import("./handlers.js");
+    const { findLocalAdmin } = await import("./cluster/handlers.js");
     command.setOptionValue("admin", await findLocalAdmin(shared));
   });
   program.commandsGroup("Other commands:");

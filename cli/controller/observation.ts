@@ -2,7 +2,7 @@
 import { AdminClient, AdminError } from "../admin/admin-client.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import type { Connection } from "../connection.js";
-import { isAtRest } from "../member-change.js";
+import { isAtRest } from "../cluster/member-change.js";
 import { ordinalOf, type WorkloadView } from "./kubernetes/workload.js";
 import { cpuShareOf } from "./rules/load-history.js";
 import type { Cluster, Member, NoCluster } from "./rules/state.js";

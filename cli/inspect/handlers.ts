@@ -2,4 +2,4 @@
 export { doctor } from "./doctor.js";
 export { ring } from "./ring.js";
 export { top } from "./top.js";
-export { showStatus } from "../status.js";
+export { showStatus } from "./status.js";

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
 import { backupTroubles, unprotectedTables, type BackupStatus } from "../../cli/inspect/backup-findings.js";
-import { describeBackups } from "../../cli/status.js";
+import { describeBackups } from "../../cli/inspect/status.js";
 import { backupStatus } from "../support/backup-status.js";
 
 const [NODE, TABLE] = [backupStatus().nodes[0]!, backupStatus().tables[0]!];

@@ -3,7 +3,7 @@
  * test/end-to-end/operations/cluster-commands.test.ts.
  */
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { changeMembers } from "../../cli/member-change.js";
+import { changeMembers } from "../../cli/cluster/member-change.js";
 import type { CommandContext } from "../../cli/command-context.js";
 import { SystemClock } from "../../core/system.js";
 import { AdminStandIn, type StandInTopology } from "./admin-stand-in.js";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Command } from "commander";
 import { afterAll, describe, expect, it } from "vitest";
-import { addPolicyCommand } from "../../cli/security-commands.js";
+import { addPolicyCommand } from "../../cli/security/commands.js";
 import { allow, deny, policy } from "../support/policies.js";
 
 const directory = mkdtempSync(join(tmpdir(), "covey-policy-"));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { CoveyError } from "../../core/errors.js";
 import { SystemClock } from "../../core/system.js";
-import { serveSinkMetrics, SinkReport } from "../../cli/sink-report.js";
+import { serveSinkMetrics, SinkReport } from "../../cli/sink/report.js";
 import { createLogger } from "../../node/logging.js";
 
 /** A clock that only advances when the test says so. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { describe, type Overview } from "../../cli/status.js";
+import { describe, type Overview } from "../../cli/inspect/status.js";
 
 function linesOf(more: Partial<Overview>): string[] {
   const overview: Overview = {

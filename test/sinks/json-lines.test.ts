@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { storeOf } from "../../cli/sink-store.js";
+import { storeOf } from "../../cli/sink/store.js";
 import { JsonLines } from "../../sinks/json-lines.js";
 import { needs } from "../harness/requirements.js";
 import { Receiver, type Received } from "../support/receiver.js";

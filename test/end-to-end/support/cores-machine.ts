@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { AdminClient, AdminError } from "../../../cli/admin/admin-client.js";
 import { Connection } from "../../../cli/connection.js";
 import type { Placement } from "../../../cli/local-cluster/plan.js";
-import { isAtRest } from "../../../cli/member-change.js";
+import { isAtRest } from "../../../cli/cluster/member-change.js";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { freePlacement } from "../../support/free-placement.js";
 import { MAIN } from "../../support/local-nodes.js";

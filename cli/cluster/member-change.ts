@@ -1,12 +1,12 @@
 /** The commands that change the topology: each shows a plan, commits it, and waits until the last partition has moved. */
-import { AdminError } from "./admin/admin-client.js";
-import { FailoverClient } from "./admin/failover-client.js";
-import type { RouteInput, RouteOutput } from "../node/admin/api/routes.js";
-import { Connection, type ConnectionOptions } from "./connection.js";
-import { counted, formatBytes, formatDuration } from "./format.js";
-import { describeMoves, describeWarnings } from "./status.js";
-import { CommandError, EXIT_TIMEOUT, type CommandContext } from "./command-context.js";
-import { pause } from "../core/pause.js";
+import { AdminError } from "../admin/admin-client.js";
+import { FailoverClient } from "../admin/failover-client.js";
+import type { RouteInput, RouteOutput } from "../../node/admin/api/routes.js";
+import { Connection, type ConnectionOptions } from "../connection.js";
+import { counted, formatBytes, formatDuration } from "../format.js";
+import { describeMoves, describeWarnings } from "../inspect/status.js";
+import { CommandError, EXIT_TIMEOUT, type CommandContext } from "../command-context.js";
+import { pause } from "../../core/pause.js";
 
 type TopologyView = RouteOutput<"topology">;
 

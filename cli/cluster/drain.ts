@@ -1,10 +1,10 @@
 /** `covey drain` prepares a node to stop, and `covey undrain` reverses that. */
-import { DEFAULT_TIMEOUT_MS } from "../node/admin/api/responses.js";
-import { AdminClient } from "./admin/admin-client.js";
-import { Connection, type ConnectionOptions } from "./connection.js";
-import { formatDuration } from "./format.js";
-import { CommandError, EXIT_TIMEOUT, type CommandContext } from "./command-context.js";
-import { pause } from "../core/pause.js";
+import { DEFAULT_TIMEOUT_MS } from "../../node/admin/api/responses.js";
+import { AdminClient } from "../admin/admin-client.js";
+import { Connection, type ConnectionOptions } from "../connection.js";
+import { formatDuration } from "../format.js";
+import { CommandError, EXIT_TIMEOUT, type CommandContext } from "../command-context.js";
+import { pause } from "../../core/pause.js";
 
 export interface DrainOptions extends ConnectionOptions {
   readonly admin: string;

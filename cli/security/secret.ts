@@ -1,13 +1,13 @@
 /** Commands that derive certificates and credentials from the cluster secret (C4, U2) and rotate it (K2). */
-import { administratorProfile } from "../access/secret/administrator.js";
-import { ClusterSecret } from "../access/secret/cluster-secret.js";
-import { readSecrets } from "../access/secret/secret-source.js";
-import { authorityCertificates } from "../access/tls/authority.js";
-import { AdminClient, AdminError } from "./admin/admin-client.js";
-import type { RouteOutput } from "../node/admin/api/routes.js";
-import { Connection, secretSourceOf, type ConnectionOptions } from "./connection.js";
-import { counted, table } from "./format.js";
-import { CommandError, type CommandContext } from "./command-context.js";
+import { administratorProfile } from "../../access/secret/administrator.js";
+import { ClusterSecret } from "../../access/secret/cluster-secret.js";
+import { readSecrets } from "../../access/secret/secret-source.js";
+import { authorityCertificates } from "../../access/tls/authority.js";
+import { AdminClient, AdminError } from "../admin/admin-client.js";
+import type { RouteOutput } from "../../node/admin/api/routes.js";
+import { Connection, secretSourceOf, type ConnectionOptions } from "../connection.js";
+import { counted, table } from "../format.js";
+import { CommandError, type CommandContext } from "../command-context.js";
 
 export interface ClusterOptions extends ConnectionOptions {
   readonly admin: string;

@@ -1,10 +1,10 @@
 /** `covey policy check` validates a policy document offline. */
 import { readFile } from "node:fs/promises";
-import type { ArnScope } from "../core/ids.js";
-import { unmatchableArnProblem } from "../access/policies/unmatchable-arns.js";
-import { compilePolicy, type PolicyKind } from "../access/policies/policy.js";
-import { policyWarnings } from "../access/policies/warnings.js";
-import { CommandError, type CommandContext } from "./command-context.js";
+import type { ArnScope } from "../../core/ids.js";
+import { unmatchableArnProblem } from "../../access/policies/unmatchable-arns.js";
+import { compilePolicy, type PolicyKind } from "../../access/policies/policy.js";
+import { policyWarnings } from "../../access/policies/warnings.js";
+import { CommandError, type CommandContext } from "../command-context.js";
 
 export interface CheckOptions extends ArnScope {
   readonly kind: PolicyKind;

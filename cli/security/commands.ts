@@ -1,9 +1,9 @@
 /** The arguments and options of the commands for secrets, policies and encryption keys. */
 import { Option, type Command } from "commander";
-import { DEFAULT_ARN_SCOPE } from "../core/ids.js";
-import type { CommandContext } from "./command-context.js";
-import { withConnectionOptions } from "./connection-flags.js";
-import type { ConnectionOptions } from "./connection.js";
+import { DEFAULT_ARN_SCOPE } from "../../core/ids.js";
+import type { CommandContext } from "../command-context.js";
+import { withConnectionOptions } from "../connection-flags.js";
+import type { ConnectionOptions } from "../connection.js";
 import type { KeysOptions } from "./keys.js";
 import type { CheckOptions } from "./policy-check.js";
 import type { ClusterOptions } from "./secret.js";
@@ -21,7 +21,7 @@ export function addSecretCommands(program: Command, context: CommandContext, rep
       .description(description)
       .option("--cluster-secret-file <file>", "file with the cluster secret (COVEY_CLUSTER_SECRET_FILE)")
       .action((options: ConnectionOptions) =>
-        report(import("./handlers.js").then(({ secret }) => secret[run](options, context))),
+        report(import("../cluster/handlers.js").then(({ secret }) => secret[run](options, context))),
       );
   addDerived("ca", "print the certificates that clients must trust, as PEM", "printAuthorities");
   addDerived(
@@ -34,13 +34,13 @@ export function addSecretCommands(program: Command, context: CommandContext, rep
   parent
     .command("new")
     .description("print a new random secret")
-    .action(async () => (await import("./handlers.js")).secret.printNew(context));
+    .action(async () => (await import("../cluster/handlers.js")).secret.printNew(context));
   const add = (name: string, description: string, run: "showSecrets" | "rewrap"): Command =>
     withConnectionOptions(parent.command(name))
       .description(description)
       .option("--admin <host:port>", "admin port of any node", context.adminAddress)
       .action((options: ClusterOptions) =>
-        report(import("./handlers.js").then(({ secret }) => secret[run](options, context))),
+        report(import("../cluster/handlers.js").then(({ secret }) => secret[run](options, context))),
       );
   add("status", "show the fingerprints of each node's secrets; fails if they differ", "showSecrets");
   add("rewrap", "encrypt all stored keys with the first secret, so that the others can be dropped", "rewrap");
@@ -73,7 +73,7 @@ export function addPolicyCommand(
     )
     .option("--strict", "fail on warnings, too")
     .action((file: string, options: CheckOptions) =>
-      report(import("./handlers.js").then(({ checkPolicy }) => checkPolicy(file, options, print))),
+      report(import("../cluster/handlers.js").then(({ checkPolicy }) => checkPolicy(file, options, print))),
     );
 }
 
@@ -84,7 +84,7 @@ export function addKeysCommands(program: Command, context: CommandContext, repor
       .description(description)
       .option("--admin <host:port>", "admin port of any node", context.adminAddress)
       .action((table: string, options: KeysOptions) =>
-        report(import("./handlers.js").then(({ keys }) => keys[name](table, options, context))),
+        report(import("../cluster/handlers.js").then(({ keys }) => keys[name](table, options, context))),
       );
   add("rotate", "encrypt new writes with a new key; every member must be up");
   add("reseal", "encrypt all items and index rows with the newest key");

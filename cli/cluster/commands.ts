@@ -1,20 +1,20 @@
 /** Commands for a running cluster. They call the admin port of any node, as an operator would with curl. */
 import { InvalidArgumentError, type Command } from "commander";
-import { addControllerCommand } from "./controller/command.js";
-import { CommandError, type CommandContext } from "./command-context.js";
-import { withConnectionOptions } from "./connection-flags.js";
+import { addControllerCommand } from "../controller/command.js";
+import { CommandError, type CommandContext } from "../command-context.js";
+import { withConnectionOptions } from "../connection-flags.js";
 import type { ConsoleOptions } from "./console-link.js";
 import type { DrainOptions } from "./drain.js";
-import { durationOption } from "./duration.js";
-import { examplesText } from "./examples.js";
-import { escapeControls } from "./format.js";
+import { durationOption } from "../duration.js";
+import { examplesText } from "../examples.js";
+import { escapeControls } from "../format.js";
 import type * as handlers from "./handlers.js";
-import { addIdentityCommands } from "./identities/commands.js";
-import { addInspectCommands, withOutputOption } from "./inspect/commands.js";
-import type { InspectOptions } from "./inspect/options.js";
+import { addIdentityCommands } from "../identities/commands.js";
+import { addInspectCommands, withOutputOption } from "../inspect/commands.js";
+import type { InspectOptions } from "../inspect/options.js";
 import type { ChangeOptions } from "./member-change.js";
-import { addProvisionCommands } from "./provision/command.js";
-import { addKeysCommands, addPolicyCommand, addSecretCommands } from "./security-commands.js";
+import { addProvisionCommands } from "../provision/command.js";
+import { addKeysCommands, addPolicyCommand, addSecretCommands } from "../security/commands.js";
 
 const DAY_MS = 24 * 3_600_000;
 

@@ -1,9 +1,9 @@
 /**
  * `covey keys rotate` gives a table a new key, and `covey keys reseal` re-encrypts its older rows with that key (E5).
  */
-import { AdminClient } from "./admin/admin-client.js";
-import { Connection, type ConnectionOptions } from "./connection.js";
-import { CommandError, EXIT_FAILED, type CommandContext } from "./command-context.js";
+import { AdminClient } from "../admin/admin-client.js";
+import { Connection, type ConnectionOptions } from "../connection.js";
+import { CommandError, EXIT_FAILED, type CommandContext } from "../command-context.js";
 
 export interface KeysOptions extends ConnectionOptions {
   readonly admin: string;

@@ -3,9 +3,9 @@
  * command-line arguments are visible to other users of the machine.
  */
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { withConnectionOptions } from "./connection-flags.js";
-import { durationOption } from "./duration.js";
-import type { SinkOptions } from "./sink-worker.js";
+import { withConnectionOptions } from "../connection-flags.js";
+import { durationOption } from "../duration.js";
+import type { SinkOptions } from "./handlers.js";
 
 const MINUTE_MS = 60_000;
 
@@ -29,7 +29,7 @@ export function addSinkCommand(program: Command, environment: NodeJS.ProcessEnv 
       "\nCOVEY_SINK_SECRET signs requests (Standard Webhooks); COVEY_SINK_AUTHORIZATION is sent as a header.",
     )
     .action(async (url: string, options: SinkOptions & { batch: number; giveUpAfter: number }) => {
-      const { run, Webhook } = await import("./sink-worker.js");
+      const { run, Webhook } = await import("./handlers.js");
       const secret = environment["COVEY_SINK_SECRET"];
       const recordsMax = options.batch;
       const giveUpAfterMinutes = Math.ceil(options.giveUpAfter / MINUTE_MS);
@@ -41,7 +41,7 @@ export function addSinkCommand(program: Command, environment: NodeJS.ProcessEnv 
     .requiredOption("--index <name>", "the index (required)")
     .addHelpText("after", "\nCOVEY_SINK_AUTHORIZATION is sent as a header.")
     .action(async (url: string, options: SinkOptions & { index: string }) => {
-      const { run, SearchIndex } = await import("./sink-worker.js");
+      const { run, SearchIndex } = await import("./handlers.js");
       const { index } = options;
       return run("search", options, (source) => new SearchIndex({ ...source, url, index, authorization }));
     });
@@ -56,7 +56,7 @@ export function addSinkCommand(program: Command, environment: NodeJS.ProcessEnv 
     .option("--s3-endpoint <url>", "endpoint of an S3-compatible store other than Amazon's")
     .addHelpText("after", "\nThe bucket's credentials and region come from the usual AWS_* variables.")
     .action(async (folder: string, options: SinkOptions & { wait: number; s3Endpoint?: string }) => {
-      const { JsonLines, run, storeOf } = await import("./sink-worker.js");
+      const { JsonLines, run, storeOf } = await import("./handlers.js");
       const waitMs = options.wait;
       const createStore = () => storeOf(folder, options.s3Endpoint, environment);
       return run("files", options, async (source) => {

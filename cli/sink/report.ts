@@ -1,11 +1,11 @@
 /** Logging and Prometheus metrics for `covey sink`. */
 import { Registry } from "prom-client";
-import type { Clock } from "../core/clock.js";
-import { CoveyError } from "../core/errors.js";
-import type { SinkStats } from "../sinks/index.js";
-import { createHttpServer, listen } from "../node/listener.js";
-import type { Logger } from "../node/logging.js";
-import { metricsOf } from "../node/metrics/collectors.js";
+import type { Clock } from "../../core/clock.js";
+import { CoveyError } from "../../core/errors.js";
+import type { SinkStats } from "../../sinks/index.js";
+import { createHttpServer, listen } from "../../node/listener.js";
+import type { Logger } from "../../node/logging.js";
+import { metricsOf } from "../../node/metrics/collectors.js";
 
 const MINUTE_MS = 60_000;
 const LOST =

@@ -1,10 +1,10 @@
 /** `covey upgrade status` shows how far an upgrade is, and `covey upgrade finish` makes it permanent (docs/upgrades.md). */
-import { describeRange } from "../core/version.js";
-import { upgradeOf } from "../node/admin/api/summary.js";
-import type { FailoverClient } from "./admin/failover-client.js";
-import { CommandError, type CommandContext } from "./command-context.js";
-import { escapeControls, table } from "./format.js";
-import { clientOf, jsonOf, type InspectOptions } from "./inspect/options.js";
+import { describeRange } from "../../core/version.js";
+import { upgradeOf } from "../../node/admin/api/summary.js";
+import type { FailoverClient } from "../admin/failover-client.js";
+import { CommandError, type CommandContext } from "../command-context.js";
+import { escapeControls, table } from "../format.js";
+import { clientOf, jsonOf, type InspectOptions } from "../inspect/options.js";
 
 export async function showUpgrade(options: InspectOptions, { print }: CommandContext): Promise<void> {
   const { nodes, clusterVersion, upgrade } = await versionsOf(clientOf(options));

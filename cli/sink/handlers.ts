@@ -1,16 +1,16 @@
 /** Runs the worker of `covey sink`. It is loaded on demand, so that other commands do not load the sinks and the client. */
-import { Connection, type ConnectionOptions, type FollowedOptions } from "./connection.js";
-import { CommandError } from "./command-context.js";
-import type { Clock } from "../core/clock.js";
-import { StartError } from "../core/start-error.js";
-import { SystemClock } from "../core/system.js";
-import { runSink, type RunningSink, type Sink, type SinkStats, type SinkSource } from "../sinks/index.js";
-import { createLogger } from "../node/logging.js";
-import { EXIT_CANNOT_START, EXIT_STOPPED } from "../node/node-process.js";
-import { serveSinkMetrics, SinkReport } from "./sink-report.js";
+import { Connection, type ConnectionOptions, type FollowedOptions } from "../connection.js";
+import { CommandError } from "../command-context.js";
+import type { Clock } from "../../core/clock.js";
+import { StartError } from "../../core/start-error.js";
+import { SystemClock } from "../../core/system.js";
+import { runSink, type RunningSink, type Sink, type SinkStats, type SinkSource } from "../../sinks/index.js";
+import { createLogger } from "../../node/logging.js";
+import { EXIT_CANNOT_START, EXIT_STOPPED } from "../../node/node-process.js";
+import { serveSinkMetrics, SinkReport } from "./report.js";
 
-export { JsonLines, SearchIndex, Webhook } from "../sinks/index.js";
-export { storeOf } from "./sink-store.js";
+export { JsonLines, SearchIndex, Webhook } from "../../sinks/index.js";
+export { storeOf } from "./store.js";
 
 export interface SinkOptions extends ConnectionOptions {
   readonly table: string;

@@ -1,11 +1,11 @@
 /** Opens the folder or the bucket of `covey sink files`. */
-import { CoveyError } from "../core/errors.js";
-import { checkPrefix, type Bucket } from "../core/object-store.js";
-import { StartError } from "../core/start-error.js";
-import { checkedUrl } from "../sinks/index.js";
-import { makeDirectories } from "../storage/directory/make-directories.js";
-import { FolderBucket } from "../storage/objects/folder-store.js";
-import { S3Store } from "../storage/objects/s3-store.js";
+import { CoveyError } from "../../core/errors.js";
+import { checkPrefix, type Bucket } from "../../core/object-store.js";
+import { StartError } from "../../core/start-error.js";
+import { checkedUrl } from "../../sinks/index.js";
+import { makeDirectories } from "../../storage/directory/make-directories.js";
+import { FolderBucket } from "../../storage/objects/folder-store.js";
+import { S3Store } from "../../storage/objects/s3-store.js";
 
 const BUCKET_SCHEME = "s3://";
 

@@ -1,10 +1,10 @@
 /** `covey status` shows one node's view of the members, partitions, moves and backups. */
-import type { RouteOutput } from "../node/admin/api/routes.js";
-import { upgradeOf } from "../node/admin/api/summary.js";
-import { counted, escapeControls, formatBytes, formatDuration, table } from "./format.js";
-import { backupTroubles, summarizeBackups, type BackupStatus } from "./inspect/backup-findings.js";
-import { clientOf, jsonOf, type InspectOptions } from "./inspect/options.js";
-import type { CommandContext } from "./command-context.js";
+import type { RouteOutput } from "../../node/admin/api/routes.js";
+import { upgradeOf } from "../../node/admin/api/summary.js";
+import { counted, escapeControls, formatBytes, formatDuration, table } from "../format.js";
+import { backupTroubles, summarizeBackups, type BackupStatus } from "./backup-findings.js";
+import { clientOf, jsonOf, type InspectOptions } from "./options.js";
+import type { CommandContext } from "../command-context.js";
 
 type TopologyView = RouteOutput<"topology">;
 
