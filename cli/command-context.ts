@@ -1,5 +1,6 @@
-/** Dependencies that the host program provides to the commands. */
+/** What the host program provides to the commands, and how they fail. */
 import type { Clock } from "../core/clock.js";
+import { escapeControls } from "./format.js";
 
 /** Writes a log line for a long-running command. */
 export type Log = (what: object, message: string) => void;
@@ -28,5 +29,18 @@ export class CommandError extends Error {
     super(message);
     this.name = "CommandError";
     this.exitCode = exitCode;
+  }
+}
+
+/**
+ * Prints a one-line error and sets the exit code if the command fails. Unexpected errors are rethrown with their stack.
+ */
+export async function report(done: Promise<void>): Promise<void> {
+  try {
+    await done;
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    process.stderr.write(`covey: ${escapeControls(error.message.replaceAll("\n", " "))}\n`);
+    process.exitCode = error.exitCode;
   }
 }

@@ -111,7 +111,8 @@ async function tableNames(given: Given, context: DataContext): Promise<readonly 
 }
 
 async function nodeNames(address: string, given: Given): Promise<readonly string[]> {
-  const { AdminClient, Connection } = await import("./cluster/handlers.js");
+  const { AdminClient } = await import("./admin/admin-client.js");
+  const { Connection } = await import("./connection.js");
   startTimeout();
   const { members } = await new AdminClient(address, Connection.of(given)).call("topology");
   return members.map(({ name }) => name);

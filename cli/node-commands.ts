@@ -5,8 +5,7 @@
 import type { Command } from "commander";
 import { StartError } from "../core/start-error.js";
 import type { StartNode } from "../node/node-process.js";
-import { CommandError } from "./command-context.js";
-import { report } from "./cluster/commands.js";
+import { CommandError, report } from "./command-context.js";
 import { defineLater } from "./late-definitions.js";
 
 export function addNodeCommands(program: Command, startNode: StartNode): void {

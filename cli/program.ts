@@ -8,11 +8,16 @@ import { DEFAULT_LISTENERS, localAddressOf } from "../node/config/exposure.js";
 import type { StartNode } from "../node/node-process.js";
 import { VERSION } from "../core/version.js";
 import { addBackupCommands } from "./backup/commands.js";
-import { addClusterCommands, report } from "./cluster/commands.js";
+import { addClusterCommands } from "./cluster/commands.js";
+import { report } from "./command-context.js";
 import type { ConnectionOptions } from "./connection.js";
+import { addControllerCommand } from "./controller/command.js";
 import { addDataCommands } from "./data/commands.js";
+import { addIdentityCommands } from "./identities/commands.js";
 import { defineNow } from "./late-definitions.js";
 import { addNodeCommands } from "./node-commands.js";
+import { addProvisionCommands } from "./provision/command.js";
+import { addKeysCommands, addPolicyCommand, addSecretCommands } from "./security/commands.js";
 import { addSinkCommand } from "./sink/commands.js";
 
 const FIRST_STEPS = `
@@ -47,11 +52,20 @@ export function createProgram(startNode: StartNode): Command {
   };
   addDataCommands(program, { ...shared, ...streams }, report);
   addBackupCommands(program, { ...shared, ...streams }, report);
-  addClusterCommands(program, { ...shared, print });
+  const context = { ...shared, print };
+  addClusterCommands(program, context);
+  program.commandsGroup("Security:");
+  addSecretCommands(program, context, report);
+  addIdentityCommands(program, context, report);
+  addPolicyCommand(program, context, report);
+  addKeysCommands(program, context, report);
+  program.commandsGroup("Kubernetes:");
+  addProvisionCommands(program, context, report);
+  addControllerCommand(program, context, report);
   program.hook("preAction", async (_, command) => {
     if (command.getOptionValue("admin") !== shared.adminAddress || !isUnconfigured(command, process.env))
       return;
-    const { findLocalAdmin } = await import("./cluster/handlers.js");
+    const { findLocalAdmin } = await import("./admin/local-admin.js");
     command.setOptionValue("admin", await findLocalAdmin(shared));
   });
   program.commandsGroup("Other commands:");

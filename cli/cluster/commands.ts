@@ -1,20 +1,15 @@
 /** Commands for a running cluster. They call the admin port of any node, as an operator would with curl. */
 import { InvalidArgumentError, type Command } from "commander";
-import { addControllerCommand } from "../controller/command.js";
-import { CommandError, type CommandContext } from "../command-context.js";
+import { report, type CommandContext } from "../command-context.js";
 import { withConnectionOptions } from "../connection-flags.js";
 import type { ConsoleOptions } from "./console-link.js";
 import type { DrainOptions } from "./drain.js";
 import { durationOption } from "../duration.js";
 import { examplesText } from "../examples.js";
-import { escapeControls } from "../format.js";
 import type * as handlers from "./handlers.js";
-import { addIdentityCommands } from "../identities/commands.js";
 import { addInspectCommands, withOutputOption } from "../inspect/commands.js";
 import type { InspectOptions } from "../inspect/options.js";
 import type { ChangeOptions } from "./member-change.js";
-import { addProvisionCommands } from "../provision/command.js";
-import { addKeysCommands, addPolicyCommand, addSecretCommands } from "../security/commands.js";
 
 const DAY_MS = 24 * 3_600_000;
 
@@ -94,16 +89,6 @@ export function addClusterCommands(program: Command, context: CommandContext): v
   );
 
   addUpgradeCommands(program, context);
-
-  program.commandsGroup("Security:");
-  addSecretCommands(program, context, report);
-  addIdentityCommands(program, context, report);
-  addPolicyCommand(program, context, report);
-  addKeysCommands(program, context, report);
-
-  program.commandsGroup("Kubernetes:");
-  addProvisionCommands(program, context, report);
-  addControllerCommand(program, context, report);
 }
 
 function addUpgradeCommands(program: Command, context: CommandContext): void {
@@ -138,17 +123,4 @@ function run(work: (loaded: typeof handlers) => Promise<void>): Promise<void> {
 function parseReplicas(text: string): number {
   if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError("It must be a whole number.");
   return Number(text);
-}
-
-/**
- * Prints a one-line error and sets the exit code if the command fails. Unexpected errors are rethrown with their stack.
- */
-export async function report(done: Promise<void>): Promise<void> {
-  try {
-    await done;
-  } catch (error) {
-    if (!(error instanceof CommandError)) throw error;
-    process.stderr.write(`covey: ${escapeControls(error.message.replaceAll("\n", " "))}\n`);
-    process.exitCode = error.exitCode;
-  }
 }

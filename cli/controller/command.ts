@@ -26,7 +26,7 @@ export function addControllerCommand(
     .addOption(durationOption("--interval", "time between checks", { defaultMs: 5_000, minMs: 1_000 }))
     .option("--api-server <url>", "Kubernetes API server, such as kubectl proxy; default: the in-cluster one")
     .action((options: ControllerFlags) =>
-      run(import("../cluster/handlers.js").then(({ control }) => control(options, context))),
+      run(import("./main-loop.js").then(({ control }) => control(options, context))),
     );
 }
 

@@ -39,7 +39,7 @@ export function addIdentityCommands(
         .description(description)
         .option("--endpoint <host:port>", "DynamoDB endpoint of any node, or its URL", context.httpAddress);
       return withConnectionOptions(command).action(async (...given) => {
-        const { Connection } = await import("../cluster/handlers.js");
+        const { Connection } = await import("../connection.js");
         const options = command.opts<ConnectionOptions & { endpoint: string }>();
         const iam = new IamClient(options.endpoint, Connection.of(options));
         return report(

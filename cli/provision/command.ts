@@ -23,9 +23,7 @@ export function addProvisionCommands(
     .option("--namespace <name>", "default: this pod's namespace")
     .option("--api-server <url>", "Kubernetes API server, such as kubectl proxy; default: the in-cluster one")
     .action((options: SecretOptions) =>
-      report(
-        import("../cluster/handlers.js").then(({ provision }) => provision.clusterSecret(options, context)),
-      ),
+      report(import("./jobs.js").then((jobs) => jobs.clusterSecret(options, context))),
     );
 
   withConnectionOptions(parent.command("controller-key"))
@@ -33,8 +31,6 @@ export function addProvisionCommands(
     .requiredOption("--key-file <file>", "the file, which the controller also reads (required)")
     .option("--endpoint <host:port>", "DynamoDB endpoint", "covey-client:8000")
     .action((options: KeyOptions) =>
-      report(
-        import("../cluster/handlers.js").then(({ provision }) => provision.controllerKey(options, context)),
-      ),
+      report(import("./jobs.js").then((jobs) => jobs.controllerKey(options, context))),
     );
 }

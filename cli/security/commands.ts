@@ -21,7 +21,7 @@ export function addSecretCommands(program: Command, context: CommandContext, rep
       .description(description)
       .option("--cluster-secret-file <file>", "file with the cluster secret (COVEY_CLUSTER_SECRET_FILE)")
       .action((options: ConnectionOptions) =>
-        report(import("../cluster/handlers.js").then(({ secret }) => secret[run](options, context))),
+        report(import("./handlers.js").then(({ secret }) => secret[run](options, context))),
       );
   addDerived("ca", "print the certificates that clients must trust, as PEM", "printAuthorities");
   addDerived(
@@ -34,13 +34,13 @@ export function addSecretCommands(program: Command, context: CommandContext, rep
   parent
     .command("new")
     .description("print a new random secret")
-    .action(async () => (await import("../cluster/handlers.js")).secret.printNew(context));
+    .action(async () => (await import("./handlers.js")).secret.printNew(context));
   const add = (name: string, description: string, run: "showSecrets" | "rewrap"): Command =>
     withConnectionOptions(parent.command(name))
       .description(description)
       .option("--admin <host:port>", "admin port of any node", context.adminAddress)
       .action((options: ClusterOptions) =>
-        report(import("../cluster/handlers.js").then(({ secret }) => secret[run](options, context))),
+        report(import("./handlers.js").then(({ secret }) => secret[run](options, context))),
       );
   add("status", "show the fingerprints of each node's secrets; fails if they differ", "showSecrets");
   add("rewrap", "encrypt all stored keys with the first secret, so that the others can be dropped", "rewrap");
@@ -73,7 +73,7 @@ export function addPolicyCommand(
     )
     .option("--strict", "fail on warnings, too")
     .action((file: string, options: CheckOptions) =>
-      report(import("../cluster/handlers.js").then(({ checkPolicy }) => checkPolicy(file, options, print))),
+      report(import("./handlers.js").then(({ checkPolicy }) => checkPolicy(file, options, print))),
     );
 }
 
@@ -84,7 +84,7 @@ export function addKeysCommands(program: Command, context: CommandContext, repor
       .description(description)
       .option("--admin <host:port>", "admin port of any node", context.adminAddress)
       .action((table: string, options: KeysOptions) =>
-        report(import("../cluster/handlers.js").then(({ keys }) => keys[name](table, options, context))),
+        report(import("./handlers.js").then(({ keys }) => keys[name](table, options, context))),
       );
   add("rotate", "encrypt new writes with a new key; every member must be up");
   add("reseal", "encrypt all items and index rows with the newest key");

@@ -1,8 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { CommanderError } from "commander";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { CommandError } from "../../cli/command-context.js";
-import { report } from "../../cli/cluster/commands.js";
+import { CommandError, report } from "../../cli/command-context.js";
 import { createProgram } from "../../cli/program.js";
 import { flagOf, variableOf } from "../../node/config/names.js";
 import { settingGroups, settingNames } from "../../node/config/settings.js";
