@@ -1,5 +1,9 @@
-import { BackupClient } from "./backups/backup-client.js";
+import type { Clock } from "../core/clock.js";
+import type { Random } from "../core/random.js";
+import { newId, SystemClock, systemRandom } from "../core/system.js";
+import type * as backups from "./backup-requests.js";
 import { batchGetAll, type BatchGetAllInput, type KeyAndItem } from "./bulk/batch-get.js";
+import type { BatchSender } from "./bulk/batch-requests.js";
 import {
   BatchWriter,
   type BatchWriteAllInput,
@@ -13,11 +17,49 @@ import {
   type ParallelScanOptions,
   type SegmentPage,
 } from "./bulk/parallel-scan.js";
+import type { CredentialsSource } from "./call-signer.js";
+import { ClusterConnections } from "./cluster-connections.js";
+import { Dispatcher } from "./dispatcher.js";
 import type { NativeValue } from "./marshalling.js";
-import { statementOf } from "./request-shape.js";
+import { PartitionKeys } from "./partition-keys.js";
+import { purposeOf, tokenOfRequest, traitsOf } from "./request-route.js";
+import { fromWire, statementOf, toWire, withBillingMode, type Json } from "./request-shape.js";
 import type * as requests from "./requests.js";
+import { DEFAULT_RETRY_POLICY, type RetryPolicy } from "./retry-policy.js";
+import { followStream } from "./streams/follow-stream.js";
+import type * as streams from "./streams/stream-requests.js";
 import { Table, type KeyOf, type Storable } from "./tables/table.js";
-import { indexActive, tableStatus, waitFor, type WaiterOptions } from "./tables/waiters.js";
+import { indexActive, tableStatus, waitFor, waitForJob, type WaiterOptions } from "./tables/waiters.js";
+import { channelCredentialsOf, type TlsOptions } from "./tls.js";
+import type { GetAction, TransactionOptions } from "./transactions/actions.js";
+import type { TransactionSender } from "./transactions/transaction-request.js";
+import { readTransaction, SqlTransaction, Transaction } from "./transactions/transaction.js";
+
+export interface CoveyClientOptions {
+  /** Seed gRPC addresses ("host:port"). One is enough, but list several in case a node is down. */
+  readonly endpoints: readonly string[];
+  /** Pass `true` to use TLS with Node's default certificate authorities. Default: no encryption. */
+  readonly tls?: boolean | TlsOptions | undefined;
+  /** Timeout for a request, including all retries. Default 10,000. */
+  readonly requestTimeoutMs?: number;
+  /**
+   * How long to wait for one node before trying another. Default 2,500. A lower value detects a hung node sooner, but
+   * causes more needless retries when nodes are just slow.
+   */
+  readonly attemptTimeoutMs?: number;
+  /**
+   * An access key, or a function that returns one, such as an AWS SDK credential provider. By default, calls are not
+   * signed.
+   */
+  readonly credentials?: CredentialsSource | undefined;
+  readonly retryPolicy?: RetryPolicy;
+  /** Maximum queued and in-flight requests. Further requests fail with ThrottlingException. Default 10,000. */
+  readonly requestsInFlightMax?: number;
+  /** Maximum calls in flight to one node. Further calls are queued. Default 512; a node accepts 1,024 per stream. */
+  readonly callsInFlightMax?: number;
+  readonly clock?: Clock;
+  readonly random?: Random;
+}
 
 /**
  * The client library for JavaScript and TypeScript. It takes and returns plain values, and sends each request over gRPC
@@ -31,7 +73,380 @@ import { indexActive, tableStatus, waitFor, type WaiterOptions } from "./tables/
  *     await using client = new CoveyClient({ endpoints: ["127.0.0.1:7000"] });
  *     await client.putItem({ tableName: "chat", item: { chat: "garden", number: 1, text: "hello" } });
  */
-export class CoveyClient extends BackupClient {
+export class CoveyClient {
+  readonly #sender: BatchSender;
+  readonly #cluster: ClusterConnections;
+  readonly #dispatcher: Dispatcher;
+  readonly #partitionKeys: PartitionKeys;
+  readonly #transactionSender: TransactionSender;
+  readonly #requestTimeoutMs: number;
+  /** Each operation id is this prefix plus a counter. */
+  readonly #clientId = newId();
+  #operations = 0;
+
+  /** The client does not connect until the first request. */
+  constructor(options: CoveyClientOptions) {
+    if (options.endpoints.length === 0) throw new TypeError("the client needs at least one endpoint");
+    const clock = options.clock ?? new SystemClock();
+    const random = options.random ?? systemRandom();
+    const retryPolicy = options.retryPolicy ?? DEFAULT_RETRY_POLICY;
+    const attemptTimeoutMs = options.attemptTimeoutMs ?? 2_500;
+    this.#requestTimeoutMs = options.requestTimeoutMs ?? 10_000;
+    this.#cluster = new ClusterConnections({
+      endpoints: options.endpoints,
+      credentials: channelCredentialsOf(options.tls),
+      clock,
+      random,
+      signWith: options.credentials,
+      connectTimeoutMs: attemptTimeoutMs,
+      callsInFlightMax: options.callsInFlightMax ?? 512,
+    });
+    this.#dispatcher = new Dispatcher({
+      cluster: this.#cluster,
+      clock,
+      random,
+      retryPolicy,
+      attemptTimeoutMs,
+      requestsInFlightMax: options.requestsInFlightMax ?? 10_000,
+    });
+    this.#transactionSender = {
+      clock,
+      random,
+      retryPolicy,
+      requestTimeoutMs: this.#requestTimeoutMs,
+      newOperationId: () => this.#newOperationId(),
+      send: (operation, input, call) => this.#send(operation, input, undefined, call),
+    };
+    this.#sender = { clock, random, retryPolicy, raw: (...call) => this.raw(...call) };
+    this.#partitionKeys = new PartitionKeys(clock, (tableName) =>
+      this.#send("DescribeTable", { TableName: tableName }, undefined, {}),
+    );
+  }
+
+  // One method per operation. Each makes one request.
+
+  /**
+   * Creates a table. Use `waitUntilTableExists` before the first request to it.
+   *
+   * @returns `{ tableDescription }`.
+   * @throws CoveyError: ResourceInUseException if the table exists. UnknownOutcomeError if the response is lost.
+   * @example
+   * await client.createTable({
+   *   tableName: "users",
+   *   attributeDefinitions: [{ attributeName: "id", attributeType: "N" }],
+   *   keySchema: [{ attributeName: "id", keyType: "HASH" }],
+   * });
+   */
+  createTable(
+    input: requests.CreateTableInput,
+    options?: requests.CallOptions,
+  ): Promise<requests.TableOutput> {
+    return this.#run("CreateTable", withBillingMode(input), options);
+  }
+
+  /**
+   * Describes a table's key, indexes, stream and status.
+   *
+   * @returns `{ table }`.
+   * @throws CoveyError: ResourceNotFoundException if the table does not exist.
+   * @example
+   * const { table } = await client.describeTable({ tableName: "chat" });
+   */
+  describeTable(
+    input: requests.TableInput,
+    options?: requests.CallOptions,
+  ): Promise<requests.DescribeTableOutput> {
+    return this.#run("DescribeTable", input, options);
+  }
+
+  /**
+   * Lists up to 100 table names in order.
+   *
+   * @returns `{ tableNames }`, and `lastEvaluatedTableName` if there are more.
+   * @throws CoveyError: ValidationException if `limit` is out of range.
+   * @example
+   * const { tableNames } = await client.listTables();
+   */
+  listTables(
+    input: requests.ListTablesInput = {},
+    options?: requests.CallOptions,
+  ): Promise<requests.ListTablesOutput> {
+    return this.#run("ListTables", input, options);
+  }
+
+  /**
+   * Changes a table's global indexes, stream or settings. Use `waitUntilIndexActive` before reading a new index.
+   *
+   * @returns `{ tableDescription }`.
+   * @throws CoveyError: ResourceNotFoundException, or ResourceInUseException if another change is in progress.
+   *   UnknownOutcomeError if the response is lost.
+   * @example
+   * await client.updateTable({ tableName: "chat", deletionProtectionEnabled: true });
+   */
+  updateTable(
+    input: requests.UpdateTableInput,
+    options?: requests.CallOptions,
+  ): Promise<requests.TableOutput> {
+    return this.#run("UpdateTable", input, options);
+  }
+
+  /**
+   * Deletes a table and all its items.
+   *
+   * @returns `{ tableDescription }`.
+   * @throws CoveyError: ResourceNotFoundException, or ValidationException if the table is protected from deletion.
+   *   UnknownOutcomeError if the response is lost.
+   * @example
+   * await client.deleteTable({ tableName: "chat" });
+   */
+  deleteTable(input: requests.TableInput, options?: requests.CallOptions): Promise<requests.TableOutput> {
+    return this.#run("DeleteTable", input, options);
+  }
+
+  /**
+   * Enables or disables expiry on an attribute. Poll `describeTimeToLive` to see when the change is complete.
+   *
+   * @returns `{ timeToLiveSpecification }`, as in the request.
+   * @throws CoveyError: ResourceNotFoundException, or ValidationException if expiry is already in that state.
+   * @example
+   * const timeToLiveSpecification = { enabled: true, attributeName: "expires" };
+   * await client.updateTimeToLive({ tableName: "sessions", timeToLiveSpecification });
+   */
+  updateTimeToLive(
+    input: requests.UpdateTimeToLiveInput,
+    options?: requests.CallOptions,
+  ): Promise<requests.UpdateTimeToLiveOutput> {
+    return this.#run("UpdateTimeToLive", input, options);
+  }
+
+  /**
+   * Reports whether a table's items expire.
+   *
+   * @returns `{ timeToLiveDescription: { timeToLiveStatus, attributeName } }`.
+   * @throws CoveyError: ResourceNotFoundException if the table does not exist.
+   * @example
+   * const { timeToLiveDescription } = await client.describeTimeToLive({ tableName: "sessions" });
+   */
+  describeTimeToLive(
+    input: requests.TableInput,
+    options?: requests.CallOptions,
+  ): Promise<requests.DescribeTimeToLiveOutput> {
+    return this.#run("DescribeTimeToLive", input, options);
+  }
+
+  /**
+   * Writes an item, replacing any item with the same key.
+   *
+   * @returns `{ attributes }` if `returnValues` asks for them.
+   * @throws ConditionalCheckFailedError if the condition fails, or UnknownOutcomeError if the write may have taken
+   *   effect.
+   * @example
+   * const item = { id: 101, name: "Ann" };
+   * await client.putItem({ tableName: "users", item, conditionExpression: "attribute_not_exists(id)" });
+   */
+  putItem(input: requests.PutItemInput, options?: requests.CallOptions): Promise<requests.WriteOutput> {
+    return this.#run("PutItem", input, options);
+  }
+
+  /**
+   * Changes an item's attributes. Creates the item if it does not exist.
+   *
+   * @returns `{ attributes }` if `returnValues` asks for them.
+   * @throws ConditionalCheckFailedError if the condition fails, or UnknownOutcomeError if the write may have taken
+   *   effect.
+   * @example
+   * await client.updateItem({
+   *   tableName: "users",
+   *   key: { id: 101 },
+   *   updateExpression: "ADD visits :one",
+   *   expressionAttributeValues: { ":one": 1 },
+   * });
+   */
+  updateItem(input: requests.UpdateItemInput, options?: requests.CallOptions): Promise<requests.WriteOutput> {
+    return this.#run("UpdateItem", input, options);
+  }
+
+  /**
+   * Deletes an item. Succeeds even if the item does not exist.
+   *
+   * @returns `{ attributes }` if `returnValues` asks for them.
+   * @throws ConditionalCheckFailedError if the condition fails, or UnknownOutcomeError if the write may have taken
+   *   effect.
+   * @example
+   * await client.deleteItem({ tableName: "users", key: { id: 101 } });
+   */
+  deleteItem(input: requests.DeleteItemInput, options?: requests.CallOptions): Promise<requests.WriteOutput> {
+    return this.#run("DeleteItem", input, options);
+  }
+
+  /**
+   * Reads an item by its key.
+   *
+   * @returns `{ item }`, without `item` if it does not exist.
+   * @throws CoveyError: ResourceNotFoundException, or ValidationException if the key does not match the table's.
+   * @example
+   * const { item } = await client.getItem({ tableName: "users", key: { id: 101 }, consistentRead: true });
+   */
+  getItem(input: requests.GetItemInput, options?: requests.CallOptions): Promise<requests.GetItemOutput> {
+    return this.#run("GetItem", input, options);
+  }
+
+  /**
+   * Reads one page of the items with one partition key. Use `paginateQuery` to get all pages.
+   *
+   * @returns `{ items, count, scannedCount, lastEvaluatedKey }`.
+   * @throws CoveyError: ResourceNotFoundException, or ValidationException for a wrong expression or index.
+   * @example
+   * const { items } = await client.query({
+   *   tableName: "chat",
+   *   keyConditionExpression: "chat = :chat",
+   *   expressionAttributeValues: { ":chat": "garden" },
+   * });
+   */
+  query(input: requests.QueryInput, options?: requests.CallOptions): Promise<requests.PageOutput> {
+    return this.#run("Query", input, options);
+  }
+
+  /**
+   * Reads one page of a whole table or index. Use `paginateScan` to get all pages.
+   *
+   * @returns `{ items, count, scannedCount, lastEvaluatedKey }`.
+   * @throws CoveyError: ResourceNotFoundException, or ValidationException for a wrong expression or index.
+   * @example
+   * const { items, lastEvaluatedKey } = await client.scan({ tableName: "chat", limit: 50 });
+   */
+  scan(input: requests.ScanInput, options?: requests.CallOptions): Promise<requests.PageOutput> {
+    return this.#run("Scan", input, options);
+  }
+
+  /**
+   * Reads up to 100 items. Use `batchGetAll` to have keys split into batches and resent.
+   *
+   * @returns `{ responses, unprocessedKeys }`, both keyed by table name.
+   * @throws CoveyError: ResourceNotFoundException, or ValidationException for too many or duplicate keys.
+   * @example
+   * const { responses } = await client.batchGetItem({ requestItems: { users: { keys: [{ id: 101 }] } } });
+   */
+  batchGetItem(
+    input: requests.BatchGetItemInput,
+    options?: requests.CallOptions,
+  ): Promise<requests.BatchGetItemOutput> {
+    return this.#run("BatchGetItem", input, options);
+  }
+
+  /**
+   * Applies up to 25 writes, not atomically. Use `batchWriteAll` to have writes split into batches and resent.
+   *
+   * @returns `{ unprocessedItems }`: the writes that were not applied, keyed by table name.
+   * @throws CoveyError: ValidationException for too many writes or duplicate keys. If `outcome` is "unknown", any of
+   *   the writes may have taken effect.
+   * @example
+   * const users = [{ putRequest: { item: { id: 101 } } }, { deleteRequest: { key: { id: 102 } } }];
+   * const { unprocessedItems } = await client.batchWriteItem({ requestItems: { users } });
+   */
+  batchWriteItem(
+    input: requests.BatchWriteItemInput,
+    options?: requests.CallOptions,
+  ): Promise<requests.BatchWriteItemOutput> {
+    return this.#run("BatchWriteItem", input, options);
+  }
+
+  /**
+   * Runs a PartiQL statement and returns one page. Use `paginateExecuteStatement` to get all pages.
+   *
+   * @returns `{ items }`, and `nextToken` if there may be more.
+   * @throws CoveyError: ValidationException for a wrong statement, or DuplicateItemException if an INSERT finds the
+   *   item. ConditionalCheckFailedError or UnknownOutcomeError, as for `updateItem`.
+   * @example
+   * const statement = "SELECT * FROM users WHERE id = ?";
+   * const { items } = await client.executeStatement({ statement, parameters: [101] });
+   */
+  executeStatement(
+    input: requests.ExecuteStatementInput,
+    options?: requests.CallOptions,
+  ): Promise<requests.ExecuteStatementOutput> {
+    return this.#run("ExecuteStatement", input, options);
+  }
+
+  /**
+   * Runs up to 25 PartiQL statements, not atomically. Resolves even if some of them fail.
+   *
+   * @returns `{ responses }`: one `{ item, error }` per statement, in order.
+   * @throws CoveyError: ValidationException if the batch is too long or mixes reads and writes. UnknownOutcomeError if
+   *   the response is lost.
+   * @example
+   * const statements = [101, 102].map((id) => ({ statement: "DELETE FROM users WHERE id = ?", parameters: [id] }));
+   * const { responses } = await client.batchExecuteStatement({ statements });
+   */
+  batchExecuteStatement(
+    input: requests.BatchExecuteStatementInput,
+    options?: requests.CallOptions,
+  ): Promise<requests.BatchExecuteStatementOutput> {
+    return this.#run("BatchExecuteStatement", input, options);
+  }
+
+  /**
+   * Lists the streams of one table or of all tables.
+   *
+   * @returns `{ streams }`, and `lastEvaluatedStreamArn` if there are more.
+   * @throws CoveyError: ResourceNotFoundException if the table does not exist.
+   * @example
+   * const { streams } = await client.listStreams({ tableName: "chat" });
+   */
+  listStreams(
+    input: streams.ListStreamsInput = {},
+    options?: requests.CallOptions,
+  ): Promise<streams.ListStreamsOutput> {
+    return this.#run("ListStreams", input, options);
+  }
+
+  /**
+   * Describes a stream and one page of its shards.
+   *
+   * @returns `{ streamDescription }`, which has `lastEvaluatedShardId` if there are more shards.
+   * @throws CoveyError: ResourceNotFoundException if the stream does not exist.
+   * @example
+   * const { shards } = (await client.describeStream({ streamArn })).streamDescription;
+   */
+  describeStream(
+    input: streams.DescribeStreamInput,
+    options?: requests.CallOptions,
+  ): Promise<streams.DescribeStreamOutput> {
+    return this.#run("DescribeStream", input, options);
+  }
+
+  /**
+   * Finds a position in a shard, for `getRecords`.
+   *
+   * @returns `{ shardIterator }`, which is valid for 15 minutes.
+   * @throws CoveyError: ResourceNotFoundException, or TrimmedDataAccessException if the position is too old.
+   * @example
+   * const { shardIterator } = await client.getShardIterator({ streamArn, shardId, shardIteratorType: "LATEST" });
+   */
+  getShardIterator(
+    input: streams.GetShardIteratorInput,
+    options?: requests.CallOptions,
+  ): Promise<streams.GetShardIteratorOutput> {
+    return this.#run("GetShardIterator", input, options);
+  }
+
+  /**
+   * Reads one page of a shard's records. To read continuously, use `followStream` or `StreamConsumer`.
+   *
+   * @returns `{ records }`, and `nextShardIterator` unless the shard has ended.
+   * @throws CoveyError: ExpiredIteratorException, TrimmedDataAccessException or ResourceNotFoundException.
+   * @example
+   * const { records, nextShardIterator } = await client.getRecords({ shardIterator });
+   */
+  getRecords(
+    input: streams.GetRecordsInput,
+    options?: requests.CallOptions,
+  ): Promise<streams.GetRecordsOutput> {
+    return this.#run("GetRecords", input, options);
+  }
+
+  // Methods that make several requests.
+
   /**
    * Returns a typed view of a table, without sending a request. `Item` is the type of its items, and `KeyName` names
    * its key attributes. Without `KeyName`, any subset of the attributes passes for a key. Items are not checked against
@@ -47,7 +462,7 @@ export class CoveyClient extends BackupClient {
   table<Item extends Storable<Item> = requests.ReturnedItem, KeyName extends keyof Item = never>(
     tableName: string,
   ): Table<Item, KeyOf<Item, KeyName>> {
-    return new Table(this, this.sender, tableName);
+    return new Table(this, this.#sender, tableName);
   }
 
   /**
@@ -140,7 +555,7 @@ export class CoveyClient extends BackupClient {
    * for await (const { key, item } of client.batchGetAll({ tableName: "users", keys })) console.log(key, item);
    */
   batchGetAll(input: BatchGetAllInput, options?: ReadAllOptions): AsyncGenerator<KeyAndItem, void> {
-    return batchGetAll(this.sender, input, options);
+    return batchGetAll(this.#sender, input, options);
   }
 
   /**
@@ -160,7 +575,7 @@ export class CoveyClient extends BackupClient {
     input: BatchWriteAllInput,
     options?: BatchWriteAllOptions,
   ): Promise<BatchWriteAllOutput> {
-    return await new BatchWriter(this.sender, input, options).run();
+    return await new BatchWriter(this.#sender, input, options).run();
   }
 
   /**
@@ -176,7 +591,7 @@ export class CoveyClient extends BackupClient {
     { tableName }: requests.TableInput,
     options?: WaiterOptions,
   ): Promise<requests.DescribeTableOutput> {
-    return { table: (await waitFor(this, this.sender.clock, tableStatus(tableName, "ACTIVE"), options))! };
+    return { table: (await waitFor(this, this.#sender.clock, tableStatus(tableName, "ACTIVE"), options))! };
   }
 
   /**
@@ -189,7 +604,7 @@ export class CoveyClient extends BackupClient {
    * await client.waitUntilTableNotExists({ tableName: "chat" });
    */
   async waitUntilTableNotExists({ tableName }: requests.TableInput, options?: WaiterOptions): Promise<void> {
-    await waitFor(this, this.sender.clock, tableStatus(tableName, undefined), options);
+    await waitFor(this, this.#sender.clock, tableStatus(tableName, undefined), options);
   }
 
   /**
@@ -205,6 +620,452 @@ export class CoveyClient extends BackupClient {
     { tableName, indexName }: requests.TableInput & { readonly indexName: string },
     options?: WaiterOptions,
   ): Promise<requests.DescribeTableOutput> {
-    return { table: (await waitFor(this, this.sender.clock, indexActive(tableName, indexName), options))! };
+    return { table: (await waitFor(this, this.#sender.clock, indexActive(tableName, indexName), options))! };
+  }
+
+  // Backups, point-in-time recovery, exports and imports.
+
+  /**
+   * Backs up a table, with every write that was acknowledged before the call. Use `waitUntilBackupAvailable` before
+   * restoring it.
+   *
+   * @returns `{ backupDetails }`.
+   * @throws CoveyError: TableNotFoundException, or ContinuousBackupsUnavailableException if the cluster has no object
+   *   store. UnknownOutcomeError if the response is lost.
+   * @example
+   * const { backupDetails } = await client.createBackup({ tableName: "chat", backupName: "before-upgrade" });
+   */
+  createBackup(
+    input: backups.CreateBackupInput,
+    options?: requests.CallOptions,
+  ): Promise<backups.CreateBackupOutput> {
+    return this.#run("CreateBackup", input, options);
+  }
+
+  /**
+   * Describes a backup, and its table as it was then.
+   *
+   * @returns `{ backupDescription }`.
+   * @throws CoveyError: BackupNotFoundException.
+   * @example
+   * const { backupDetails } = (await client.describeBackup({ backupArn })).backupDescription;
+   */
+  describeBackup(input: backups.BackupInput, options?: requests.CallOptions): Promise<backups.BackupOutput> {
+    return this.#run("DescribeBackup", input, options);
+  }
+
+  /**
+   * Lists one page of the backups of one table or of all tables.
+   *
+   * @returns `{ backupSummaries }`, and `lastEvaluatedBackupArn` if there are more.
+   * @throws CoveyError: ValidationException if `limit` is out of range.
+   * @example
+   * const { backupSummaries } = await client.listBackups({ tableName: "chat", backupType: "ALL" });
+   */
+  listBackups(
+    input: backups.ListBackupsInput = {},
+    options?: requests.CallOptions,
+  ): Promise<backups.ListBackupsOutput> {
+    return this.#run("ListBackups", input, options);
+  }
+
+  /**
+   * Deletes a backup.
+   *
+   * @returns `{ backupDescription }`.
+   * @throws CoveyError: BackupNotFoundException, or BackupInUseException while it is being created or restored.
+   *   UnknownOutcomeError if the response is lost.
+   * @example
+   * await client.deleteBackup({ backupArn });
+   */
+  deleteBackup(input: backups.BackupInput, options?: requests.CallOptions): Promise<backups.BackupOutput> {
+    return this.#run("DeleteBackup", input, options);
+  }
+
+  /**
+   * Restores a backup into a new table. Use `waitUntilTableRestored` before the first request to it.
+   *
+   * @returns `{ tableDescription }`.
+   * @throws CoveyError: BackupNotFoundException, BackupInUseException while it is being created, or
+   *   TableAlreadyExistsException. UnknownOutcomeError if the response is lost.
+   * @example
+   * await client.restoreTableFromBackup({ backupArn, targetTableName: "chat-restored" });
+   */
+  restoreTableFromBackup(
+    input: backups.RestoreTableFromBackupInput,
+    options?: requests.CallOptions,
+  ): Promise<requests.TableOutput> {
+    return this.#run("RestoreTableFromBackup", input, options);
+  }
+
+  /**
+   * Turns point-in-time recovery on or off. Turning it off discards the restorable times.
+   *
+   * @returns `{ continuousBackupsDescription }`.
+   * @throws CoveyError: TableNotFoundException, or ContinuousBackupsUnavailableException if the cluster has no object
+   *   store. UnknownOutcomeError if the response is lost.
+   * @example
+   * const pointInTimeRecoverySpecification = { pointInTimeRecoveryEnabled: true, recoveryPeriodInDays: 7 };
+   * await client.updateContinuousBackups({ tableName: "chat", pointInTimeRecoverySpecification });
+   */
+  updateContinuousBackups(
+    input: backups.UpdateContinuousBackupsInput,
+    options?: requests.CallOptions,
+  ): Promise<backups.ContinuousBackupsOutput> {
+    return this.#run("UpdateContinuousBackups", input, options);
+  }
+
+  /**
+   * Reports whether point-in-time recovery is on, and the earliest and latest restorable times.
+   *
+   * @returns `{ continuousBackupsDescription }`.
+   * @throws CoveyError: TableNotFoundException.
+   * @example
+   * const { continuousBackupsDescription } = await client.describeContinuousBackups({ tableName: "chat" });
+   */
+  describeContinuousBackups(
+    input: requests.TableInput,
+    options?: requests.CallOptions,
+  ): Promise<backups.ContinuousBackupsOutput> {
+    return this.#run("DescribeContinuousBackups", input, options);
+  }
+
+  /**
+   * Restores a table as it was at a time into a new table. Use `waitUntilTableRestored` before the first request to it.
+   *
+   * @returns `{ tableDescription }`.
+   * @throws CoveyError: PointInTimeRecoveryUnavailableException, InvalidRestoreTimeException or
+   *   TableAlreadyExistsException. UnknownOutcomeError if the response is lost.
+   * @example
+   * const restoreDateTime = new Date(Date.now() - 3_600_000);
+   * await client.restoreTableToPointInTime({ sourceTableName: "chat", targetTableName: "old-chat", restoreDateTime });
+   */
+  restoreTableToPointInTime(
+    input: backups.RestoreTableToPointInTimeInput,
+    options?: requests.CallOptions,
+  ): Promise<requests.TableOutput> {
+    return this.#run("RestoreTableToPointInTime", input, options);
+  }
+
+  /**
+   * Starts writing a table's items, or its changes between two times, to a bucket. Needs point-in-time recovery.
+   *
+   * @returns `{ exportDescription }`.
+   * @throws CoveyError: PointInTimeRecoveryUnavailableException or InvalidExportTimeException. UnknownOutcomeError if
+   *   the response is lost.
+   * @example
+   * const { exportDescription } = await client.exportTableToPointInTime({ tableArn, s3Bucket: "exports" });
+   */
+  exportTableToPointInTime(
+    input: backups.ExportTableInput,
+    options?: requests.CallOptions,
+  ): Promise<backups.ExportOutput> {
+    return this.#run("ExportTableToPointInTime", input, options);
+  }
+
+  /**
+   * Describes an export.
+   *
+   * @returns `{ exportDescription }`.
+   * @throws CoveyError: ExportNotFoundException.
+   * @example
+   * const { exportStatus } = (await client.describeExport({ exportArn })).exportDescription;
+   */
+  describeExport(input: backups.ExportInput, options?: requests.CallOptions): Promise<backups.ExportOutput> {
+    return this.#run("DescribeExport", input, options);
+  }
+
+  /**
+   * Lists one page of the exports of the last 90 days.
+   *
+   * @returns `{ exportSummaries }`, and `nextToken` if there are more.
+   * @throws CoveyError: ValidationException if `maxResults` is out of range.
+   * @example
+   * const { exportSummaries } = await client.listExports({ tableArn });
+   */
+  listExports(
+    input: backups.ListExportsInput = {},
+    options?: requests.CallOptions,
+  ): Promise<backups.ListExportsOutput> {
+    return this.#run("ListExports", input, options);
+  }
+
+  /**
+   * Starts creating a table from the objects in a bucket.
+   *
+   * @returns `{ importTableDescription }`.
+   * @throws CoveyError: ResourceInUseException if the table exists. UnknownOutcomeError if the response is lost.
+   * @example
+   * const { importTableDescription } = await client.importTable({
+   *   s3BucketSource: { s3Bucket: "imports", s3KeyPrefix: "users/" },
+   *   inputFormat: "CSV",
+   *   tableCreationParameters: {
+   *     tableName: "users",
+   *     attributeDefinitions: [{ attributeName: "id", attributeType: "N" }],
+   *     keySchema: [{ attributeName: "id", keyType: "HASH" }],
+   *   },
+   * });
+   */
+  importTable(
+    input: backups.ImportTableInput,
+    options?: requests.CallOptions,
+  ): Promise<backups.ImportOutput> {
+    const tableCreationParameters = withBillingMode(input.tableCreationParameters);
+    return this.#run("ImportTable", { ...input, tableCreationParameters }, options);
+  }
+
+  /**
+   * Describes an import, with the numbers of imported and invalid items.
+   *
+   * @returns `{ importTableDescription }`.
+   * @throws CoveyError: ImportNotFoundException.
+   * @example
+   * const { importedItemCount } = (await client.describeImport({ importArn })).importTableDescription;
+   */
+  describeImport(input: backups.ImportInput, options?: requests.CallOptions): Promise<backups.ImportOutput> {
+    return this.#run("DescribeImport", input, options);
+  }
+
+  /**
+   * Lists one page of the imports of the last 90 days.
+   *
+   * @returns `{ importSummaryList }`, and `nextToken` if there are more.
+   * @throws CoveyError: ValidationException if `pageSize` is out of range.
+   * @example
+   * const { importSummaryList } = await client.listImports();
+   */
+  listImports(
+    input: backups.ListImportsInput = {},
+    options?: requests.CallOptions,
+  ): Promise<backups.ListImportsOutput> {
+    return this.#run("ListImports", input, options);
+  }
+
+  /**
+   * Waits until a backup is AVAILABLE.
+   *
+   * @returns `{ backupDescription }`, as from `describeBackup`.
+   * @throws WaiterFailedError if the backup has failed. WaiterTimeoutError, the errors of `describeBackup`, or the
+   *   reason of an aborted signal.
+   * @example
+   * await client.waitUntilBackupAvailable({ backupArn }, { timeoutMs: 600_000 });
+   */
+  waitUntilBackupAvailable(
+    input: backups.BackupInput,
+    options?: WaiterOptions,
+  ): Promise<backups.BackupOutput> {
+    return waitForJob(this.#sender.clock, options, {
+      subject: `backup ${input.backupArn}`,
+      describe: (signal) => this.describeBackup(input, { signal }),
+      stateOf: ({ backupDescription }) => ({ status: backupDescription.backupDetails.backupStatus }),
+    });
+  }
+
+  /**
+   * Waits until a restored table is ACTIVE. Unlike `waitUntilTableExists`, it notices a restore that fails, which
+   * deletes its table.
+   *
+   * @returns `{ table }`, as from `describeTable`.
+   * @throws WaiterFailedError if the table is being deleted, or ResourceNotFoundException if it is gone.
+   *   WaiterTimeoutError, the errors of `describeTable`, or the reason of an aborted signal.
+   * @example
+   * await client.waitUntilTableRestored({ tableName: "chat-restored" }, { timeoutMs: 600_000 });
+   */
+  waitUntilTableRestored(
+    { tableName }: requests.TableInput,
+    options?: WaiterOptions,
+  ): Promise<requests.DescribeTableOutput> {
+    return waitForJob(this.#sender.clock, options, {
+      subject: `restored table ${tableName}`,
+      describe: (signal) => this.describeTable({ tableName }, { signal }),
+      stateOf: ({ table }) => ({ status: table.tableStatus }),
+    });
+  }
+
+  /**
+   * Waits until an export is COMPLETED.
+   *
+   * @returns `{ exportDescription }`, as from `describeExport`.
+   * @throws WaiterFailedError if the export has failed. WaiterTimeoutError, the errors of `describeExport`, or the
+   *   reason of an aborted signal.
+   * @example
+   * const { exportManifest } = (await client.waitUntilExportCompleted({ exportArn })).exportDescription;
+   */
+  waitUntilExportCompleted(
+    input: backups.ExportInput,
+    options?: WaiterOptions,
+  ): Promise<backups.ExportOutput> {
+    return waitForJob(this.#sender.clock, options, {
+      subject: `export ${input.exportArn}`,
+      describe: (signal) => this.describeExport(input, { signal }),
+      stateOf: ({ exportDescription: job }) => ({ ...job, status: job.exportStatus }),
+    });
+  }
+
+  /**
+   * Waits until an import is COMPLETED.
+   *
+   * @returns `{ importTableDescription }`, as from `describeImport`.
+   * @throws WaiterFailedError if the import has failed or was canceled. With the `failureCode` "ItemValidationError",
+   *   the table exists and has the valid items. WaiterTimeoutError, the errors of `describeImport`, or the reason of an
+   *   aborted signal.
+   * @example
+   * await client.waitUntilImportCompleted({ importArn }, { timeoutMs: 600_000 });
+   */
+  waitUntilImportCompleted(
+    input: backups.ImportInput,
+    options?: WaiterOptions,
+  ): Promise<backups.ImportOutput> {
+    return waitForJob(this.#sender.clock, options, {
+      subject: `import ${input.importArn}`,
+      describe: (signal) => this.describeImport(input, { signal }),
+      stateOf: ({ importTableDescription: job }) => ({ ...job, status: job.importStatus }),
+    });
+  }
+
+  // Raw requests, transactions, streams and the connections.
+
+  /**
+   * Runs any operation with DynamoDB JSON as input and output. Values are not converted, so numbers pass through
+   * unchanged.
+   *
+   * @returns The response, as DynamoDB's HTTP API would send it.
+   * @throws CoveyError with the operation's own codes, or UnknownOperationException.
+   * @example
+   * const response = await client.raw("GetItem", { TableName: "users", Key: { id: { N: "101" } } });
+   */
+  async raw(operation: string, input: Json, options: requests.CallOptions = {}): Promise<Json> {
+    options.signal?.throwIfAborted();
+    const token = await this.#tokenOf(operation, input);
+    try {
+      return await this.#send(operation, input, token, options);
+    } finally {
+      if (operation === "DeleteTable" || operation === "CreateTable") {
+        this.#partitionKeys.forget(input["TableName"] as string);
+      }
+    }
+  }
+
+  /**
+   * Builds an atomic transaction, which can span multiple items and tables.
+   *
+   * @returns An empty transaction. Nothing is sent until its `commit`.
+   * @throws Nothing; see `Transaction.commit`.
+   * @example
+   * await client
+   *   .transaction()
+   *   .put({ tableName: "orders", item: { id: 7, total: 30 } })
+   *   .delete({ tableName: "carts", key: { user: "ann" } })
+   *   .commit();
+   */
+  transaction(options: TransactionOptions = {}): Transaction {
+    return new Transaction(this.#transactionSender, options);
+  }
+
+  /**
+   * Like `transaction`, but for PartiQL statements.
+   *
+   * @returns An empty transaction. Nothing is sent until its `commit`.
+   * @throws Nothing; see `SqlTransaction.commit`.
+   * @example
+   * await client.sqlTransaction().sql`DELETE FROM carts WHERE id = ${7}`.commit();
+   */
+  sqlTransaction(options: TransactionOptions = {}): SqlTransaction {
+    return new SqlTransaction(this.#transactionSender, options);
+  }
+
+  /**
+   * Reads up to 100 items from a consistent snapshot. Retries if the read conflicts with a write.
+   *
+   * @returns The items in order, with `undefined` for missing ones.
+   * @throws TransactionCanceledError if the conflicts persist or the items exceed 4 MB.
+   * @example
+   * const [order, cart] = await client.readTransaction([
+   *   { tableName: "orders", key: { id: 7 } },
+   *   { tableName: "carts", key: { user: "ann" } },
+   * ]);
+   */
+  readTransaction(
+    gets: readonly GetAction[],
+    options: Pick<requests.CallOptions, "timeoutMs"> = {},
+  ): Promise<(requests.ReturnedItem | undefined)[]> {
+    return readTransaction(this.#transactionSender, gets, options.timeoutMs);
+  }
+
+  /**
+   * Yields records from all shards of a stream as they arrive, until the caller stops iterating. Records are fetched on
+   * demand. If a node fails, reading resumes on another node after the last records that were yielded.
+   *
+   * @returns Pages of `{ shardId, records, position, isClosed }`, in order for each shard.
+   * @throws CoveyError: ResourceNotFoundException, or TrimmedDataAccessException if a position is too old.
+   * @example
+   * for await (const { records } of client.followStream({ streamArn, fromLatest: true }))
+   *   for (const record of records) console.log(record.eventName, record.dynamodb.keys);
+   */
+  followStream(input: streams.FollowStreamInput): AsyncGenerator<streams.FollowedRecords, void> {
+    return followStream(this.#cluster, this.#sender.clock, input);
+  }
+
+  /**
+   * Closes all connections. Pending requests fail, and a write that was already sent fails with UnknownOutcomeError.
+   *
+   * @throws Nothing. It can be called more than once.
+   * @example
+   * client.close();
+   */
+  close(): void {
+    this.#cluster.close();
+  }
+
+  /**
+   * Calls `close` at the end of an `await using` block.
+   *
+   * @throws Nothing.
+   * @example
+   * await using shortLived = new CoveyClient({ endpoints: ["127.0.0.1:7000"] });
+   * await shortLived.listTables();
+   */
+  [Symbol.asyncDispose](): Promise<void> {
+    this.close();
+    return Promise.resolve();
+  }
+
+  async #run<Result>(operation: string, input: object, options?: requests.CallOptions): Promise<Result> {
+    return fromWire(await this.raw(operation, toWire(input), options)) as Result;
+  }
+
+  async #tokenOf(operation: string, input: Json): Promise<number | undefined> {
+    const tableName = input["TableName"];
+    if (traitsOf(operation).key === undefined || typeof tableName !== "string") return undefined;
+    const known = this.#partitionKeys.get(tableName);
+    const partitionKey = known instanceof Promise ? await known : known;
+    return partitionKey && tokenOfRequest(operation, input, partitionKey);
+  }
+
+  async #send(
+    operation: string,
+    input: Json,
+    token: number | undefined,
+    options: requests.CallOptions & { readonly retry?: boolean },
+  ): Promise<Json> {
+    const { effect, isTransaction = false } = traitsOf(operation);
+    const isWrite = effect === "write";
+    const body = await this.#dispatcher.dispatch({
+      operation,
+      body: Buffer.from(JSON.stringify(input)),
+      token,
+      purpose: purposeOf(operation, input),
+      operationId: isWrite ? (options.operationId ?? this.#newOperationId()) : undefined,
+      retry: isWrite && (options.retry ?? options.operationId !== undefined),
+      writesSeveralItems: isTransaction || operation === "BatchWriteItem",
+      changesNothing: effect === "read",
+      timeoutMs: options.timeoutMs ?? this.#requestTimeoutMs,
+      signal: options.signal,
+    });
+    return JSON.parse(Buffer.from(body.buffer, body.byteOffset, body.byteLength).toString("utf8")) as Json;
+  }
+
+  #newOperationId(): string {
+    return `${this.#clientId}-${++this.#operations}`;
   }
 }

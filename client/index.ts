@@ -6,14 +6,13 @@
  */
 export { CoveyError, type ErrorCode, type Outcome } from "../core/errors.js";
 export type { Credentials } from "../core/signature.js";
-export type * from "./backups/backup-requests.js";
-export type { CoveyClientOptions } from "./base-client.js";
+export type * from "./backup-requests.js";
 export type { BatchGetAllInput, KeyAndItem } from "./bulk/batch-get.js";
 export type { BatchWriteAllInput, BatchWriteAllOptions, BatchWriteAllOutput } from "./bulk/batch-write.js";
 export type { Paginator, ReadAllOptions } from "./bulk/paginator.js";
 export type { ParallelScanInput, ParallelScanOptions, SegmentPage } from "./bulk/parallel-scan.js";
 export type { CredentialsSource } from "./call-signer.js";
-export { CoveyClient } from "./covey-client.js";
+export { CoveyClient, type CoveyClientOptions } from "./covey-client.js";
 export { DecimalNumber } from "./decimal-number.js";
 export {
   BatchWriteError,

@@ -5,8 +5,8 @@ import {
   type ParallelScanOptions,
   type SegmentPage,
 } from "../bulk/parallel-scan.js";
-import type { OperationsClient } from "../operations-client.js";
 import type { CallOptions, PageOutput, QueryInput, ScanInput } from "../requests.js";
+import type { TableClient } from "./table-client.js";
 
 /** A read's input without the table, and without the members that would return something other than whole items. */
 export type TableRead<Input> = Omit<Input, "tableName" | "indexName" | "projectionExpression" | "select">;
@@ -16,10 +16,10 @@ export type ItemsPage<Page extends PageOutput<unknown>> = Page & Required<Pick<P
 
 /** Typed queries and scans of a table or one of its indexes. */
 export class TableReader<Item> {
-  readonly #client: OperationsClient;
+  readonly #client: TableClient;
   readonly #target: { readonly tableName: string; readonly indexName?: string };
 
-  constructor(client: OperationsClient, target: { readonly tableName: string; readonly indexName?: string }) {
+  constructor(client: TableClient, target: { readonly tableName: string; readonly indexName?: string }) {
     this.#client = client;
     this.#target = target;
   }

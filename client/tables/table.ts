@@ -3,8 +3,8 @@ import type { BatchSender } from "../bulk/batch-requests.js";
 import { BatchWriter, type BatchWriteAllOptions, type BatchWriteAllOutput } from "../bulk/batch-write.js";
 import type { ReadAllOptions } from "../bulk/paginator.js";
 import type { NativeItem, NativeValue } from "../marshalling.js";
-import type { OperationsClient } from "../operations-client.js";
 import type * as requests from "../requests.js";
+import type { TableClient } from "./table-client.js";
 import { TableReader } from "./table-reader.js";
 
 /** Accepts an item type, including an interface, only if all its attributes can be stored. */
@@ -38,10 +38,10 @@ type Many<Element> = Iterable<Element> | AsyncIterable<Element>;
  */
 export class Table<Item, Key = Partial<Item>> extends TableReader<Item> {
   readonly tableName: string;
-  readonly #client: OperationsClient;
+  readonly #client: TableClient;
   readonly #sender: BatchSender;
 
-  constructor(client: OperationsClient, sender: BatchSender, tableName: string) {
+  constructor(client: TableClient, sender: BatchSender, tableName: string) {
     super(client, { tableName });
     this.tableName = tableName;
     this.#client = client;

@@ -4,8 +4,8 @@ import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
 import { untilAborted } from "../bulk/until-aborted.js";
 import { WaiterFailedError, WaiterTimeoutError } from "../errors.js";
-import type { OperationsClient } from "../operations-client.js";
 import type { TableDescription } from "../requests.js";
+import type { TableClient } from "./table-client.js";
 
 const POLL_MS_MIN = 25;
 const POLL_MS_MAX = 1_000;
@@ -45,7 +45,7 @@ export function indexActive(tableName: string, indexName: string): Wanted {
 
 /** Resolves to the table's last description, or to `undefined` if the table does not exist. */
 export async function waitFor(
-  client: Pick<OperationsClient, "describeTable">,
+  client: Pick<TableClient, "describeTable">,
   clock: Clock,
   { tableName, subject, statusOf, statuses }: Wanted,
   options?: WaiterOptions,

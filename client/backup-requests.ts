@@ -6,7 +6,7 @@ import type {
   Index,
   KeySchemaElement,
   StreamSpecification,
-} from "../requests.js";
+} from "./requests.js";
 
 export type BackupType = "USER" | "SYSTEM";
 
