@@ -53,6 +53,7 @@ export default defineConfig({
     // Reloading modules for each file took a third of the run time. Without isolation, tests must not modify shared
     // state.
     isolate: false,
+    globalSetup: ["test/harness/generate-proto.ts"],
     setupFiles: ["test/harness/setup.ts"],
     reporters: ["default", new SummaryReporter()],
     coverage: {

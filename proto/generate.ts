@@ -1,19 +1,19 @@
 /**
  * Generates `proto/generated` from the .proto files: an ES module with types for the public messages, another for the
  * messages between nodes, which the client's package leaves out, and a JSON description of covey.v1.Database that the
- * node uses to convert messages. `npm run proto` runs this after a build, and a test checks that the committed output is
- * up to date.
+ * node uses to convert messages. The output is not committed. `npm run proto` compiles this file alone and runs it,
+ * before anything else is built, so it must import nothing from this repository.
  *
  * The static code needs only protobufjs's reader and writer at run time, not its reflection. We patch one thing.
  * protobufjs decodes 64-bit integers as Long objects whenever the `long` package is installed, and this can only be
  * disabled for the whole process. The generated module therefore gets its own reader, which returns plain numbers
  * without affecting other protobufjs users in the process.
  */
+import { createHash } from "node:crypto";
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { main as pbjs } from "protobufjs-cli/pbjs.js";
 
 const HEADER = "/* eslint-disable */\n// Made by `npm run proto` from the .proto files. Do not edit.\n";
 
@@ -87,6 +87,21 @@ const MODULES = [
   { name: "peer", folder: "peer/v1", reader: SHARED_READER, readerType: "" },
 ];
 
+/** Writes `proto/generated` in the repository at `root`, unless it was made from the same inputs. */
+export async function updateGenerated(root: string): Promise<void> {
+  const [proto, output] = [join(root, "proto"), join(root, "proto", "generated")];
+  const contracts = (await readdir(proto, { recursive: true })).filter((name) => name.endsWith(".proto"));
+  const hash = createHash("sha256");
+  // The lock file has the version of the generator.
+  for (const name of [...contracts.sort(), "generate.ts", "../package-lock.json"])
+    hash.update(name).update(await readFile(join(proto, name)));
+  const [fingerprint, file] = [hash.digest("hex"), join(output, "fingerprint")];
+  if (fingerprint === (await readFile(file, "utf8").catch(() => undefined))) return;
+  await rm(file, { force: true });
+  await generate(proto, output);
+  await writeFile(file, fingerprint);
+}
+
 /** Generates code from the .proto files under `protoDirectory` into `outputDirectory`, creating it if needed. */
 export async function generate(protoDirectory: string, outputDirectory: string): Promise<void> {
   await mkdir(outputDirectory, { recursive: true });
@@ -121,8 +136,10 @@ function options(protoDirectory: string, root: string): string[] {
   ];
 }
 
-function runPbjs(args: string[]): Promise<void> {
-  return new Promise((resolve, reject) => {
+async function runPbjs(args: string[]): Promise<void> {
+  // It is slow to load, and most runs find nothing to do.
+  const { main: pbjs } = await import("protobufjs-cli/pbjs.js");
+  await new Promise<void>((resolve, reject) => {
     pbjs(args, (error) => (error ? reject(error) : resolve()));
   });
 }
@@ -153,5 +170,5 @@ function replaceOnce(text: string, from: string, to: string): string {
 
 if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
   // npm runs scripts in the directory of package.json.
-  await generate("proto", join("proto", "generated"));
+  await updateGenerated(".");
 }

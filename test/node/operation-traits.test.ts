@@ -25,12 +25,12 @@ describe("lists of operation names", () => {
   });
 
   it("gRPC has a method for every operation, except those that only AWS tools call", () => {
-    const httpOnly = [
+    const untyped = [
       "DescribeEndpoints",
       "DescribeLimits",
       ...ABSENT_FEATURE_OPERATIONS.map(({ name }) => name),
     ];
-    expect([...Object.keys(databaseMethods), ...httpOnly].sort()).toEqual([...NAMES].sort());
+    expect([...Object.keys(databaseMethods), ...untyped].sort()).toEqual([...NAMES].sort());
   });
 
   it("exactly the operations that Covey lacks are called unsupported", () => {

@@ -19,8 +19,8 @@ describe("the generated code", () => {
     await generate(protoDirectory, directory);
     for (const name of ["covey.js", "covey.d.ts", "peer.js", "peer.d.ts", "database.json"]) {
       const made = await readFile(join(directory, name), "utf8");
-      const committed = await readFile(join(protoDirectory, "generated", name), "utf8");
-      expect(made === committed, `proto/generated/${name} is stale: run npm run proto`).toBe(true);
+      const current = await readFile(join(protoDirectory, "generated", name), "utf8");
+      expect(made === current, `proto/generated/${name} is stale: run npm run proto`).toBe(true);
     }
   });
 
