@@ -14,7 +14,7 @@ const below = {
   database: ["core", "replication", "access"],
   node: ["core", "proto", "gossip", "ring", "storage", "replication", "cluster", "access", "database"],
   client: ["core", "proto"],
-  sinks: ["core", "storage", "client"],
+  sinks: ["core", "client"],
   cli: ["core", "proto", "storage", "access", "node", "client", "sinks"],
   // Only their browser code, as listed below.
   console: ["node", "cli"],
@@ -43,6 +43,7 @@ export const injectedFiles = [
 /** The files in those folders that hold the real things. The others may import only their types. */
 export const worldly = [
   "core/system.ts",
+  "core/connections/http-request.ts",
   "core/crypto/kernel-random.ts",
   "gossip/resolver.ts",
   "gossip/sockets.ts",

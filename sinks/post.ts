@@ -1,5 +1,5 @@
 /** HTTP helpers for sinks. */
-import { originOf, send, type Reply } from "../storage/objects/http-request.js";
+import { originOf, send, type Reply } from "../core/connections/http-request.js";
 import { StartError } from "../core/start-error.js";
 
 const TIMEOUT_MS = 30_000;

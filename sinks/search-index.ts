@@ -7,7 +7,7 @@
  */
 import { createHash } from "node:crypto";
 import { DecimalNumber, type NativeItem, type NativeValue, type StreamRecord } from "../client/index.js";
-import { originOf } from "../storage/objects/http-request.js";
+import { originOf } from "../core/connections/http-request.js";
 import { checkedUrl, isUnavailable, post } from "./post.js";
 import { groupsOf, type Refusal, type Sink, type SinkSource } from "./sink.js";
 

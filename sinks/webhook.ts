@@ -17,7 +17,7 @@ import type { Clock } from "../core/clock.js";
 import { pause } from "../core/pause.js";
 import type { StreamRecord } from "../client/index.js";
 import { changeEvent } from "./change-event.js";
-import type { Reply } from "../storage/objects/http-request.js";
+import type { Reply } from "../core/connections/http-request.js";
 import { checkedUrl, post } from "./post.js";
 import { groupsOf, type Refusal, type Sink, type SinkSource } from "./sink.js";
 import { StuckRecords } from "./stuck-records.js";

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { setImmediate, setTimeout } from "node:timers/promises";
 import { AwsV4Signer } from "aws4fetch";
-import { originOf, send, type Reply } from "./http-request.js";
+import { originOf, send, type Reply } from "../../core/connections/http-request.js";
 import {
   checkBucketName,
   checkObjectName,

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { request as httpRequest, type IncomingHttpHeaders, type IncomingMessage } from "node:http";
 import { request as httpsRequest } from "node:https";
 import { unescape } from "node:querystring";
-import { TLS_SETTINGS } from "../../core/connections/tls-settings.js";
+import { TLS_SETTINGS } from "./tls-settings.js";
 
 const REASON_LENGTH_MAX = 500;
 const CHARACTER_BYTES_MAX = 4;

@@ -1,8 +1,9 @@
 import { once } from "node:events";
 import { createServer, type AddressInfo } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
-import { send } from "../../../storage/objects/http-request.js";
-import { NEVER } from "./contract.js";
+import { send } from "../../../core/connections/http-request.js";
+
+const NEVER = new AbortController().signal;
 
 it.each(["content-length: 1000000", "connection: close"])(
   "gives up a response with %j that drips for longer than the time limit",
