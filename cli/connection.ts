@@ -4,10 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { request as httpRequest, type IncomingMessage } from "node:http";
-import { request as httpsRequest } from "node:https";
-import { text } from "node:stream/consumers";
-import { TLS_SETTINGS } from "../core/connections/tls-settings.js";
+import { exchange } from "../core/connections/http-request.js";
 import { administratorKey } from "../access/secret/administrator.js";
 import { readSecrets, type SecretSource } from "../access/secret/secret-source.js";
 import { ANY_NODE_NAME, authorityCertificates, isClusterBundle } from "../access/tls/authority.js";
@@ -206,19 +203,11 @@ export class Connection {
       credentials === undefined
         ? unsigned
         : signRequest({ method, path, headers: unsigned, body }, { ...scope, credentials });
-    const trust = {
-      ...TLS_SETTINGS,
-      ca,
-      ...(serverName !== undefined && { servername: serverName }),
-    };
+    const trust = { ca, ...(serverName !== undefined && { servername: serverName }) };
     // Disable connection reuse, because the node may close an idle connection just as the next request is sent.
-    const options = { method, path, headers, agent: false, signal: AbortSignal.timeout(timeoutMs) };
-    const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      const sent =
-        url.protocol === "http:" ? httpRequest(url, options) : httpsRequest(url, { ...options, ...trust });
-      sent.on("response", resolve).on("error", reject).end(body);
-    });
-    return { status: response.statusCode!, text: await text(response) };
+    const options = { method, path, headers, body, agent: false, signal: AbortSignal.timeout(timeoutMs) };
+    const reply = await exchange(url, { ...options, ...trust });
+    return { status: reply.status, text: reply.body.toString() };
   }
 }
 

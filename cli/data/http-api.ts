@@ -4,8 +4,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { setMaxListeners } from "node:events";
-import http from "node:http";
-import https from "node:https";
+import type { Agent } from "node:http";
 import {
   ApiError,
   parseResponse,
@@ -17,6 +16,7 @@ import {
 } from "../dynamodb/api.js";
 import { tokenize } from "../../core/partiql/statement-reader.js";
 import type { Clock } from "../../core/clock.js";
+import { exchange } from "../../core/connections/http-request.js";
 import { pause } from "../../core/pause.js";
 import { signRequest, type Credentials } from "../../core/signature.js";
 
@@ -37,7 +37,7 @@ export interface Endpoint {
   readonly url: URL;
   readonly region: string;
   readonly credentials: () => Promise<Credentials>;
-  readonly agent: http.Agent;
+  readonly agent: Agent;
   readonly clock: Clock;
 }
 
@@ -116,33 +116,15 @@ export class HttpApi implements DynamoApi {
       { credentials, region, service: "dynamodb", nowMs: clock.wallMs() },
     );
     signal?.throwIfAborted();
-    const { response, text } = await post(url, { headers, agent, ...(signal && { signal }) }, body);
-    const get = (name: string): string | undefined => response.headers[name.toLowerCase()]?.toString();
-    return parseResponse<Name>(response.statusCode!, { get }, text);
+    const limits = { timeout: CONNECT_TIMEOUT_MS, idleMs: RESPONSE_TIMEOUT_MS, signal };
+    const reply = await exchange(url, { method: "POST", headers, body, agent, ...limits }).catch(
+      ({ code = "NetworkError", message }: NodeJS.ErrnoException) => {
+        throw new ApiError(code, message);
+      },
+    );
+    const get = (name: string): string | undefined => reply.headers[name.toLowerCase()]?.toString();
+    return parseResponse<Name>(reply.status, { get }, reply.body.toString());
   }
-}
-
-function post(
-  url: URL,
-  options: http.RequestOptions,
-  body: Buffer,
-): Promise<{ response: http.IncomingMessage; text: string }> {
-  return new Promise((resolve, reject) => {
-    const fail = ({ code = "NetworkError", message }: NodeJS.ErrnoException): void =>
-      reject(new ApiError(code, message));
-    const send = url.protocol === "https:" ? https.request : http.request;
-    const request = send(url, { ...options, method: "POST", timeout: CONNECT_TIMEOUT_MS }, (response) => {
-      const chunks: Buffer[] = [];
-      response.on("data", (chunk: Buffer) => chunks.push(chunk)).on("error", fail);
-      response.on("end", () => resolve({ response, text: Buffer.concat(chunks).toString() }));
-    });
-    // This timeout replaces the first one when the socket has connected.
-    request.setTimeout(RESPONSE_TIMEOUT_MS, () => {
-      reject(new ApiError(request.socket?.connecting ? "ConnectTimeout" : "Timeout", "timed out"));
-      request.destroy();
-    });
-    request.on("error", fail).end(body);
-  });
 }
 
 /** AWS serves the Streams API on a host of its own. */

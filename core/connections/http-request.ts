@@ -1,7 +1,7 @@
-/** Sends requests to other systems, and keeps their secrets out of errors. */
+/** Sends HTTP requests. `exchange` only sends; `send` is for other systems, and keeps their secrets out of errors. */
 import { once } from "node:events";
 import { request as httpRequest, type IncomingHttpHeaders, type IncomingMessage } from "node:http";
-import { request as httpsRequest } from "node:https";
+import { request as httpsRequest, type RequestOptions } from "node:https";
 import { unescape } from "node:querystring";
 import { TLS_SETTINGS } from "./tls-settings.js";
 
@@ -13,13 +13,58 @@ const CHARACTER_BYTES_MAX = 4;
  */
 const WORDS = /[\w-]{4,}/g;
 
-export interface Reply {
+export interface RawReply {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
-  /** The full body. It may contain the request's secrets, so use `excerpt` in messages. */
   readonly body: Buffer;
-  /** The start of the body, with the request's secrets redacted. */
+}
+
+export interface Reply extends RawReply {
+  /** The start of the body, with the request's secrets redacted. Use it in messages instead of `body`. */
   readonly excerpt: string;
+}
+
+export interface ExchangeOptions extends RequestOptions {
+  readonly body: string | Uint8Array | undefined;
+  /** The response body is cut off soon after this size. */
+  readonly bytesMax?: number;
+  /** How long a connected socket may be silent. Until it has connected, `timeout` applies. */
+  readonly idleMs?: number;
+}
+
+/**
+ * Sends a request and resolves to the full response, without following redirects. Rejects with the error of the socket
+ * or the signal. With `idleMs`, the error's code can also be "ConnectTimeout" or "Timeout". Avoids `fetch`, which has
+ * no cipher suite option and includes headers in its errors.
+ */
+export async function exchange(
+  url: URL,
+  { body, bytesMax = Infinity, idleMs, ...options }: ExchangeOptions,
+): Promise<RawReply> {
+  const { signal } = options;
+  const outgoing = (url.protocol === "https:" ? httpsRequest : httpRequest)(url, {
+    ...TLS_SETTINGS,
+    ...options,
+  });
+  // Ignore error events here. Errors before the headers reject `once`, and later ones fail the body read.
+  outgoing.on("error", () => undefined);
+  let open: { destroy(error: Error): unknown } = outgoing;
+  if (idleMs !== undefined)
+    outgoing.setTimeout(idleMs, () => {
+      const code = outgoing.socket?.connecting ? "ConnectTimeout" : "Timeout";
+      open.destroy(Object.assign(new Error("timed out"), { code }));
+    });
+  const [response] = (await once(outgoing.end(body), "response", { signal })) as [IncomingMessage];
+  open = response;
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of response as AsyncIterable<Buffer>) {
+    chunks.push(chunk);
+    if ((bytes += chunk.length) > bytesMax) break;
+  }
+  // A body without a length ends with its connection, so it looks complete after an abort.
+  signal?.throwIfAborted();
+  return { status: response.statusCode!, headers: response.headers, body: Buffer.concat(chunks) };
 }
 
 /**
@@ -30,10 +75,7 @@ export function originOf(url: string, base?: string): string {
   return URL.canParse(url, base) ? new URL(url, base).origin : "an invalid URL";
 }
 
-/**
- * Sends a request and resolves to the full response, without following redirects. Rejects with a one-line reason if
- * there is no response. Avoids `fetch`, which has no cipher suite option and includes headers in its errors.
- */
+/** Like `exchange`, but rejects with a one-line reason that names only the URL's origin. */
 export async function send(
   url: string,
   request: {
@@ -53,22 +95,8 @@ export async function send(
   const signal = AbortSignal.any([request.signal, timeout]);
   const headers = { "user-agent": "covey", ...request.headers };
   try {
-    const open = new URL(url).protocol === "https:" ? httpsRequest : httpRequest;
-    const outgoing = open(url, { ...TLS_SETTINGS, method, headers, signal });
-    // Ignore error events here. Errors before the headers reject `once`, and later ones fail the body read.
-    outgoing.on("error", () => undefined);
-    const [response] = (await once(outgoing.end(body), "response", { signal })) as [IncomingMessage];
-    const chunks: Buffer[] = [];
-    let bytes = 0;
-    for await (const chunk of response as AsyncIterable<Buffer>) {
-      chunks.push(chunk);
-      if ((bytes += chunk.length) > bytesMax) break;
-    }
-    // A body without a length ends with its connection, so it looks complete after an abort.
-    signal.throwIfAborted();
-    const received = Buffer.concat(chunks);
-    const excerpt = excerptOf(received, secrets);
-    return { status: response.statusCode!, headers: response.headers, body: received, excerpt };
+    const reply = await exchange(new URL(url), { method, headers, body, signal, bytesMax });
+    return { ...reply, excerpt: excerptOf(reply.body, secrets) };
   } catch (error) {
     const { message, code } = error as NodeJS.ErrnoException;
     // Fall back to the error code, because the message is empty if several addresses were tried.

@@ -3,12 +3,8 @@
  * much code for a handful of requests. Objects are polled instead of watched, because a poll is a few small
  * requests and misses nothing when a connection drops.
  */
-import { TLS_SETTINGS } from "../../../core/connections/tls-settings.js";
 import { readFile } from "node:fs/promises";
-import { request as httpRequest } from "node:http";
-import { request as httpsRequest } from "node:https";
-import { text } from "node:stream/consumers";
-import type { IncomingMessage } from "node:http";
+import { exchange, type RawReply } from "../../../core/connections/http-request.js";
 
 const TIMEOUT_MS = 10_000;
 
@@ -47,38 +43,32 @@ export class ApiClient {
   async ask(method: "GET" | "POST" | "PUT" | "DELETE", path: string, body?: object): Promise<unknown> {
     const { url, tokenFile, caFile } = this.#server;
     const what = `${method} ${path}`;
-    let response: IncomingMessage;
-    let result: string;
+    let reply: RawReply;
     try {
       const token = tokenFile === undefined ? undefined : (await readFile(tokenFile, "utf8")).trim();
       const ca = caFile === undefined ? undefined : await readFile(caFile);
       const payload = body === undefined ? undefined : JSON.stringify(body);
-      response = await new Promise<IncomingMessage>((resolve, reject) => {
-        const send = url.startsWith("https:") ? httpsRequest : httpRequest;
-        const options = {
-          method,
-          agent: false,
-          ...TLS_SETTINGS,
-          ca,
-          signal: AbortSignal.timeout(TIMEOUT_MS),
-          headers: {
-            accept: "application/json",
-            ...(token !== undefined && { authorization: `Bearer ${token}` }),
-            ...(payload !== undefined && {
-              "content-type": "application/json",
-              "content-length": Buffer.byteLength(payload),
-            }),
-          },
-        };
-        send(new URL(path, url), options, resolve).on("error", reject).end(payload);
+      reply = await exchange(new URL(path, url), {
+        method,
+        body: payload,
+        agent: false,
+        ca,
+        signal: AbortSignal.timeout(TIMEOUT_MS),
+        headers: {
+          accept: "application/json",
+          ...(token !== undefined && { authorization: `Bearer ${token}` }),
+          ...(payload !== undefined && {
+            "content-type": "application/json",
+            "content-length": Buffer.byteLength(payload),
+          }),
+        },
       });
-      result = await text(response);
     } catch (cause) {
       throw new ApiError(0, `no reply from the API server to ${what}: ${(cause as Error).message}`, {
         cause,
       });
     }
-    const status = response.statusCode!;
+    const [status, result] = [reply.status, reply.body.toString()];
     if (status >= 300) throw new ApiError(status, `${what}: ${status} ${messageOf(result)}`);
     return parse(result, what);
   }

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer, type AddressInfo } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
-import { send } from "../../../core/connections/http-request.js";
+import { exchange, send } from "../../../core/connections/http-request.js";
 
 const NEVER = new AbortController().signal;
 
@@ -23,3 +23,20 @@ it.each(["content-length: 1000000", "connection: close"])(
     await expect(send(url, request)).rejects.toThrow("timed out after 0.2 s");
   },
 );
+
+it.each([
+  ["before the headers", ""],
+  ["in a body with a length", "HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nx"],
+  ["in a body without a length", "HTTP/1.1 200 OK\r\nconnection: close\r\n\r\nx"],
+])("times out if the server goes silent %s", async (_when, sent) => {
+  const server = createServer((socket) => {
+    socket
+      .on("error", () => undefined)
+      .resume()
+      .write(sent);
+  }).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  await expect(exchange(url, { body: "", idleMs: 200 })).rejects.toMatchObject({ code: "Timeout" });
+});
