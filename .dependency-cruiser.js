@@ -103,7 +103,7 @@ const browserCode = [
   "^node/admin/api/",
   "^ring/replication-factor[.]ts$",
   "^cli/dynamodb/",
-  "^core/(random|record-splitter)[.]ts$",
+  "^core/(csv-fields|random|record-splitter)[.]ts$",
   "^core/(expressions|partiql)/",
   "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",
   "^cli/format[.]ts$",

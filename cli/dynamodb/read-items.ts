@@ -1,4 +1,5 @@
 /** Reads the items of a file for an import. A bad line is reported in its place, and does not affect the others. */
+import { CsvError, csvFields } from "../../core/csv-fields.js";
 import { RECORD_BYTES_MAX, RecordSplitter, type InputRecord } from "../../core/record-splitter.js";
 import type { AttributeValue, Item, TableDescription } from "./api.js";
 import type { Write } from "./batch-write.js";
@@ -80,7 +81,7 @@ export class ItemReader {
       checkKey(this.#schema, Item);
       return { record, bytes, write: { PutRequest: { Item } } };
     } catch (error) {
-      if (!(error instanceof InputError)) throw error;
+      if (!(error instanceof InputError || error instanceof CsvError)) throw error;
       return { record, bytes, problem: error.message };
     }
   }
@@ -107,7 +108,7 @@ export class ItemReader {
       // The whole file would be taken for the header, and nothing would be imported.
       if (text.replace(/"[^"]*"/g, "").includes("\r"))
         throw new InputError("lines must end with a line feed, not only a carriage return");
-      const names = fieldsOf(text).map((name) => name ?? "");
+      const names = csvFields(text).map((name) => name ?? "");
       const needed = [
         ...this.#schema.attributes.map(({ name }) => name),
         ...(this.#options.types?.keys() ?? []),
@@ -117,14 +118,14 @@ export class ItemReader {
       if (new Set(names).size < names.length) throw new InputError("two columns have the same name");
       return names;
     } catch (error) {
-      if (!(error instanceof InputError)) throw error;
+      if (!(error instanceof InputError || error instanceof CsvError)) throw error;
       throw new InputError(`the first line is not a usable CSV header: ${error.message}`);
     }
   }
 
   /** An empty field means that the item lacks the attribute. Only "" in quotes is an empty string. */
   #parseCsv(text: string, header: readonly string[]): Item {
-    const fields = fieldsOf(text);
+    const fields = csvFields(text);
     if (fields.length !== header.length)
       throw new InputError(`the header has ${header.length} fields, but this line has ${fields.length}`);
     const entries: [string, AttributeValue][] = [];
@@ -181,26 +182,6 @@ function shallow(json: unknown, text: string): unknown {
   if (text.length > 2 * DEPTH_MAX && exceeds(json, DEPTH_MAX))
     throw new InputError("the item is nested too deeply");
   return json;
-}
-
-/** Returns the fields of one CSV record (RFC 4180). An empty field without quotes is undefined. */
-function fieldsOf(text: string): (string | undefined)[] {
-  const fields: (string | undefined)[] = [];
-  for (let start = 0, end; start <= text.length; start = end + 1) {
-    if (text[start] === '"') {
-      end = text.indexOf('"', start + 1) + 1;
-      while (end > 0 && text[end] === '"') end = text.indexOf('"', end + 1) + 1;
-      if (end === 0) throw new InputError(`the quote that opens field ${fields.length + 1} is never closed`);
-      if (end < text.length && text[end] !== ",")
-        throw new InputError(`field ${fields.length + 1} goes on after its closing quote`);
-      fields.push(text.slice(start + 1, end - 1).replaceAll('""', '"'));
-    } else {
-      end = text.indexOf(",", start);
-      if (end < 0) end = text.length;
-      fields.push(text.slice(start, end) || undefined);
-    }
-  }
-  return fields;
 }
 
 function parseField(name: string, type: ColumnType, text: string): AttributeValue {

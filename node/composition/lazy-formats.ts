@@ -5,7 +5,6 @@ import type { LazyFormats } from "../../database/backup/formats/import-lines.js"
 
 export const LAZY_FORMATS: LazyFormats = {
   within,
-  csv: () => import("../../database/backup/formats/csv-line.js"),
   ion: () => import("../../database/backup/formats/ion-line.js"),
   zstd: () => import("../../database/backup/formats/zstd.js"),
 };

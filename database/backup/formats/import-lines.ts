@@ -3,8 +3,13 @@
  *
  * Source: "Amazon S3 import formats for DynamoDB" in the Amazon DynamoDB Developer Guide.
  */
+import { CsvError, csvFields } from "../../../core/csv-fields.js";
+import { setAttribute, type AttributeValue, type MutableItem } from "../../../core/items/attribute-value.js";
 import type { KeyAttribute } from "../../expressions/expressions.js";
-import { InvalidInput, type Within } from "./invalid-input.js";
+import { InvalidInput, nameCounter, type Within } from "./invalid-input.js";
+
+/** Limits how long one line of CSV can keep the event loop busy. */
+const COLUMNS_MAX = 10_000;
 
 export interface ImportFormat {
   readonly name: "DYNAMODB_JSON" | "ION" | "CSV";
@@ -25,7 +30,6 @@ export interface LineParser {
 /** Loads the files of this folder that need a library. Most nodes never do. */
 export interface LazyFormats {
   readonly within: Within;
-  csv(): Promise<{ readonly newCsvParser: (format: ImportFormat) => LineParser }>;
   ion(): Promise<{ readonly parseIonLine: (text: string, within: Within) => unknown }>;
   zstd(): Promise<{
     readonly unzstd: (chunks: AsyncIterable<Uint8Array>, within: Within) => AsyncIterable<Uint8Array>;
@@ -42,7 +46,7 @@ export async function newLineParser(format: ImportFormat, lazy: LazyFormats): Pr
       return { parse: (text) => parseIonLine(text, lazy.within) };
     }
     case "CSV":
-      return (await lazy.csv()).newCsvParser(format);
+      return newCsvParser(format);
   }
 }
 
@@ -55,4 +59,44 @@ function parseJsonLine(text: string): unknown {
   }
   if (line?.Item === undefined || line.Item === null) throw new InvalidInput('The line has no member "Item"');
   return line.Item;
+}
+
+function newCsvParser({ delimiter, header, keys }: ImportFormat): LineParser {
+  const types = new Map(keys.map(({ name, type }) => [name, type]));
+  let columns = header ?? [];
+  const readHeader = (text: string): void => {
+    columns = fieldsOf(text, delimiter).map((name) => name ?? "");
+    if (columns.some((name) => name.includes("\r")))
+      throw new InvalidInput("Lines must end with a line feed, not only a carriage return");
+    if (new Set(columns).size < columns.length) throw new InvalidInput("Two columns have the same name");
+  };
+  return {
+    ...(header === undefined && { readHeader }),
+    parse(text) {
+      const fields = fieldsOf(text, delimiter);
+      if (fields.length !== columns.length)
+        throw new InvalidInput(`The header has ${columns.length} fields, but this line has ${fields.length}`);
+      const item: MutableItem = {};
+      const counted = nameCounter();
+      for (const [i, field] of fields.entries()) {
+        const name = columns[i]!;
+        const type = types.get(name);
+        // A key cannot be empty, so the item is left out of that index.
+        if (field === undefined || (field === "" && type !== undefined)) continue;
+        setAttribute(item, counted(name), { [type ?? "S"]: field } as AttributeValue);
+      }
+      return item;
+    },
+  };
+}
+
+function fieldsOf(text: string, delimiter: string): (string | undefined)[] {
+  try {
+    const fields = text === "" ? [] : csvFields(text, { delimiter, isStrict: true, countMax: COLUMNS_MAX });
+    if (fields.length > COLUMNS_MAX) throw new InvalidInput(`The line has more than ${COLUMNS_MAX} fields`);
+    return fields;
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error;
+    throw new InvalidInput("The line is not valid CSV: a quote is misplaced or never closed");
+  }
 }

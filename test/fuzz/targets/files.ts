@@ -66,9 +66,7 @@ export const FILES: Record<string, Target> = {
     itemLine("ION", canonicalItem(structuredClone(ITEM)).json),
     `$ion_symbol_table::{symbols:["a"]} {Item:{$10:0x1F,'b':'''long''' /* c */,d:1d-2,e:null.int,f:"\\U0001F600\\x41"}}`,
   ]),
-  "import-csv": importTarget("CSV", ["node_modules/csv-parse/lib/api"], () => [
-    'n,name,text\n1.0,"a ""b""\nc",\n2,✓,""\n',
-  ]),
+  "import-csv": importTarget("CSV", ["core/csv-fields"], () => ['n,name,text\n1.0,"a ""b""\nc",\n2,✓,""\n']),
   zstd: {
     covers: ["database/backup/formats/zstd", "node_modules/fzstd"],
     seeds: () =>

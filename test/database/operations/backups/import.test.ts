@@ -14,10 +14,10 @@ import { runFor, runUntil } from "../../../support/run-clock.js";
 import { tableRequest } from "../../../support/tables.js";
 import { LoadingNode } from "./loading-node.js";
 
-// Loading these takes real time, in which the virtual clock could run out.
-const [csv, ion] = [LAZY_FORMATS.csv(), LAZY_FORMATS.ion()];
-await Promise.all([csv, ion]);
-const formats = { ...LAZY_FORMATS, csv: () => csv, ion: () => ion };
+// Loading this takes real time, in which the virtual clock could run out.
+const ion = LAZY_FORMATS.ion();
+await ion;
+const formats = { ...LAZY_FORMATS, ion: () => ion };
 
 type Files = Record<string, string | Uint8Array>;
 
