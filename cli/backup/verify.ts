@@ -1,12 +1,11 @@
 /** `covey backup verify`. A node reads and checks the objects. A drill then restores them, as an operator would. */
 import { randomBytes } from "node:crypto";
-import type { Item } from "../dynamodb/api.js";
 import { findTable } from "../dynamodb/tables.js";
-import { forEachBounded } from "../../core/for-each-bounded.js";
 import { formatTime } from "../../core/format-time.js";
 import { CommandError, EXIT_TIMEOUT } from "../command-context.js";
 import { describeTable, type Session } from "../data/session.js";
 import { Job } from "../data/transfer/job.js";
+import { scanPages, type Position } from "../data/transfer/parallel-scan.js";
 import { counted, formatBytes, formatDuration } from "../format.js";
 import { poll } from "./backups.js";
 import { PatientAdmin, type AdminOptions } from "./patient-admin.js";
@@ -107,15 +106,10 @@ async function drill(session: Session, source: Source, admin: PatientAdmin, job:
 /** Reads every item of a table. */
 async function countItems(job: Job, TableName: string, expected: number): Promise<number> {
   let count = 0;
-  await forEachBounded([...Array(SCAN_SEGMENTS).keys()], SCAN_SEGMENTS, async (Segment) => {
-    const scan = { TableName, ConsistentRead: true, Segment, TotalSegments: SCAN_SEGMENTS };
-    let ExclusiveStartKey: Item | undefined;
-    do {
-      const page = await job.api.call("Scan", { ...scan, ExclusiveStartKey }, job.signal);
-      count += page.Items!.length;
-      job.bar.show(`${counted(count, "item")} read back`, count / Math.max(expected, 1));
-      ExclusiveStartKey = page.LastEvaluatedKey;
-    } while (ExclusiveStartKey !== undefined);
-  });
+  const start = Array<Position>(SCAN_SEGMENTS).fill("start");
+  for await (const { items } of scanPages(job.api, { TableName, ConsistentRead: true }, start, job.signal)) {
+    count += items.length;
+    job.bar.show(`${counted(count, "item")} read back`, count / Math.max(expected, 1));
+  }
   return count;
 }
