@@ -14,10 +14,10 @@ const below = {
   database: ["core", "replication", "access"],
   node: ["core", "proto", "gossip", "ring", "storage", "replication", "cluster", "access", "database"],
   client: ["core", "proto"],
-  sinks: ["core", "storage", "client"],
+  sinks: ["core", "client"],
   cli: ["core", "proto", "storage", "access", "node", "client", "sinks"],
   // Only their browser code, as listed below.
-  console: ["node", "client", "cli"],
+  console: ["node", "cli"],
 };
 
 /**
@@ -43,6 +43,7 @@ export const injectedFiles = [
 /** The files in those folders that hold the real things. The others may import only their types. */
 export const worldly = [
   "core/system.ts",
+  "core/connections/http-request.ts",
   "core/crypto/kernel-random.ts",
   "gossip/resolver.ts",
   "gossip/sockets.ts",
@@ -92,7 +93,7 @@ const packageHomes = {
   "@opentelemetry/api": ["node"],
   pino: ["node"],
   commander: ["cli"],
-  "@aws-sdk/client-dynamodb": ["cli/data", "client/dynamodb"],
+  "@aws-sdk/client-dynamodb": ["cli/data", "cli/dynamodb"],
   aws4fetch: ["console/api", "storage/objects"],
   "@aws-sdk/credential-provider-node": ["storage/objects"],
 };
@@ -101,8 +102,8 @@ const packageHomes = {
 const browserCode = [
   "^node/admin/api/",
   "^ring/replication-factor[.]ts$",
-  "^client/dynamodb/",
-  "^core/(random|record-splitter)[.]ts$",
+  "^cli/dynamodb/",
+  "^core/(csv-fields|random|record-splitter)[.]ts$",
   "^core/(expressions|partiql)/",
   "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",
   "^cli/format[.]ts$",

@@ -11,10 +11,10 @@ import {
   REVOCATION_MARGIN_MS,
   revokeSessions,
   type HolderKind,
-} from "../../client/dynamodb/identities.js";
+} from "../dynamodb/identities.js";
 import { examplesText } from "../examples.js";
 import { list, readDocument } from "./holders.js";
-import { credentialLines, textOf } from "../../client/dynamodb/iam.js";
+import { credentialLines, textOf } from "../dynamodb/iam.js";
 import { IamClient } from "./iam-client.js";
 import { assumeRole, createRole, showRole } from "./roles.js";
 import { showUser } from "./users.js";
@@ -39,7 +39,7 @@ export function addIdentityCommands(
         .description(description)
         .option("--endpoint <host:port>", "DynamoDB endpoint of any node, or its URL", context.httpAddress);
       return withConnectionOptions(command).action(async (...given) => {
-        const { Connection } = await import("../handlers.js");
+        const { Connection } = await import("../connection.js");
         const options = command.opts<ConnectionOptions & { endpoint: string }>();
         const iam = new IamClient(options.endpoint, Connection.of(options));
         return report(

@@ -1,0 +1,139 @@
+/** The commands that change the topology: each shows a plan, commits it, and waits until the last partition has moved. */
+import { AdminError } from "../admin/admin-client.js";
+import { FailoverClient } from "../admin/failover-client.js";
+import type { RouteInput, RouteOutput } from "../../node/admin/api/routes.js";
+import { Connection, type ConnectionOptions } from "../connection.js";
+import { counted, formatBytes, formatDuration } from "../format.js";
+import { describeMoves, describeWarnings } from "../inspect/status.js";
+import { CommandError, EXIT_TIMEOUT, type CommandContext } from "../command-context.js";
+import { pause } from "../../core/pause.js";
+
+type TopologyView = RouteOutput<"topology">;
+
+export interface ChangeOptions extends ConnectionOptions {
+  readonly admin: string;
+  readonly yes?: true;
+  /** How long to wait for the moves. */
+  readonly timeout: number;
+}
+
+const POLL_MS = 1_000;
+/** Minimum interval between progress lines. Unchanged progress is not printed. */
+const REPORT_MS = 5_000;
+
+export async function changeMembers(
+  change: RouteInput<"plan">,
+  options: ChangeOptions,
+  context: CommandContext,
+): Promise<void> {
+  const cluster = new FailoverClient([options.admin], Connection.of(options));
+  // Find the other members to fall back on, because the node given by --admin may be the one that is leaving.
+  await cluster.discoverMembers();
+  const { members, epoch } = await cluster.ask((node) => node.call("topology"));
+  const leaving =
+    change.change === "decommission"
+      ? members.filter(({ name, nodeId, machine }) => [nodeId, name, machine].includes(change.node))
+      : [];
+  const isAgreed = options.yes === true;
+  let sinceEpoch: number | undefined = epoch;
+  if (leaving.length > 0 && leaving.every(({ state }) => state === "leaving"))
+    for (const { name } of leaving) context.print(`${name} is already leaving\n`);
+  else sinceEpoch = await commitPlan(cluster, change, { members, isAgreed }, context);
+  if (sinceEpoch === undefined) return;
+  const hasEnded = (topology: TopologyView): boolean =>
+    topology.epoch >= sinceEpoch &&
+    (leaving.length === 0 ? isAtRest(topology) : leaving.every((member) => hasLeft(topology, member)));
+  await untilEnded(cluster, hasEnded, options.timeout, context);
+  context.print("done\n");
+}
+
+/** Returns true once the member has left the cluster. Throws CommandError if its decommission was canceled. */
+function hasLeft({ members }: TopologyView, { nodeId, name }: TopologyView["members"][number]): boolean {
+  const member = members.find((member) => member.nodeId === nodeId);
+  if (member !== undefined && member.state !== "leaving")
+    throw new CommandError(`the decommission of ${name} was canceled`);
+  return member === undefined;
+}
+
+/**
+ * Shows the plan, asks for confirmation and commits it. Resolves to the new topology's epoch, or undefined if there is
+ * nothing to do.
+ */
+async function commitPlan(
+  cluster: FailoverClient,
+  change: RouteInput<"plan">,
+  { members, isAgreed }: { readonly members: TopologyView["members"]; readonly isAgreed: boolean },
+  { confirm, print }: CommandContext,
+): Promise<number | undefined> {
+  const plan = await cluster.ask((node) => node.call("plan", change));
+  print(describePlan(plan, members));
+  // If a member is joining, commit even a plan with no moves, because committing it makes the member active.
+  const changesMembers = "node" in change || members.some(({ state }) => state === "joining");
+  if (!changesMembers && plan.summary.length === 0 && plan.partitions === 0) return undefined;
+  if (!isAgreed && !(await confirm("Commit this plan?"))) throw new CommandError("not committed");
+  const { epoch } = await cluster.ask((node) => node.call("commit", { ...change, planId: plan.planId }));
+  return epoch;
+}
+
+function describePlan(plan: RouteOutput<"plan">, members: TopologyView["members"]): string {
+  const { summary, partitions, bytes, moves, warnings } = plan;
+  const nameOf = (nodeId: string): string =>
+    members.find((member) => member.nodeId === nodeId)?.name ?? nodeId;
+  const lines = summary.map((line) => `${line}\n`);
+  lines.push(`${counted(partitions, "partition")} to move, ${formatBytes(bytes)} to copy\n`);
+  const copies = new Map<string, { count: number; bytes: number }>();
+  for (const { to, bytes } of moves) {
+    if (to === undefined) continue;
+    const sum = copies.get(to) ?? { count: 0, bytes: 0 };
+    copies.set(to, { count: sum.count + 1, bytes: sum.bytes + bytes });
+  }
+  for (const [to, { count, bytes }] of copies)
+    lines.push(`  to ${nameOf(to)}: ${counted(count, "replica")}, ${formatBytes(bytes)}\n`);
+  const dropped = moves.filter(({ to }) => to === undefined).length;
+  if (dropped > 0) lines.push(`  ${counted(dropped, "replica")} to delete\n`);
+  return lines.join("") + describeWarnings(warnings.map((warning) => `After this change: ${warning}`));
+}
+
+/** Returns true if no partition is moving or scheduled to move. */
+export function isAtRest({ partitions }: Pick<TopologyView, "partitions">): boolean {
+  return partitions.every(({ phase, target }) => phase === "stable" && target === undefined);
+}
+
+async function untilEnded(
+  cluster: FailoverClient,
+  hasEnded: (topology: TopologyView) => boolean,
+  timeoutMs: number,
+  { clock, print }: CommandContext,
+): Promise<void> {
+  const startedMs = clock.monotonicMs();
+  let reported = { text: "", atMs: -Infinity };
+  for (;;) {
+    const topology = await fetchTopology(cluster);
+    if (topology !== undefined && hasEnded(topology)) return;
+    const nowMs = clock.monotonicMs();
+    if (nowMs - startedMs > timeoutMs)
+      throw new CommandError(
+        `not done after ${formatDuration(timeoutMs)}; the moves continue, and covey status shows them`,
+        EXIT_TIMEOUT,
+      );
+    const text = topology === undefined ? "no node is responding" : describeMoves(topology.progress);
+    if (text !== reported.text && nowMs - reported.atMs >= REPORT_MS) {
+      print(`${text}\n`);
+      reported = { text, atMs: nowMs };
+    }
+    await pause(clock, POLL_MS);
+  }
+}
+
+/**
+ * Fetches the topology, or returns undefined if no node responds. The caller keeps waiting, because the outage may be
+ * transient and the plan is already committed.
+ */
+async function fetchTopology(cluster: FailoverClient): Promise<TopologyView | undefined> {
+  try {
+    return await cluster.ask((node) => node.call("topology"));
+  } catch (error) {
+    if (error instanceof AdminError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,152 @@
+/** `covey status` shows one node's view of the members, partitions, moves and backups. */
+import type { RouteOutput } from "../../node/admin/api/routes.js";
+import { upgradeOf } from "../../node/admin/api/summary.js";
+import { counted, escapeControls, formatBytes, formatDuration, table } from "../format.js";
+import { backupTroubles, summarizeBackups, type BackupStatus } from "./backup-findings.js";
+import { clientOf, jsonOf, type InspectOptions } from "./options.js";
+import type { CommandContext } from "../command-context.js";
+
+type TopologyView = RouteOutput<"topology">;
+
+/** Maximum number of partitions listed on one line. */
+const NAMED_MAX = 10;
+/** Maximum number of wait reasons printed. */
+const REASONS_MAX = 10;
+
+export async function showStatus(options: InspectOptions, { print }: CommandContext): Promise<void> {
+  const node = clientOf(options);
+  const [status, nodes, topology, backups] = await Promise.all([
+    node.ask((client) => client.call("status")),
+    node.ask((client) => client.call("nodes")),
+    node.ask((client) => client.call("topology")),
+    node.ask((client) => client.call("backupStatus")),
+  ]);
+  const overview = overviewOf(status, nodes, topology);
+  print(
+    options.output === "json"
+      ? jsonOf({ ...overview, backups })
+      : describe(overview) + describeBackups(backups),
+  );
+}
+
+/** The output of `--output json`, except for the backups. */
+export type Overview = ReturnType<typeof overviewOf>;
+
+export function overviewOf(
+  status: RouteOutput<"status">,
+  cluster: Pick<RouteOutput<"nodes">, "nodes">,
+  topology: TopologyView,
+) {
+  const { clusterId, epoch, replicationFactor, progress, waiting, lostMajority, warnings } = topology;
+  const replicaCounts = topology.partitions.map(({ replicas }) => replicas.length);
+  const gossiped = new Map(status.members.map((member) => [member.nodeId, member]));
+  return {
+    clusterId,
+    epoch,
+    clusterVersion: topology.clusterVersion,
+    upgrade: upgradeOf(cluster, topology),
+    replicationFactor,
+    partitions: topology.partitions.length,
+    /** Range of current replica counts across partitions. */
+    replicas: { min: Math.min(...replicaCounts), max: Math.max(...replicaCounts) },
+    members: topology.members.map((member) => {
+      const { state = "dead", draining = false } = gossiped.get(member.nodeId) ?? {};
+      const release = cluster.nodes.find(({ nodeId }) => nodeId === member.nodeId)?.details?.version;
+      return { ...member, health: state, draining, release };
+    }),
+    progress,
+    waiting,
+    lostMajority,
+    warnings,
+  };
+}
+
+export function describe(overview: Overview): string {
+  const { clusterId, clusterVersion, epoch, partitions, members, upgrade } = overview;
+  const hasMachines = members.some(({ name, machine }) => machine !== name);
+  const rows = members.map(
+    ({ name, machine, zone, state, health, draining, partitions, release = "", votes }) => [
+      name,
+      ...(hasMachines ? [machine] : []),
+      zone,
+      draining && health === "alive" ? "draining" : health,
+      state,
+      String(partitions),
+      release,
+      votes ? "voter" : "",
+    ],
+  );
+  const head = [
+    "NODE",
+    ...(hasMachines ? ["MACHINE"] : []),
+    "ZONE",
+    "HEALTH",
+    "MEMBERSHIP",
+    "REPLICAS",
+    "RELEASE",
+    "SYSTEM GROUP",
+  ];
+  return [
+    `cluster ${clusterId}, version ${clusterVersion}, epoch ${epoch}: ${counted(partitions, "partition")} with ${describeReplicas(overview)}\n\n`,
+    table([head, ...rows]),
+    `\n${describeMoves(overview.progress)}\n`,
+    describeWaiting(overview.waiting),
+    upgrade.stage === "none" ? "" : `${escapeControls(upgrade.sentence)}\n`,
+    describeWarnings(overview.warnings),
+    describeLoss(overview.lostMajority),
+  ].join("");
+}
+
+/** Returns nothing for a cluster that has never made a backup. */
+export function describeBackups(backups: BackupStatus): string {
+  const troubles = backupTroubles(backups).map(({ message }) => escapeControls(message));
+  if (backups.store?.isUsed !== true && troubles.length === 0) return "";
+  return `${summarizeBackups(backups)}\n${describeWarnings(troubles)}`;
+}
+
+export function describeWarnings(warnings: readonly string[]): string {
+  return warnings.map((warning) => `WARNING: ${warning}\n`).join("");
+}
+
+function describeReplicas({ replicas: { min, max }, replicationFactor }: Overview): string {
+  const now = min === max ? counted(max, "replica") : `${min} to ${max} replicas`;
+  return min === max && max === replicationFactor ? now : `${now} (replication factor ${replicationFactor})`;
+}
+
+/**
+ * Returns one line per reason. Moves in progress come first, so a stuck move appears before the ones queued behind it.
+ */
+function describeWaiting(waiting: TopologyView["waiting"]): string {
+  const byReason = new Map<string, number[]>();
+  for (const { partition, reason } of waiting) {
+    if (!byReason.has(reason)) byReason.set(reason, []);
+    byReason.get(reason)!.push(partition);
+  }
+  const groups = [...byReason];
+  const lines = groups
+    .slice(0, REASONS_MAX)
+    .map(([reason, partitions]) => `  ${named(partitions)}: ${reason}\n`);
+  const others = groups.slice(REASONS_MAX).flatMap(([, partitions]) => partitions);
+  if (others.length > 0) lines.push(`  ${named(others)}: other reasons, which --output json lists\n`);
+  return lines.join("");
+}
+
+/** Returns, for example, "3 partitions (0, 4, 7)". */
+function named(partitions: readonly number[]): string {
+  const list = partitions.slice(0, NAMED_MAX).join(", ") + (partitions.length > NAMED_MAX ? ", …" : "");
+  return `${counted(partitions.length, "partition")} (${list})`;
+}
+
+export function describeMoves(progress: TopologyView["progress"]): string {
+  const { partitionsDone, partitionsLeft, bytesLeft, msLeft } = progress;
+  if (partitionsLeft === 0) return "no partition has to move";
+  const time = msLeft === undefined ? "" : `, about ${formatDuration(msLeft)}`;
+  const total = partitionsDone + partitionsLeft;
+  return `moved ${partitionsDone} of ${counted(total, "partition")}, ${formatBytes(bytesLeft)} left${time}`;
+}
+
+function describeLoss({ systemGroup, partitions }: TopologyView["lostMajority"]): string {
+  const lost = partitions.length === 0 ? [] : [named(partitions)];
+  if (systemGroup) lost.unshift("the system group");
+  return lost.length === 0 ? "" : `WITHOUT A MAJORITY: ${lost.join(" and ")}\n`;
+}

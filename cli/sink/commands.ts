@@ -1,0 +1,96 @@
+/**
+ * `covey sink` delivers a table's changes until it is stopped. Secrets are read from the environment, because
+ * command-line arguments are visible to other users of the machine.
+ */
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { withConnectionOptions } from "../connection-flags.js";
+import { durationOption } from "../duration.js";
+import type { SinkOptions } from "./handlers.js";
+
+const MINUTE_MS = 60_000;
+
+export function addSinkCommand(program: Command, environment: NodeJS.ProcessEnv = process.env): void {
+  const sink = program
+    .command("sink")
+    .description("deliver the changes in a table's stream to another system");
+  const authorization = environment["COVEY_SINK_AUTHORIZATION"];
+
+  subcommand(sink, "webhook <url>", "POST changes to a URL as DynamoDB trigger events")
+    .option("--batch <records>", "records per request", count, 100)
+    .addOption(
+      durationOption(
+        "--give-up-after",
+        "give up on a change after the receiver has failed on it for this long while accepting others",
+        { defaultMs: 15 * MINUTE_MS, minMs: MINUTE_MS },
+      ),
+    )
+    .addHelpText(
+      "after",
+      "\nCOVEY_SINK_SECRET signs requests (Standard Webhooks); COVEY_SINK_AUTHORIZATION is sent as a header.",
+    )
+    .action(async (url: string, options: SinkOptions & { batch: number; giveUpAfter: number }) => {
+      const { run, Webhook } = await import("./handlers.js");
+      const secret = environment["COVEY_SINK_SECRET"];
+      const recordsMax = options.batch;
+      const giveUpAfterMinutes = Math.ceil(options.giveUpAfter / MINUTE_MS);
+      const more = { url, secret, authorization, recordsMax, giveUpAfterMinutes };
+      return run("webhook", options, (source, clock) => new Webhook({ ...source, ...more, clock }));
+    });
+
+  subcommand(sink, "search <url>", "keep an Elasticsearch or OpenSearch index in sync with the table")
+    .requiredOption("--index <name>", "the index (required)")
+    .addHelpText("after", "\nCOVEY_SINK_AUTHORIZATION is sent as a header.")
+    .action(async (url: string, options: SinkOptions & { index: string }) => {
+      const { run, SearchIndex } = await import("./handlers.js");
+      const { index } = options;
+      return run("search", options, (source) => new SearchIndex({ ...source, url, index, authorization }));
+    });
+
+  subcommand(sink, "files <folder>", "write gzipped JSON lines to a folder, or to s3://bucket/prefix")
+    .addOption(
+      durationOption("--wait", "how long to collect changes before writing a file", {
+        defaultMs: MINUTE_MS,
+        minMs: 1_000,
+      }),
+    )
+    .option("--s3-endpoint <url>", "endpoint of an S3-compatible store other than Amazon's")
+    .addHelpText("after", "\nThe bucket's credentials and region come from the usual AWS_* variables.")
+    .action(async (folder: string, options: SinkOptions & { wait: number; s3Endpoint?: string }) => {
+      const { JsonLines, run, storeOf } = await import("./handlers.js");
+      const waitMs = options.wait;
+      const createStore = () => storeOf(folder, options.s3Endpoint, environment);
+      return run("files", options, async (source) => {
+        return new JsonLines({ ...source, store: await createStore(), waitMs });
+      });
+    });
+}
+
+function subcommand(parent: Command, usage: string, description: string): Command {
+  return withConnectionOptions(parent.command(usage))
+    .description(description)
+    .requiredOption("--table <name>", "the table, which needs a stream (required)")
+    .addOption(
+      new Option("--nodes <addresses>", "comma-separated gRPC addresses of some nodes").default(
+        "127.0.0.1:7000",
+      ),
+    )
+    .option(
+      "--name <name>",
+      "workers with the same name share the work; also the prefix of their tables' names",
+    )
+    .option("--from-latest", "start with new changes instead of the oldest of the last 24 hours")
+    .option("--metrics-port <number>", "serve Prometheus metrics on this port, at /metrics", portNumber)
+    .option("--metrics-host <host>", "host on which the metrics port listens", "127.0.0.1");
+}
+
+function portNumber(text: string): number {
+  const number = count(text);
+  if (number <= 65_535) return number;
+  throw new InvalidArgumentError("It must be at most 65535.");
+}
+
+function count(text: string): number {
+  const number = Number(text);
+  if (Number.isInteger(number) && number > 0) return number;
+  throw new InvalidArgumentError("It must be a whole number above 0.");
+}

@@ -1,0 +1,42 @@
+import { once } from "node:events";
+import { createServer, type AddressInfo } from "node:net";
+import { expect, it, onTestFinished } from "vitest";
+import { exchange, send } from "../../../core/connections/http-request.js";
+
+const NEVER = new AbortController().signal;
+
+it.each(["content-length: 1000000", "connection: close"])(
+  "aborts a response with %j that trickles in for longer than the time limit",
+  async (header) => {
+    const server = createServer((socket) => {
+      socket.write(`HTTP/1.1 200 OK\r\n${header}\r\n\r\n`);
+      const drip = setInterval(() => socket.write("x"), 10);
+      socket
+        .on("error", () => undefined)
+        .on("close", () => clearInterval(drip))
+        .resume();
+    }).listen(0, "127.0.0.1");
+    onTestFinished(() => void server.close());
+    await once(server, "listening");
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const request = { method: "GET", body: "", headers: {}, secrets: [], signal: NEVER, timeoutMs: 200 };
+    await expect(send(url, request)).rejects.toThrow("timed out after 0.2 s");
+  },
+);
+
+it.each([
+  ["before the headers", ""],
+  ["in a body with a length", "HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nx"],
+  ["in a body without a length", "HTTP/1.1 200 OK\r\nconnection: close\r\n\r\nx"],
+])("times out if the server goes silent %s", async (_when, sent) => {
+  const server = createServer((socket) => {
+    socket
+      .on("error", () => undefined)
+      .resume()
+      .write(sent);
+  }).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  await expect(exchange(url, { body: "", idleMs: 200 })).rejects.toMatchObject({ code: "Timeout" });
+});
