@@ -4,7 +4,7 @@ import { AdminClient } from "./admin/admin-client.js";
 import { Connection, type ConnectionOptions } from "./connection.js";
 import { formatDuration } from "./format.js";
 import { CommandError, EXIT_TIMEOUT, type CommandContext } from "./command-context.js";
-import { pause } from "../core/pause.js";
+import { pause } from "../core/async/pause.js";
 
 export interface DrainOptions extends ConnectionOptions {
   readonly admin: string;

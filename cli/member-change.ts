@@ -6,7 +6,7 @@ import { Connection, type ConnectionOptions } from "./connection.js";
 import { counted, formatBytes, formatDuration } from "./format.js";
 import { describeMoves, describeWarnings } from "./status.js";
 import { CommandError, EXIT_TIMEOUT, type CommandContext } from "./command-context.js";
-import { pause } from "../core/pause.js";
+import { pause } from "../core/async/pause.js";
 
 type TopologyView = RouteOutput<"topology">;
 

@@ -11,7 +11,7 @@ import {
   throttled,
 } from "../core/errors.js";
 import type { NodeId } from "../core/ids.js";
-import { pause } from "../core/pause.js";
+import { pause } from "../core/async/pause.js";
 import type { Random } from "../core/random.js";
 import type { ClusterConnections } from "./cluster-connections.js";
 import { UnknownOutcomeError } from "./errors.js";

@@ -15,7 +15,7 @@
 import type { Clock } from "../core/clock.js";
 import { ByteReader, ByteWriter } from "../core/byte-writer.js";
 import type { NodeId, StoreId } from "../core/ids.js";
-import { pause } from "../core/pause.js";
+import { pause } from "../core/async/pause.js";
 import {
   distrustOlderCopy,
   advancePast,

@@ -4,7 +4,7 @@
  */
 import { randomBytes, randomInt } from "node:crypto";
 import type { Clock } from "./clock.js";
-import { Intervals } from "./intervals.js";
+import { Intervals } from "./async/intervals.js";
 import { SeededRandom, type Random } from "./random.js";
 
 /**

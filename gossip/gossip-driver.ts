@@ -2,7 +2,7 @@
 import type { Clock } from "../core/clock.js";
 import type { ClusterId, StoreId } from "../core/ids.js";
 import type { NodeKey } from "../core/node-key.js";
-import { pause } from "../core/pause.js";
+import { pause } from "../core/async/pause.js";
 import type { Random } from "../core/random.js";
 import { gossipConfig, type GossipConfig } from "./swim/gossip-config.js";
 import type { GossipEvent } from "./swim/gossip-event.js";

@@ -40,7 +40,7 @@ import type { Ports } from "./listener.js";
 import { gateInterceptor } from "./grpc/grpc-gate.js";
 import { openGate } from "./composition/open-gate.js";
 import type { TopologyAdmin } from "../cluster/topology/topology-admin.js";
-import { pause } from "../core/pause.js";
+import { pause } from "../core/async/pause.js";
 
 export interface EndpointsOptions extends ProcessContext {
   readonly metrics: Metrics;

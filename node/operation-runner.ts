@@ -6,7 +6,7 @@
 import { BoundedMap } from "../core/bounded-map.js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError, throttled, validationError } from "../core/errors.js";
-import { pause } from "../core/pause.js";
+import { pause } from "../core/async/pause.js";
 import type { TracePart } from "../core/request-trace.js";
 import type { Database } from "../database/database.js";
 import { effectOf, operationNamed } from "../database/operations/index.js";

@@ -31,7 +31,7 @@ import { Maintenance } from "./maintenance.js";
 import { resign } from "./partition/resignation.js";
 import { Scrub, type ScrubReport } from "./scrub/scrub.js";
 import { StandIns, type RingView } from "./catch-up/stand-ins.js";
-import { Ticker } from "../core/ticker.js";
+import { Ticker } from "../core/async/ticker.js";
 import { TurnScheduler } from "./context/turn-scheduler.js";
 import { FailedAssertion } from "./consensus/assertion.js";
 

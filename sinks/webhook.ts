@@ -14,7 +14,7 @@
  */
 import { createHash, createHmac } from "node:crypto";
 import type { Clock } from "../core/clock.js";
-import { pause } from "../core/pause.js";
+import { pause } from "../core/async/pause.js";
 import type { StreamRecord } from "../client/index.js";
 import { changeEvent } from "./change-event.js";
 import type { Reply } from "../storage/objects/http-request.js";

@@ -5,7 +5,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled } from "../../core/errors.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 
 const INTERVAL_MS = 100;
 const WAIT_MS = 2_000;

@@ -4,7 +4,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { forEachBounded } from "../../core/for-each-bounded.js";
+import { forEachBounded } from "../../core/async/for-each-bounded.js";
 import { signRequest } from "../../core/signature.js";
 import { HttpConnection } from "../load/http-connection.js";
 import { LOADS, type Load } from "./loads.js";

@@ -1,7 +1,7 @@
 /** `covey backup pitr`, `create`, `list`, `describe` and `delete`. They use only the DynamoDB API. */
 import type { Backup, DynamoApi } from "../../client/dynamodb/api.js";
 import { formatTime } from "../../core/format-time.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import { CommandError } from "../command-context.js";
 import type { DataOptions } from "../data/context.js";
 import { printRow, printRows } from "../data/output.js";

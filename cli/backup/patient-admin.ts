@@ -1,5 +1,5 @@
 /** An admin client for long work, whose calls outlast the restart of a node. Use it only for routes that are safe to repeat. */
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import type { RouteInput, RouteName, RouteOutput } from "../../node/admin/api/routes.js";
 import { AdminClient, AdminError } from "../admin/admin-client.js";
 import { CommandError, EXIT_TIMEOUT } from "../command-context.js";

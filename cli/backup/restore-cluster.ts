@@ -2,7 +2,7 @@
  * `covey restore` without a table: brings back a lost cluster from the object store. It keeps no state. Each run asks
  * the node what is still missing, so it can be interrupted and run again.
  */
-import { forEachBounded } from "../../core/for-each-bounded.js";
+import { forEachBounded } from "../../core/async/for-each-bounded.js";
 import { formatTime } from "../../core/format-time.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { AdminError } from "../admin/admin-client.js";

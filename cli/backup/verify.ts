@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import type { Item } from "../../client/dynamodb/api.js";
 import { findTable } from "../../client/dynamodb/tables.js";
-import { forEachBounded } from "../../core/for-each-bounded.js";
+import { forEachBounded } from "../../core/async/for-each-bounded.js";
 import { formatTime } from "../../core/format-time.js";
 import { CommandError, EXIT_TIMEOUT } from "../command-context.js";
 import { describeTable, type Session } from "../data/session.js";

@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import { hostname } from "node:os";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import { createLogger } from "../../node/logging.js";
 import { Connection, type ConnectionOptions } from "../connection.js";
 import { CommandError, type CommandContext } from "../command-context.js";

@@ -1,7 +1,7 @@
 /** The process of one node under a supervisor (S16). It gets its settings from the supervisor. */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import { StartError } from "../../core/start-error.js";
 import { SystemClock } from "../../core/system.js";
 import { VERSION } from "../../core/version.js";

@@ -17,7 +17,7 @@ import {
 } from "../../client/dynamodb/api.js";
 import { tokenize } from "../../core/partiql/statement-reader.js";
 import type { Clock } from "../../core/clock.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import { signRequest, type Credentials } from "../../core/signature.js";
 
 const CONNECT_TIMEOUT_MS = 5_000;

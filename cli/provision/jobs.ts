@@ -1,5 +1,5 @@
 /** What the subcommands of `covey provision` do. */
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import { StartError } from "../../core/start-error.js";
 import { ApiClient, ApiError } from "../controller/kubernetes/api-client.js";
 import { apiServer, ownNamespace, stopSignal } from "../controller/kubernetes/in-pod.js";

@@ -5,7 +5,7 @@ import { toWire } from "../request-shape.js";
 import type { KeysAndAttributes, ReturnedItem } from "../requests.js";
 import { keyIdOf, sendUntilProcessed, type BatchSender } from "./batch-requests.js";
 import type { ReadAllOptions } from "./paginator.js";
-import { eachUntilAborted, untilAborted } from "./until-aborted.js";
+import { eachUntilAborted, untilAborted } from "../../core/async/until-aborted.js";
 
 /** BatchGetItem's limit. A node enforces the limit on a response's size by leaving keys unprocessed. */
 const KEYS_MAX = 100;

@@ -3,7 +3,7 @@ import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import { attributeOf, type Item } from "../../core/items/attribute-value.js";
 import { normalizeNumber } from "../../core/items/decimal.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import type { Random } from "../../core/random.js";
 import type { Json } from "../request-shape.js";
 import type { CallOptions } from "../requests.js";

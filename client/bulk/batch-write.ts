@@ -12,7 +12,7 @@ import { marshalItem } from "../marshalling.js";
 import type { WriteRequest } from "../requests.js";
 import { keyIdOf, sendUntilProcessed, type BatchSender } from "./batch-requests.js";
 import { checkCount } from "./check-count.js";
-import { untilAborted } from "./until-aborted.js";
+import { untilAborted } from "../../core/async/until-aborted.js";
 
 /** BatchWriteItem's limit. */
 const WRITES_MAX = 25;

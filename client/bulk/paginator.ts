@@ -1,6 +1,6 @@
 /** Iterators over paginated reads. */
 import type * as requests from "../requests.js";
-import { untilAborted } from "./until-aborted.js";
+import { untilAborted } from "../../core/async/until-aborted.js";
 
 /** Options of a read that takes several requests. */
 export interface ReadAllOptions {

@@ -5,7 +5,7 @@ import { ScanSegmentError } from "../errors.js";
 import type { PageOutput, ReturnedItem, ScanInput } from "../requests.js";
 import { checkCount } from "./check-count.js";
 import { Paginator, type ReadAllOptions } from "./paginator.js";
-import { untilAborted } from "./until-aborted.js";
+import { untilAborted } from "../../core/async/until-aborted.js";
 
 export interface ParallelScanInput extends Omit<ScanInput, "segment" | "exclusiveStartKey"> {
   /** The number of segments to split the table into, from 1 to 1,000,000. */

@@ -10,7 +10,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import { newId, SystemClock } from "../../core/system.js";
 import type { CoveyClient } from "../covey-client.js";
 import { LeaseTable, type Lease } from "./leases.js";

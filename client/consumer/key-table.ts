@@ -1,6 +1,6 @@
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import type { CoveyClient } from "../covey-client.js";
 import { tableStatus, waitFor } from "../tables/waiters.js";
 

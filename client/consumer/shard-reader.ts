@@ -1,7 +1,7 @@
 /** Delivers one shard's records to the handler in order and tracks the checkpoint. */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import type { CoveyClient } from "../covey-client.js";
 import type { FollowedRecords, StreamRecord } from "../streams/stream-requests.js";
 

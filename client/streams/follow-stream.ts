@@ -4,7 +4,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, type ErrorCode } from "../../core/errors.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import { followStreamMethod } from "../../proto/services.js";
 import type { ClusterConnections } from "../cluster-connections.js";
 import { fromWire, type Json } from "../request-shape.js";

@@ -1,8 +1,8 @@
 /** Polls until a table, an index or a job such as an export has the wanted status. */
 import { TIMER_MS_MAX, type Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
-import { pause } from "../../core/pause.js";
-import { untilAborted } from "../bulk/until-aborted.js";
+import { pause } from "../../core/async/pause.js";
+import { untilAborted } from "../../core/async/until-aborted.js";
 import { WaiterFailedError, WaiterTimeoutError } from "../errors.js";
 import type { OperationsClient } from "../operations-client.js";
 import type { TableDescription } from "../requests.js";

@@ -6,7 +6,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import type { Random } from "../../core/random.js";
 import { TransactionCanceledError, UnknownOutcomeError } from "../errors.js";
 import type { Json } from "../request-shape.js";

@@ -6,7 +6,7 @@
  * commit an entry while the member is dead. A majority without it then has that entry, and all earlier ones (R4).
  */
 import { CoveyError } from "../../core/errors.js";
-import { forEachBounded } from "../../core/for-each-bounded.js";
+import { forEachBounded } from "../../core/async/for-each-bounded.js";
 import type { NodeId, PartitionId } from "../../core/ids.js";
 import { configurationOf, isQuorum, votersOf } from "../../ring/configuration.js";
 import type { Topology, TopologyMember } from "../../ring/topology.js";

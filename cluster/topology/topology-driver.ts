@@ -9,7 +9,7 @@ import type { Background } from "../../core/background.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
-import { Ticker } from "../../core/ticker.js";
+import { Ticker } from "../../core/async/ticker.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import type { SystemChange, SystemGroup } from "../../replication/system-group/system-group.js";
 import type { Transport } from "../../replication/transport.js";

@@ -8,7 +8,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import type { NodeId } from "../../core/ids.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import { describeRange, includes, type Build, type StoredVersion } from "../../core/version.js";
 import type { Topology, TopologyMember } from "../../ring/topology.js";
 import { refused, type Refused } from "../changes/refusal.js";

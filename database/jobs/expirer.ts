@@ -8,7 +8,7 @@
  * likewise if the partition rejects its deletions, for example because its indexes are lagging.
  */
 import { CoveyError, type ErrorCode } from "../../core/errors.js";
-import { forEachBounded } from "../../core/for-each-bounded.js";
+import { forEachBounded } from "../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../core/ids.js";
 import type { LocalPartition } from "../../replication/local-partitions.js";
 import { encodeExpire } from "../commands/expire-command.js";

@@ -1,6 +1,6 @@
 /** All background jobs of a node. README.md says how to add one. */
 import { CoveyError, validationError } from "../../core/errors.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import type { BackupServices } from "../backup/backup-services.js";
 import { markDeleting } from "../backup/records/backups.js";
 import { commitPlan } from "../backup/records/record-map.js";

@@ -7,9 +7,9 @@
  * rejects the old table before a new one serves requests under its name (F1). Before even that, the table's backups
  * are completed (B11).
  */
-import { forEachBounded } from "../../core/for-each-bounded.js";
+import { forEachBounded } from "../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../core/ids.js";
-import { Turns } from "../../core/turns.js";
+import { Turns } from "../../core/async/turns.js";
 import { rangesOfTable } from "../records/derived-key.js";
 import { rangeOfTableLock } from "../records/table-lock.js";
 import { sweepRanges } from "../tables/range-sweep.js";

@@ -3,7 +3,7 @@
  * node leads.
  */
 import { batchesOf } from "../../core/batches.js";
-import { forEachBounded } from "../../core/for-each-bounded.js";
+import { forEachBounded } from "../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../core/ids.js";
 import type { LocalPartition } from "../../replication/local-partitions.js";
 import { BATCH_BYTES_MAX } from "../../replication/message-limits.js";

@@ -6,7 +6,7 @@
 import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
-import { forEachBounded } from "../../core/for-each-bounded.js";
+import { forEachBounded } from "../../core/async/for-each-bounded.js";
 import type { LocalPartitions } from "../../replication/local-partitions.js";
 import type { Partitions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";

@@ -5,8 +5,8 @@
 import { hash } from "node:crypto";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, validationError } from "../../core/errors.js";
-import { forEachBounded } from "../../core/for-each-bounded.js";
-import { pause } from "../../core/pause.js";
+import { forEachBounded } from "../../core/async/for-each-bounded.js";
+import { pause } from "../../core/async/pause.js";
 import { newId } from "../../core/system.js";
 import type { Identities } from "../../access/identities/identities.js";
 import type { BackupServices } from "../../database/backup/backup-services.js";

@@ -14,7 +14,7 @@ import { registerStorageMetrics, type StorageParts } from "../metrics/storage-me
 import { registerLimitMetrics } from "../metrics/table-metrics.js";
 import { registerTopologyMetrics } from "../metrics/topology-metrics.js";
 import { STORE_CHECK_MS } from "../monitor/cluster-monitor.js";
-import { sharedResult } from "../monitor/shared-result.js";
+import { sharedResult } from "../../core/async/shared-result.js";
 
 /** However often the metrics are read, they check the object store at most this often. */
 const STORE_FRESH_MS = 5_000;

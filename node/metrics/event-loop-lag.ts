@@ -5,7 +5,7 @@
  */
 import { createHistogram, performance } from "node:perf_hooks";
 import type { Registry } from "prom-client";
-import { nextMultiple } from "../../core/intervals.js";
+import { nextMultiple } from "../../core/async/intervals.js";
 import { PHASE_MS } from "../../core/system.js";
 import { metricsOf } from "./collectors.js";
 

@@ -4,7 +4,7 @@
  */
 import type { Registry } from "prom-client";
 import type { Clock } from "../../core/clock.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 
 /** Length of the pause, as a multiple of the rendering time. */
 const REST_FACTOR = 4;

@@ -15,7 +15,7 @@ import { LoadHistory, STEP_MS } from "./load-history.js";
 import { loadOf } from "./load.js";
 import { ANSWER_TIMEOUT_MS, PeerPoll, type PeerPollOptions } from "./peer-poll.js";
 import type { Answer, Question, Reading } from "./questions.js";
-import { sharedResult } from "./shared-result.js";
+import { sharedResult } from "../../core/async/shared-result.js";
 import { MINUTE_MS, UsageLedger } from "./usage-ledger.js";
 
 const TICK_MS = 1_000;

@@ -10,7 +10,7 @@ import { readStoredTopology } from "../../cluster/topology/topology-record.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import type { NodeId } from "../../core/ids.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import { StartError, type StartProblem } from "../../core/start-error.js";
 import { reached } from "../../core/reached.js";
 import { CAPACITY_TOPIC } from "../../database/capacity/grant-exchange.js";

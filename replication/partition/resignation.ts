@@ -6,7 +6,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import type { NodeId } from "../../core/ids.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 import { votersOf } from "../../ring/configuration.js";
 import type { PartitionReplica } from "./partition-replica.js";
 

@@ -5,7 +5,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
 
 /** Beyond this age, using the copy starts a refresh in the background. */
 const RENEW_AFTER_MS = 1_000;

@@ -20,7 +20,7 @@ import { BatchWriter, keyedPart, type Entry, type Write } from "../../../client/
 import { sleep } from "../../../client/dynamodb/sleep.js";
 import { RETENTION_MS, type StreamProgress } from "../../../client/dynamodb/stream-reader.js";
 import { createTable, deleteTable, untilActive } from "../../../client/dynamodb/tables.js";
-import { Turns } from "../../../core/turns.js";
+import { Turns } from "../../../core/async/turns.js";
 import { scanPages, type Position } from "../transfer/parallel-scan.js";
 import { removeIndexesFor } from "./indexes.js";
 import { FinalError, idOf, tableOf, waiting, type Run } from "./run.js";

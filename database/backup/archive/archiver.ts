@@ -9,9 +9,9 @@
  */
 import { setMaxListeners } from "node:events";
 import { CoveyError } from "../../../core/errors.js";
-import { pause } from "../../../core/pause.js";
+import { pause } from "../../../core/async/pause.js";
 import { reached } from "../../../core/reached.js";
-import { Turns } from "../../../core/turns.js";
+import { Turns } from "../../../core/async/turns.js";
 import type { WriteOptions } from "../../../replication/partitions.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import { adoptEverywhere } from "../../tables/adopt-everywhere.js";

@@ -3,7 +3,7 @@
  * after each object, so any node can continue. Of two nodes that scan at once, the one that fails to save stops.
  */
 import { CoveyError } from "../../../core/errors.js";
-import { Turns } from "../../../core/turns.js";
+import { Turns } from "../../../core/async/turns.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import { BaseWriter } from "../objects/base-writer.js";
 import type { Base } from "../objects/point.js";

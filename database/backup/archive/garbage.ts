@@ -3,7 +3,7 @@
  * then deletes, so that neither a reader nor a new cluster is promised a point whose objects are gone.
  */
 import { createHash } from "node:crypto";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { catalogObjects } from "../objects/catalog.js";
 import { basePrefix, logPrefix, parseName } from "../objects/names.js";
 import type { Base } from "../objects/point.js";

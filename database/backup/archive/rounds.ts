@@ -4,10 +4,10 @@
  * is still correct. Methods reject with CoveyError.
  */
 import { CoveyError } from "../../../core/errors.js";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { Epoch, PartitionId } from "../../../core/ids.js";
-import { pause } from "../../../core/pause.js";
-import { sharedRuns } from "../../../core/turns.js";
+import { pause } from "../../../core/async/pause.js";
+import { sharedRuns } from "../../../core/async/turns.js";
 import { reached } from "../../../core/reached.js";
 import { lossEpochsOf, recordLoss } from "../../tables/accepted-loss.js";
 import { SegmentWriter } from "../objects/segment-writer.js";

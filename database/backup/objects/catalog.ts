@@ -18,7 +18,7 @@ import { identitiesVersion } from "../../../access/identities/identity-catalog.j
 import type { SavedIdentities } from "../../../access/identities/restore-identities.js";
 import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { batchesOf } from "../../../core/batches.js";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { ArnScope } from "../../../core/ids.js";
 import { OBJECT_BYTES_MAX } from "../../../core/object-store.js";
 import { CLUSTER_VERSION_0_2 } from "../../../core/version.js";

@@ -7,7 +7,7 @@
  */
 import type { Clock } from "../../../core/clock.js";
 import { CoveyError, type ErrorCode } from "../../../core/errors.js";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { formatTime } from "../../../core/format-time.js";
 import { readCatalog, type Catalog, type PartCache } from "../objects/catalog.js";
 import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";

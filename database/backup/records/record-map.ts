@@ -1,7 +1,7 @@
 /** Typed access to the JSON records of the system group. */
 import type { z } from "zod";
 import { CoveyError } from "../../../core/errors.js";
-import { Turns } from "../../../core/turns.js";
+import { Turns } from "../../../core/async/turns.js";
 import {
   parseRecord,
   type SystemChange,

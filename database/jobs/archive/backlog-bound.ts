@@ -3,7 +3,7 @@
  * `backupBacklogPercent`, it deletes them in all of this node's partitions, so that writes never wait for the object
  * store. The next round finds the rows missing and ends the archives there (B8).
  */
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { BackupServices } from "../../backup/backup-services.js";
 import { rangeOfChanges } from "../../records/change-record.js";

@@ -1,7 +1,7 @@
 /** Sends the items of a restore or import to their partitions in `load` commands (B17). */
 import { bytesToMapKey } from "../../../core/bytes.js";
 import { CoveyError } from "../../../core/errors.js";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { CanonicalItem } from "../../../core/items/item-codec.js";
 import { partitionOfToken } from "../../../core/token.js";

@@ -3,7 +3,7 @@
  * read or write.
  */
 import type { Step } from "../../../core/background.js";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { Position } from "../../../core/position.js";
 import { RecordKind } from "../../../core/record-kind.js";

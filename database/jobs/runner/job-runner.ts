@@ -1,6 +1,6 @@
 /** Schedules one job: polls for its tasks, picks those that this node owns, limits how many run, and retries failures. */
 import { CoveyError } from "../../../core/errors.js";
-import { pause } from "../../../core/pause.js";
+import { pause } from "../../../core/async/pause.js";
 import { nextBetween } from "../../../core/random.js";
 import type { Job, JobContext, JobHandle, Task } from "./job.js";
 import { TaskRunner, type JobStats } from "./task-runner.js";

@@ -1,7 +1,7 @@
 /** Runs the attempts of one job: cancels them when the node stops, counts them, and logs their failures. */
 import { setMaxListeners } from "node:events";
 import { CoveyError } from "../../../core/errors.js";
-import { pause } from "../../../core/pause.js";
+import { pause } from "../../../core/async/pause.js";
 import type { Attempt, JobContext } from "./job.js";
 
 /** Each job logs at most one failure per interval. */

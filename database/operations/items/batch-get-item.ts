@@ -2,7 +2,7 @@ import type { Item } from "../../../core/items/attribute-value.js";
 import { concatInSlices } from "../../../core/byte-slices.js";
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { canonicalAttributes } from "../../../core/items/item-codec.js";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { partitionOfToken } from "../../../core/token.js";
 import {
   consumedCapacity,

@@ -2,7 +2,7 @@ import { CoveyError, validationError } from "../../../core/errors.js";
 import type { Item } from "../../../core/items/attribute-value.js";
 import { nextTurn, SLICE_BYTES } from "../../../core/byte-slices.js";
 import { bytesToMapKey } from "../../../core/bytes.js";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { canonicalAttributes, canonicalItem } from "../../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX } from "../../../core/items/item-size.js";
 import { consumedCapacity, mergeIndexUnits, type ReturnConsumedCapacity } from "../../responses/capacity.js";

@@ -1,6 +1,6 @@
 import { CoveyError, validationError, type ErrorCode } from "../../../core/errors.js";
 import { encodeItem } from "../../../core/items/item-codec.js";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { isRetriedWrite } from "../../capacity/capacity.js";
 import {
   mergeCapacities,

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { DynamoDB, paginateScan } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { ClusterSecret, parseSecrets } from "../../../access/secret/cluster-secret.js";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { IS_LONG } from "../../harness/mode.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { buildPatched } from "../../support/patched-build.js";

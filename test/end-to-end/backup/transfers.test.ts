@@ -7,7 +7,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { TransactionCanceledException, type TransactWriteItem } from "@aws-sdk/client-dynamodb";
 import { expect, it } from "vitest";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { nextInteger, SeededRandom } from "../../../core/random.js";
 import { IS_LONG, SEED } from "../../harness/mode.js";
 import { createTable } from "../support/message-table.js";

@@ -3,7 +3,7 @@ import { gzipSync } from "node:zlib";
 import { BatchWriteItemCommand } from "@aws-sdk/client-dynamodb";
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { IS_LONG } from "../../harness/mode.js";
 import { needs } from "../../harness/requirements.js";
 import { button, exported, gridOf, switchTo, tableWith } from "./data.js";

@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { forEachBounded } from "../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 
 it("begins nothing after an error, and rejects with the first once the rest has ended", async () => {
   const ended: number[] = [];

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../../core/async/pause.js";
 
 /** A timer that the test fires manually. */
 class Timer {

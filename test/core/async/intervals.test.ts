@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { Intervals } from "../../core/intervals.js";
-import { SimulatedClock, Skew } from "../simulator/world/clock.js";
-import { World } from "../simulator/world/world.js";
+import { Intervals } from "../../../core/async/intervals.js";
+import { SimulatedClock, Skew } from "../../simulator/world/clock.js";
+import { World } from "../../simulator/world/world.js";
 
 /** Records when the process wakes up and which intervals fire. */
 function noted(phaseMs = 0) {

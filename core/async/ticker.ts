@@ -2,7 +2,7 @@
  * Polls every few milliseconds while work is in progress, but only twice a second when idle, because frequent wake-ups
  * would dominate an idle node's CPU use.
  */
-import type { Clock } from "./clock.js";
+import type { Clock } from "../clock.js";
 
 /** Tick interval while idle. */
 const REST_MS = 500;

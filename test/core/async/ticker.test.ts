@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { Ticker } from "../../core/ticker.js";
-import { SimulatedClock, Skew } from "../simulator/world/clock.js";
-import { World } from "../simulator/world/world.js";
+import { Ticker } from "../../../core/async/ticker.js";
+import { SimulatedClock, Skew } from "../../simulator/world/clock.js";
+import { World } from "../../simulator/world/world.js";
 
 describe("looking after what is under way", () => {
   let world: World;

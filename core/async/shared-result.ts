@@ -1,4 +1,4 @@
-import type { Clock } from "../../core/clock.js";
+import type { Clock } from "../clock.js";
 
 /**
  * Returns a function that runs `compute` for many callers at once. Callers share a run while it lasts, and then for

@@ -2,7 +2,7 @@
  * Runs periodic callbacks from one shared timer. Each interval fires at multiples of its length, so the process wakes
  * only once for all the intervals that are due. Waking up costs far more than most of the callbacks do.
  */
-import type { Clock } from "./clock.js";
+import type { Clock } from "../clock.js";
 
 interface Interval {
   readonly lengthMs: number;
