@@ -8,7 +8,7 @@ import { newBackupRecord, requestHash, type NewBackup } from "./new-backup.js";
 import type { Archives } from "./records/archives.js";
 import { pinNameOf } from "./records/backup-record.js";
 import { putBackup, type Backups } from "./records/backups.js";
-import { commitPlan } from "./records/record-map.js";
+import { commitPlan } from "../../replication/system-group/record-map.js";
 
 const LIFETIME_MS = 35 * 86_400_000;
 

@@ -3,7 +3,7 @@ import { CoveyError, validationError } from "../../core/errors.js";
 import { pause } from "../../core/async/pause.js";
 import type { BackupServices } from "../backup/backup-services.js";
 import { markDeleting } from "../backup/records/backups.js";
-import { commitPlan } from "../backup/records/record-map.js";
+import { commitPlan } from "../../replication/system-group/record-map.js";
 import type { DeletedTable, TableDefinition } from "../tables/table-definition.js";
 import { ArchiveGarbage } from "./archive/archive-garbage.js";
 import { ArchiveKeeper } from "./archive/archive-keeper.js";

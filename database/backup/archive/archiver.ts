@@ -20,7 +20,7 @@ import type { TableCatalog } from "../../tables/table-catalog.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { parseName } from "../objects/names.js";
 import { baseFor, isDamaged, type Archive, type EndReason } from "../records/archive-record.js";
-import { commitPlan } from "../records/record-map.js";
+import { commitPlan } from "../../../replication/system-group/record-map.js";
 import type { ArchiveContext } from "./archive-context.js";
 import { BaseScan } from "./base-scan.js";
 import { Rounds } from "./rounds.js";

@@ -8,7 +8,7 @@ import type { SystemChange } from "../../../replication/system-group/system-grou
 import { BaseWriter } from "../objects/base-writer.js";
 import type { Base } from "../objects/point.js";
 import { isDamaged, type Archive, type Scan } from "../records/archive-record.js";
-import { commitPlan } from "../records/record-map.js";
+import { commitPlan } from "../../../replication/system-group/record-map.js";
 import type { ArchiveContext } from "./archive-context.js";
 import type { Rounds } from "./rounds.js";
 

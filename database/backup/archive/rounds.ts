@@ -14,7 +14,7 @@ import { SegmentWriter } from "../objects/segment-writer.js";
 import type { ClockState } from "../partition-changes.js";
 import type { Archive, EndReason, Log, Round } from "../records/archive-record.js";
 import { headName, intactHeads, listHeads, parseHeadName, type Head } from "../records/head.js";
-import { commitPlan } from "../records/record-map.js";
+import { commitPlan } from "../../../replication/system-group/record-map.js";
 import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
 import type { ArchiveContext } from "./archive-context.js";
 

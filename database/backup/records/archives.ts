@@ -25,7 +25,7 @@ import {
   type Scan,
   type Span,
 } from "./archive-record.js";
-import { commitPlan, RecordMap } from "./record-map.js";
+import { commitPlan, RecordMap } from "../../../replication/system-group/record-map.js";
 import {
   checkCertain,
   historyAfter,

@@ -9,7 +9,7 @@ import { pointIn } from "./archive-record.js";
 import type { Archives } from "./archives.js";
 import type { Backups } from "./backups.js";
 import { BulkJobs, type BulkJob, type BulkJobsOptions, type JobFailure } from "./bulk-jobs.js";
-import { commitPlan, RecordMap } from "./record-map.js";
+import { commitPlan, RecordMap } from "../../../replication/system-group/record-map.js";
 
 const findingsSchema = z.object({
   objects: z.number(),

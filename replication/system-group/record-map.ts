@@ -1,12 +1,8 @@
 /** Typed access to the JSON records of the system group. */
 import type { z } from "zod";
-import { CoveyError } from "../../../core/errors.js";
-import { Turns } from "../../../core/async/turns.js";
-import {
-  parseRecord,
-  type SystemChange,
-  type SystemGroup,
-} from "../../../replication/system-group/system-group.js";
+import { CoveyError } from "../../core/errors.js";
+import { Turns } from "../../core/async/turns.js";
+import { parseRecord, type SystemChange, type SystemGroup } from "./system-group.js";
 
 const ATTEMPTS_MAX = 32;
 /** After a conflict, the plans of one node take turns, or each would keep defeating the others. */
