@@ -56,6 +56,18 @@ export class ObjectStoreError extends CoveyError {
   }
 }
 
+/** An object of a backup is missing or has the wrong content. A retry will not help. */
+export class DamagedObjectError extends CoveyError {
+  /** Relative to the cluster's folder. */
+  readonly objectName: string;
+
+  /** `problem` completes the sentence "the backup object NAME …", as in "is missing". */
+  constructor(objectName: string, problem: string) {
+    super("InternalServerError", `the backup object ${objectName} ${problem}`);
+    this.objectName = objectName;
+  }
+}
+
 /** S3's limit. */
 const NAME_BYTES_MAX = 1024;
 

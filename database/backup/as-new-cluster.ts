@@ -1,8 +1,8 @@
 /** Reads this cluster's folder as a new cluster would, which has nothing but the store and the secret (B21). */
+import { DamagedObjectError } from "../../core/object-store.js";
 import type { BackupServices } from "./backup-services.js";
 import type { Inspection } from "./objects/inspection.js";
 import { OtherCluster, type LastState } from "./records/other-clusters.js";
-import { DamagedObjectError } from "./store/backup-store.js";
 
 /**
  * Reads the keys, the newest head and its catalog, and reports what is damaged. It then stores the catalog's damaged parts

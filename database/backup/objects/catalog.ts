@@ -20,7 +20,7 @@ import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { batchesOf } from "../../../core/batches.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { ArnScope } from "../../../core/ids.js";
-import { OBJECT_BYTES_MAX } from "../../../core/object-store.js";
+import { DamagedObjectError, OBJECT_BYTES_MAX } from "../../../core/object-store.js";
 import { CLUSTER_VERSION_0_2 } from "../../../core/version.js";
 import type { SystemGroup } from "../../../replication/system-group/system-group.js";
 import type { TableCatalog } from "../../tables/table-catalog.js";
@@ -30,7 +30,6 @@ import { STORE_RECORD_KEY } from "../store/backup-stores.js";
 import {
   CATALOG_PARTS_PREFIX,
   CATALOG_PREFIX,
-  DamagedObjectError,
   readDocument,
   type BackupStore,
 } from "../store/backup-store.js";

@@ -3,7 +3,8 @@
  * report all of them. The store's other errors are thrown.
  */
 import { createHash } from "node:crypto";
-import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
+import { DamagedObjectError } from "../../../core/object-store.js";
+import type { BackupStore } from "../store/backup-store.js";
 import { baseObjects, fetchAhead, SEGMENT_CONCURRENCY, segmentsFor } from "./archive-objects.js";
 import { splitReferences } from "./lines.js";
 import { basePrefix, LIST_SUFFIX, TOKEN_COUNT, tokensIn } from "./names.js";

@@ -1,6 +1,7 @@
 /** The reader: makes the items of a point from a base and the segments after its start. */
 import type { Clock } from "../../../core/clock.js";
-import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
+import { DamagedObjectError } from "../../../core/object-store.js";
+import type { BackupStore } from "../store/backup-store.js";
 import { baseObjects, changesFor, fetchAhead, readLines } from "./archive-objects.js";
 import { ChangeSorter, mergeLines, throwIfStopped, type SortLimits } from "./change-sorter.js";
 import { itemsOf, type Line } from "./lines.js";

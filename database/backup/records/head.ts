@@ -3,7 +3,8 @@
  * restore tables from the store alone (B7). Heads are never changed, and the one with the highest version counts.
  */
 import { z } from "zod";
-import { DamagedObjectError, readDocument, type BackupStore } from "../store/backup-store.js";
+import { DamagedObjectError } from "../../../core/object-store.js";
+import { readDocument, type BackupStore } from "../store/backup-store.js";
 import { archiveSpanSchema } from "./archive-record.js";
 import { clockHistorySchema } from "./uncertain-times.js";
 

@@ -9,8 +9,9 @@ import type { Clock } from "../../../core/clock.js";
 import { CoveyError, type ErrorCode } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { formatTime } from "../../../core/format-time.js";
+import { DamagedObjectError } from "../../../core/object-store.js";
 import { readCatalog, type Catalog, type PartCache } from "../objects/catalog.js";
-import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
+import type { BackupStore } from "../store/backup-store.js";
 import type { BackupStores } from "../store/backup-stores.js";
 import { pointIn, type ArchiveSpan } from "./archive-record.js";
 import {

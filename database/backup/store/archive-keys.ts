@@ -10,8 +10,8 @@
 import { FINGERPRINT_BYTES } from "../../../access/secret/cluster-secret.js";
 import { sealerOf, type ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { Aead, deriveKey, NONCE_BYTES } from "../../../core/crypto/aead.js";
+import { DamagedObjectError } from "../../../core/object-store.js";
 import type { RandomBytes } from "../../../core/random.js";
-import { DamagedObjectError } from "./backup-store.js";
 
 const FORMAT_VERSION = 1;
 const KEY_BYTES = 32;

@@ -1,8 +1,7 @@
 /** One cluster's folder in the backup bucket. It compresses and seals what it stores, and checks what it reads. */
 import type { z } from "zod";
-import { CoveyError } from "../../../core/errors.js";
 import { FormatError, parseDocument } from "../../../core/json-document.js";
-import type { Bucket } from "../../../core/object-store.js";
+import { DamagedObjectError, type Bucket } from "../../../core/object-store.js";
 
 /** The objects with the cluster's identities. */
 export const CATALOG_PREFIX = "catalog/";
@@ -35,18 +34,6 @@ export interface Compression {
   readonly gunzip: (bytes: Uint8Array, bytesMax: number) => Promise<Uint8Array>;
   /** Yields small chunks, and decompresses only as fast as they are taken. Throws zlib's errors, or that of `chunks`. */
   readonly gunzipStream: (chunks: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
-}
-
-/** An object of a backup is missing or has the wrong content. A retry will not help. */
-export class DamagedObjectError extends CoveyError {
-  /** Relative to the cluster's folder. */
-  readonly objectName: string;
-
-  /** `problem` completes the sentence "the backup object NAME …", as in "is missing". */
-  constructor(objectName: string, problem: string) {
-    super("InternalServerError", `the backup object ${objectName} ${problem}`);
-    this.objectName = objectName;
-  }
 }
 
 /** Reads a JSON object. Rejects like `get`, and with DamagedObjectError if the content does not match the schema. */

@@ -11,11 +11,16 @@ import { z } from "zod";
 import { sealerOf, type ClusterSecrets, type WrappedKeys } from "../../../access/secret/cluster-secrets.js";
 import type { Clock } from "../../../core/clock.js";
 import { CoveyError, validationError } from "../../../core/errors.js";
-import { ObjectStoreError, type Bucket, type ObjectStore } from "../../../core/object-store.js";
+import {
+  DamagedObjectError,
+  ObjectStoreError,
+  type Bucket,
+  type ObjectStore,
+} from "../../../core/object-store.js";
 import type { RandomBytes } from "../../../core/random.js";
 import { parseRecord, type SystemGroup } from "../../../replication/system-group/system-group.js";
 import { ArchiveKeys, NO_SECRET } from "./archive-keys.js";
-import { DamagedObjectError, type BackupStore, type Compression } from "./backup-store.js";
+import type { BackupStore, Compression } from "./backup-store.js";
 import { SealedFolder } from "./sealed-folder.js";
 
 export const STORE_RECORD_KEY = "object-store";

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import {
   checkObjectSize,
+  DamagedObjectError,
   ObjectStoreError,
   type Bucket,
   type ListedObject,
@@ -10,7 +11,6 @@ import type { ArchiveKeys } from "./archive-keys.js";
 import {
   CATALOG_PARTS_PREFIX,
   CATALOG_PREFIX,
-  DamagedObjectError,
   type BackupStore,
   type Compression,
   type StoredObject,

@@ -4,6 +4,7 @@
  * have lost the end of a table's window, or the whole table. The last point that the store has then becomes a backup.
  */
 import type { Epoch } from "../../../core/ids.js";
+import { DamagedObjectError } from "../../../core/object-store.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import { readCatalog } from "../../backup/objects/catalog.js";
 import type { ArchiveSpan } from "../../backup/records/archive-record.js";
@@ -18,7 +19,7 @@ import { intactHeads, listHeads, parseHeadName } from "../../backup/records/head
 import { listManifests, readManifest, writeManifest } from "../../backup/records/manifests.js";
 import { pointManifest } from "../../backup/records/other-clusters.js";
 import { requestHash } from "../../backup/new-backup.js";
-import { DamagedObjectError, type BackupStore } from "../../backup/store/backup-store.js";
+import type { BackupStore } from "../../backup/store/backup-store.js";
 import type { Attempt, Job, JobHandle, Task } from "../runner/job.js";
 import type { BackupJobContext } from "./backup-task.js";
 

@@ -7,8 +7,8 @@
  * few nodes (B22). The count starts again after progress, and when a process survives an attempt and tries again.
  */
 import { CoveyError } from "../../../core/errors.js";
+import { DamagedObjectError } from "../../../core/object-store.js";
 import { reached } from "../../../core/reached.js";
-import type { BackupServices } from "../../backup/backup-services.js";
 import {
   CANCELLED,
   tooManyChanges,
@@ -17,7 +17,6 @@ import {
   type JobFailure,
   type JobUpdate,
 } from "../../backup/records/bulk-jobs.js";
-import { DamagedObjectError } from "../../backup/store/backup-store.js";
 import type { Attempt, Job, JobContext, JobHandle, Task } from "../runner/job.js";
 import { BucketUnreachable, failureOf } from "./job-failure.js";
 
@@ -27,7 +26,10 @@ const CANCEL_ATTEMPTS_MAX = 32;
 /** How long an import or export retries an unreachable bucket. A permanent error can look like an outage. */
 const BUCKET_WAIT_MS = 24 * 3_600_000;
 
-type Context = JobContext & { readonly backup: BackupServices; readonly newUuid: () => string };
+interface Context extends JobContext {
+  readonly backup: { readonly archiver: { reportDamage(objectName: string): Promise<unknown> } };
+  readonly newUuid: () => string;
+}
 
 /** One attempt at a job. `save` throws a CoveyError if the job has ended or another node has taken over; let it propagate. */
 export interface BulkRun<State> extends Attempt {

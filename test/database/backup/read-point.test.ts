@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { DamagedObjectError } from "../../../core/object-store.js";
 import { BaseWriter } from "../../../database/backup/objects/base-writer.js";
 import { Inspection } from "../../../database/backup/objects/inspection.js";
 import { parseName, segmentName } from "../../../database/backup/objects/names.js";
 import type { Point } from "../../../database/backup/objects/point.js";
 import { readPoint, readVersions, type ReadOptions } from "../../../database/backup/objects/read-point.js";
 import { SegmentWriter } from "../../../database/backup/objects/segment-writer.js";
-import { DamagedObjectError } from "../../../database/backup/store/backup-store.js";
 import { IS_LONG } from "../../harness/mode.js";
 import { collect, KEYS, signal, TestArchive, textOf, type Write } from "./test-archive.js";
 

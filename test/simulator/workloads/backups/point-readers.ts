@@ -2,12 +2,13 @@
 import { ClusterSecrets } from "../../../../access/secret/cluster-secrets.js";
 import type { Item } from "../../../../core/items/attribute-value.js";
 import { decodeItem } from "../../../../core/items/item-codec.js";
+import { DamagedObjectError } from "../../../../core/object-store.js";
 import { nextBetween, nextInteger, type Random } from "../../../../core/random.js";
 import type { Point } from "../../../../database/backup/objects/point.js";
 import { readPoint, type ReadOptions } from "../../../../database/backup/objects/read-point.js";
 import { pointIn, type Span } from "../../../../database/backup/records/archive-record.js";
 import { readHead } from "../../../../database/backup/records/head.js";
-import { DamagedObjectError, type BackupStore } from "../../../../database/backup/store/backup-store.js";
+import type { BackupStore } from "../../../../database/backup/store/backup-store.js";
 import { BackupStores } from "../../../../database/backup/store/backup-stores.js";
 import { InvariantViolation } from "../../../checkers/violation.js";
 import { backupDependencies } from "../../../support/backup-dependencies.js";
