@@ -17,7 +17,7 @@ import type { Scratch } from "./objects/scratch.js";
 import { PartitionChanges } from "./partition-changes.js";
 import { Archives } from "./records/archives.js";
 import { Backups } from "./records/backups.js";
-import { BulkJobs } from "./records/bulk-jobs.js";
+import { BulkJobs } from "../jobs/bulk/bulk-jobs.js";
 import { EXPORTS, type ExportState } from "./records/exports.js";
 import { IMPORTS, RESTORES, type ImportState, type RestoreState } from "./records/load-jobs.js";
 import type { Now } from "./records/uncertain-times.js";

@@ -6,7 +6,7 @@ import { awaitsBackups, lacksSystemBackup } from "./deleted-table.js";
 import { isDamaged, type Span } from "./records/archive-record.js";
 import type { Gap } from "./records/archives.js";
 import { createdAtMsOf, parseBackupArn, pinNameOf, type BackupRecord } from "./records/backup-record.js";
-import { CANCELLED, type BulkJob } from "./records/bulk-jobs.js";
+import { CANCELLED, type BulkJob } from "../jobs/bulk/bulk-jobs.js";
 
 export const JOB_KINDS = ["backup", "restore", "import", "export", "verification"] as const;
 /** A failure is reported for this long. */

@@ -9,7 +9,7 @@ import { ArchiveGarbage } from "./archive/archive-garbage.js";
 import { ArchiveKeeper } from "./archive/archive-keeper.js";
 import { ArchiveRounds } from "./archive/archive-rounds.js";
 import { BacklogBound, type BacklogBoundOptions } from "./archive/backlog-bound.js";
-import { BulkJobDriver } from "./backup/bulk-job-driver.js";
+import { BulkJobDriver } from "./bulk/bulk-job-driver.js";
 import { exportWork } from "./backup/export.js";
 import { importWork } from "./backup/import.js";
 import { restoreWork } from "./backup/restore.js";

@@ -1,6 +1,6 @@
 /** The state of an export's job, and the names of the export and its files. Times are Unix seconds. */
 import { z } from "zod";
-import type { BulkJob, JobKind } from "./bulk-jobs.js";
+import type { BulkJob, JobKind } from "../../jobs/bulk/bulk-jobs.js";
 
 const exportSchema = z.object({
   tableArn: z.string(),

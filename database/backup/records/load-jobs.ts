@@ -1,7 +1,7 @@
 /** The state of the two bulk jobs that fill a new table: restores and imports. */
 import { z } from "zod";
 import { pointSchema } from "../objects/point.js";
-import type { JobKind } from "./bulk-jobs.js";
+import type { JobKind } from "../../jobs/bulk/bulk-jobs.js";
 
 const loadSchema = z.object({
   /** The new table. */

@@ -8,7 +8,7 @@ import type { Point } from "../objects/point.js";
 import { pointIn } from "./archive-record.js";
 import type { Archives } from "./archives.js";
 import type { Backups } from "./backups.js";
-import { BulkJobs, type BulkJob, type BulkJobsOptions, type JobFailure } from "./bulk-jobs.js";
+import { BulkJobs, type BulkJob, type BulkJobsOptions, type JobFailure } from "../../jobs/bulk/bulk-jobs.js";
 import { commitPlan, RecordMap } from "../../../replication/system-group/record-map.js";
 
 const findingsSchema = z.object({

@@ -18,9 +18,9 @@ import {
   type ExportState,
 } from "../../backup/records/exports.js";
 import type { JobContext } from "../runner/job.js";
-import type { BulkRun, BulkWork } from "./bulk-job-driver.js";
+import type { BulkRun, BulkWork } from "../bulk/bulk-job-driver.js";
 import { describeDataFile, manifestsOf, type DataFile } from "./export-manifests.js";
-import { bucketError, JobFailed } from "./job-failure.js";
+import { bucketError, JobFailed } from "../bulk/job-failure.js";
 
 /** A data file ends with the item that brings it to this size before compression. */
 const FILE_BYTES = 16 * 1024 * 1024;

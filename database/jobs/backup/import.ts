@@ -10,12 +10,12 @@ import { RECORD_BYTES_MAX, RecordSplitter, type InputRecord } from "../../../cor
 import { decompress, digestOfFiles, listImportFiles } from "../../backup/formats/import-files.js";
 import { newLineParser, type LineParser } from "../../backup/formats/import-lines.js";
 import { InvalidInput, ITEM_TOO_LARGE, SlowInput } from "../../backup/formats/invalid-input.js";
-import type { JobFailure, JobUpdate } from "../../backup/records/bulk-jobs.js";
+import type { JobFailure, JobUpdate } from "../bulk/bulk-jobs.js";
 import type { ImportState } from "../../backup/records/load-jobs.js";
 import { STORED_ITEM_BYTES_MAX } from "../../commands/size-limits.js";
 import { checkIndexKeys } from "../../tables/index-keys.js";
-import type { BulkRun, BulkWork } from "./bulk-job-driver.js";
-import { bucketError, JobFailed } from "./job-failure.js";
+import type { BulkRun, BulkWork } from "../bulk/bulk-job-driver.js";
+import { bucketError, JobFailed } from "../bulk/job-failure.js";
 import { loadWork, type ItemSink, type LoadOptions, type LoadSource } from "./load-run.js";
 
 /** An import logs only this many of its errors, so that a file in the wrong format cannot flood the log. */

@@ -12,13 +12,13 @@ import { CoveyError } from "../../../core/errors.js";
 import type { Epoch } from "../../../core/ids.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import type { BackupServices } from "../../backup/backup-services.js";
-import { CANCELLED, type BulkJob, type JobFailure, type JobUpdate } from "../../backup/records/bulk-jobs.js";
+import { CANCELLED, type BulkJob, type JobFailure, type JobUpdate } from "../bulk/bulk-jobs.js";
 import type { LoadState } from "../../backup/records/load-jobs.js";
 import type { CatalogEntry } from "../../tables/table-catalog.js";
 import { unclosedTable, type DeletedTable, type TableDefinition } from "../../tables/table-definition.js";
 import type { JobContext } from "../runner/job.js";
-import type { BulkRun, BulkWork } from "./bulk-job-driver.js";
-import { JobFailed } from "./job-failure.js";
+import type { BulkRun, BulkWork } from "../bulk/bulk-job-driver.js";
+import { JobFailed } from "../bulk/job-failure.js";
 import { TableLoader } from "./table-loader.js";
 
 const SAVE_INTERVAL_MS = 2_000;

@@ -3,11 +3,11 @@ import { decodeItem } from "../../../core/items/item-codec.js";
 import { itemSize } from "../../../core/items/item-size.js";
 import type { Point } from "../../backup/objects/point.js";
 import { readPoint } from "../../backup/objects/read-point.js";
-import type { JobUpdate } from "../../backup/records/bulk-jobs.js";
+import type { JobUpdate } from "../bulk/bulk-jobs.js";
 import { restorePinName, type RestoreState } from "../../backup/records/load-jobs.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
-import type { BulkRun, BulkWork } from "./bulk-job-driver.js";
-import { JobFailed } from "./job-failure.js";
+import type { BulkRun, BulkWork } from "../bulk/bulk-job-driver.js";
+import { JobFailed } from "../bulk/job-failure.js";
 import { loadWork, type ItemSink, type LoadOptions, type LoadSource } from "./load-run.js";
 
 const CURSOR_CONTEXT = Buffer.from("restore cursor");

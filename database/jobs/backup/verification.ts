@@ -11,7 +11,7 @@ import { pointsCovering } from "../../backup/records/archive-record.js";
 import type { VerificationState } from "../../backup/records/verifications.js";
 import type { BackupStore } from "../../backup/store/backup-store.js";
 import type { JobContext } from "../runner/job.js";
-import type { BulkRun, BulkWork } from "./bulk-job-driver.js";
+import type { BulkRun, BulkWork } from "../bulk/bulk-job-driver.js";
 
 const SAVE_MS = 1_000;
 

@@ -1,7 +1,7 @@
 /** What imports and exports share: the members that name a place in a bucket, client tokens, and pages of jobs. */
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { checkPrefix, type Bucket } from "../../../core/object-store.js";
-import type { BulkJob } from "../../backup/records/bulk-jobs.js";
+import type { BulkJob } from "../../jobs/bulk/bulk-jobs.js";
 import type { RequestContext } from "../../database.js";
 import type { Shape } from "../../validation/shape.js";
 import type { OperationPermission, Services } from "../operation.js";

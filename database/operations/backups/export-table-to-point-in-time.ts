@@ -2,7 +2,7 @@ import { CoveyError, validationError } from "../../../core/errors.js";
 import { checkObjectName } from "../../../core/object-store.js";
 import type { ExportFormat } from "../../backup/formats/export-lines.js";
 import type { Span } from "../../backup/records/archive-record.js";
-import type { Commit } from "../../backup/records/bulk-jobs.js";
+import type { Commit } from "../../jobs/bulk/bulk-jobs.js";
 import {
   dataFileName,
   exportFileName,

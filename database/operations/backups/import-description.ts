@@ -1,6 +1,6 @@
 /** The ARNs and descriptions of imports. */
 import { validationError } from "../../../core/errors.js";
-import { CANCELLED, type BulkJob } from "../../backup/records/bulk-jobs.js";
+import { CANCELLED, type BulkJob } from "../../jobs/bulk/bulk-jobs.js";
 import type { ImportState } from "../../backup/records/load-jobs.js";
 import type { DatabaseConfig } from "../../database-config.js";
 import { seconds, tableArn } from "../../tables/table-description.js";

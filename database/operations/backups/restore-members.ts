@@ -1,7 +1,7 @@
 /** What the two restore operations share: the new table's definition with its overrides, and the start of the job. */
 import { CoveyError } from "../../../core/errors.js";
 import type { BackedUpTable } from "../../backup/records/backup-record.js";
-import type { Commit } from "../../backup/records/bulk-jobs.js";
+import type { Commit } from "../../jobs/bulk/bulk-jobs.js";
 import type { RestoreState } from "../../backup/records/load-jobs.js";
 import type { RequestContext } from "../../database.js";
 import { jsonResponse } from "../../responses/json-bytes.js";

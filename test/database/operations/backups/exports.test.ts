@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Item } from "../../../../core/items/attribute-value.js";
 import { ObjectStoreError } from "../../../../core/object-store.js";
-import { BulkJobDriver } from "../../../../database/jobs/backup/bulk-job-driver.js";
+import { BulkJobDriver } from "../../../../database/jobs/bulk/bulk-job-driver.js";
 import { exportWork } from "../../../../database/jobs/backup/export.js";
 import { JobRunner } from "../../../../database/jobs/runner/job-runner.js";
 import { arbitraryItem } from "../../../core/items/arbitrary-values.js";

@@ -5,7 +5,7 @@ import { CoveyError } from "../../../../core/errors.js";
 import { SlowInput } from "../../../../database/backup/formats/invalid-input.js";
 import { decodeLoadResult } from "../../../../database/commands/load-command.js";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
-import { BulkJobDriver } from "../../../../database/jobs/backup/bulk-job-driver.js";
+import { BulkJobDriver } from "../../../../database/jobs/bulk/bulk-job-driver.js";
 import { importWork } from "../../../../database/jobs/backup/import.js";
 import { JobRunner } from "../../../../database/jobs/runner/job-runner.js";
 import { LAZY_FORMATS } from "../../../../node/composition/lazy-formats.js";

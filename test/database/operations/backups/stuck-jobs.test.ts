@@ -1,7 +1,7 @@
 /** No restore, import, export or verification keeps its slot for good (B22). */
 import { describe, expect, it, onTestFinished } from "vitest";
 import { ObjectStoreError } from "../../../../core/object-store.js";
-import type { BulkJobs, JobUpdate } from "../../../../database/backup/records/bulk-jobs.js";
+import type { BulkJobs, JobUpdate } from "../../../../database/jobs/bulk/bulk-jobs.js";
 import type { RequestContext } from "../../../../database/database.js";
 import { TABLES } from "../../../support/policies.js";
 import { runFor, runThrough, runUntil } from "../../../support/run-clock.js";

@@ -1,7 +1,7 @@
 /** Decides which errors end a bulk job (B22). After any other error, the job is tried again. */
 import { CoveyError, type ErrorCode } from "../../../core/errors.js";
 import { DamagedObjectError, ObjectStoreError } from "../../../core/object-store.js";
-import type { JobFailure } from "../../backup/records/bulk-jobs.js";
+import type { JobFailure } from "./bulk-jobs.js";
 
 /** Errors that a retry would only repeat. */
 const LASTING_CODES: ReadonlySet<ErrorCode> = new Set([

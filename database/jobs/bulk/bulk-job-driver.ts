@@ -16,7 +16,7 @@ import {
   type BulkJobs,
   type JobFailure,
   type JobUpdate,
-} from "../../backup/records/bulk-jobs.js";
+} from "./bulk-jobs.js";
 import type { Attempt, Job, JobContext, JobHandle, Task } from "../runner/job.js";
 import { BucketUnreachable, failureOf } from "./job-failure.js";
 
