@@ -1,7 +1,7 @@
 /** Moves a cluster to a new, empty object store when the old one is lost or abandoned (B18). */
+import { commitPlan } from "../../replication/system-group/transact.js";
 import type { BackupServices } from "./backup-services.js";
 import { markDeleting } from "./records/backups.js";
-import { commitPlan } from "../../replication/system-group/record-map.js";
 
 /**
  * Forgets all backups and restorable times, because their objects are not in the new store. Tables with point-in-time

@@ -1,5 +1,6 @@
 /** DeleteTable backs up a table that has point-in-time recovery (B11). This file makes that backup, and lets an operator skip it. */
 import { validationError } from "../../core/errors.js";
+import { commitPlan } from "../../replication/system-group/transact.js";
 import { derivedDataOf } from "../tables/derived-data.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
@@ -8,7 +9,6 @@ import { newBackupRecord, requestHash, type NewBackup } from "./new-backup.js";
 import type { Archives } from "./records/archives.js";
 import { pinNameOf } from "./records/backup-record.js";
 import { putBackup, type Backups } from "./records/backups.js";
-import { commitPlan } from "../../replication/system-group/record-map.js";
 
 const LIFETIME_MS = 35 * 86_400_000;
 

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { CoveyError } from "../../core/errors.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
+import { transact } from "../../replication/system-group/transact.js";
 import type { ReferenceTime } from "../reference-time.js";
 import { withoutKeys, type TableDefinition } from "../tables/table-definition.js";
 import type { Archiver } from "./archive/archiver.js";
@@ -12,7 +13,6 @@ import { putBackup, type Backups } from "./records/backups.js";
 
 /** Concurrent requests may exceed it. DeleteTable's backups do not count, because nobody can delete them to make room. */
 const BACKUPS_MAX = 10_000;
-const ATTEMPTS_MAX = 16;
 
 export interface NewBackup extends Pick<BackupRecord, "request" | "name" | "origin"> {
   /** If absent, the backup never expires. */
@@ -70,14 +70,14 @@ export function newBackupRecord(
  * Starts a backup with every write that was acknowledged before the call, and none that begins after it resolves (B12).
  * If the same request has made a backup already, resolves to that one. Rejects with CoveyError.
  */
-export async function startBackup(
+export function startBackup(
   services: Services,
   table: TableDefinition,
   wanted: NewBackup,
 ): Promise<BackupRecord> {
   const { group, backups, archiver } = services;
-  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-    await group.refresh();
+  const limit = { attemptsMax: 16, message: `too many concurrent backups of one table: ${table.name}` };
+  return transact(group, limit, async () => {
     const known = backups.byRequest(wanted.request);
     if (known === undefined) {
       const counted = backups.all().filter(({ backup }) => backup.origin !== "deletedTable");
@@ -91,7 +91,6 @@ export async function startBackup(
     // An earlier attempt may have ended between the pin and its mark, so a known backup is pinned again.
     const backup = known?.backup ?? newBackupRecord(services, table, wanted);
     const second = await archiver.pinNow(pinNameOf(backup), table, [putBackup(backup, known?.version ?? 0)]);
-    if (second !== undefined) return backup;
-  }
-  throw new CoveyError("ThrottlingException", `too many concurrent backups of one table: ${table.name}`);
+    return second === undefined ? undefined : backup;
+  });
 }

@@ -1,9 +1,9 @@
 /** All background jobs of a node. README.md says how to add one. */
 import { CoveyError, validationError } from "../../core/errors.js";
 import { pause } from "../../core/async/pause.js";
+import { commitPlan } from "../../replication/system-group/transact.js";
 import type { BackupServices } from "../backup/backup-services.js";
 import { markDeleting } from "../backup/records/backups.js";
-import { commitPlan } from "../../replication/system-group/record-map.js";
 import type { DeletedTable, TableDefinition } from "../tables/table-definition.js";
 import { ArchiveGarbage } from "./archive/archive-garbage.js";
 import { ArchiveKeeper } from "./archive/archive-keeper.js";

@@ -13,6 +13,7 @@ import { CoveyError } from "../../core/errors.js";
 import type { Epoch } from "../../core/ids.js";
 import type { WriteOptions } from "../../replication/partitions.js";
 import { countOf, type SystemChange, type SystemGroup } from "../../replication/system-group/system-group.js";
+import { transact } from "../../replication/system-group/transact.js";
 import { lossEpochsOf } from "./accepted-loss.js";
 import {
   needsItems,
@@ -321,18 +322,9 @@ export class TableCatalog implements TableLookup {
     return { ...table, derived: { ...table.derived, repaired } };
   }
 
-  /**
-   * Calls `once`, retrying while it conflicts with concurrent changes to the same table. The catalog is refreshed
-   * before every call. The system group rejects a write based on stale data, but cannot catch a stale read that leads
-   * `once` to throw or do nothing.
-   */
-  async #attempt<T>(name: string, once: () => Promise<T | undefined>): Promise<T> {
-    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      await this.#group.refresh();
-      const result = await once();
-      if (result !== undefined) return result;
-    }
-    throw new CoveyError("ThrottlingException", `too many concurrent changes to one table: ${name}`);
+  #attempt<T>(name: string, once: () => Promise<T | undefined>): Promise<T> {
+    const message = `too many concurrent changes to one table: ${name}`;
+    return transact(this.#group, { attemptsMax: ATTEMPTS_MAX, message }, once);
   }
 
   #load(key: string): void {

@@ -1,12 +1,6 @@
 /** Typed access to the JSON records of the system group. */
 import type { z } from "zod";
-import { CoveyError } from "../../core/errors.js";
-import { Turns } from "../../core/async/turns.js";
 import { parseRecord, type SystemChange, type SystemGroup } from "./system-group.js";
-
-const ATTEMPTS_MAX = 32;
-/** After a conflict, the plans of one node take turns, or each would keep defeating the others. */
-const retries = new WeakMap<SystemGroup, Turns>();
 
 /** The records under one prefix, decoded when they change. Each is known by the rest of its key. */
 export class RecordMap<T> {
@@ -66,34 +60,4 @@ export class RecordMap<T> {
     if (record === undefined) this.#values.delete(name);
     else this.#values.set(name, parseRecord(this.#schema, record));
   }
-}
-
-/**
- * Refreshes this node's copy, calls `plan`, and commits its changes together with `alongWith`. After a conflict, it
- * plans again. Resolves to false if `plan` returns undefined or `alongWith` is out of date. Rejects with CoveyError.
- */
-export async function commitPlan(
-  group: SystemGroup,
-  plan: () => readonly SystemChange[] | undefined,
-  alongWith: readonly SystemChange[] = [],
-): Promise<boolean> {
-  /** Resolves to undefined after a conflict. */
-  const attempt = async (): Promise<boolean | undefined> => {
-    await group.refresh();
-    if (alongWith.some(({ key, expectedVersion }) => (group.get(key)?.version ?? 0) !== expectedVersion))
-      return false;
-    const planned = plan();
-    if (planned === undefined) return false;
-    const changes = [...planned, ...alongWith];
-    return changes.length === 0 || (await group.compareAndSet(changes)) !== undefined ? true : undefined;
-  };
-  const retry = async (): Promise<boolean> => {
-    for (let count = 1; count < ATTEMPTS_MAX; count++) {
-      const isCommitted = await attempt();
-      if (isCommitted !== undefined) return isCommitted;
-    }
-    throw new CoveyError("ThrottlingException", "too many concurrent changes to the backups of one table");
-  };
-  if (!retries.has(group)) retries.set(group, new Turns(1));
-  return (await attempt()) ?? (await retries.get(group)!.take(retry));
 }

@@ -5,10 +5,10 @@
 import { CoveyError } from "../../../core/errors.js";
 import { Turns } from "../../../core/async/turns.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
+import { commitPlan } from "../../../replication/system-group/transact.js";
 import { BaseWriter } from "../objects/base-writer.js";
 import type { Base } from "../objects/point.js";
 import { isDamaged, type Archive, type Scan } from "../records/archive-record.js";
-import { commitPlan } from "../../../replication/system-group/record-map.js";
 import type { ArchiveContext } from "./archive-context.js";
 import type { Rounds } from "./rounds.js";
 

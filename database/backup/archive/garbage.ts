@@ -4,12 +4,12 @@
  */
 import { createHash } from "node:crypto";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
+import { commitPlan } from "../../../replication/system-group/transact.js";
 import { catalogObjects } from "../objects/catalog.js";
 import { basePrefix, logPrefix, parseName } from "../objects/names.js";
 import type { Base } from "../objects/point.js";
 import { baseFor, type Archive } from "../records/archive-record.js";
 import { intactHeads, listHeads } from "../records/head.js";
-import { commitPlan } from "../../../replication/system-group/record-map.js";
 import { CATALOG_PARTS_PREFIX, CATALOG_PREFIX, type BackupStore } from "../store/backup-store.js";
 import type { ArchiveContext } from "./archive-context.js";
 import type { Rounds } from "./rounds.js";

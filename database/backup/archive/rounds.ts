@@ -10,12 +10,12 @@ import { pause } from "../../../core/async/pause.js";
 import { sharedRuns } from "../../../core/async/turns.js";
 import { DamagedObjectError } from "../../../core/object-store.js";
 import { reached } from "../../../core/reached.js";
+import { commitPlan } from "../../../replication/system-group/transact.js";
 import { lossEpochsOf, recordLoss } from "../../tables/accepted-loss.js";
 import { SegmentWriter } from "../objects/segment-writer.js";
 import type { ClockState } from "../partition-changes.js";
 import type { Archive, EndReason, Log, Round } from "../records/archive-record.js";
 import { headName, intactHeads, listHeads, parseHeadName, type Head } from "../records/head.js";
-import { commitPlan } from "../../../replication/system-group/record-map.js";
 import type { BackupStore } from "../store/backup-store.js";
 import type { ArchiveContext } from "./archive-context.js";
 

@@ -7,6 +7,7 @@ import { CoveyError } from "../../../core/errors.js";
 import { formatTime } from "../../../core/format-time.js";
 import type { Epoch } from "../../../core/ids.js";
 import type { SystemChange, SystemGroup } from "../../../replication/system-group/system-group.js";
+import { commitPlan } from "../../../replication/system-group/transact.js";
 import type { TableLookup } from "../../tables/table-catalog.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import type { Point } from "../objects/point.js";
@@ -25,7 +26,7 @@ import {
   type Scan,
   type Span,
 } from "./archive-record.js";
-import { commitPlan, RecordMap } from "../../../replication/system-group/record-map.js";
+import { RecordMap } from "../../../replication/system-group/record-map.js";
 import {
   checkCertain,
   historyAfter,

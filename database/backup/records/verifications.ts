@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { CoveyError, validationError } from "../../../core/errors.js";
 import type { SystemChange, SystemGroup } from "../../../replication/system-group/system-group.js";
+import { commitPlan } from "../../../replication/system-group/transact.js";
 import type { TableCatalog } from "../../tables/table-catalog.js";
 import { NO_FINDINGS } from "../objects/inspection.js";
 import type { Point } from "../objects/point.js";
@@ -9,7 +10,7 @@ import { pointIn } from "./archive-record.js";
 import type { Archives } from "./archives.js";
 import type { Backups } from "./backups.js";
 import { BulkJobs, type BulkJob, type BulkJobsOptions, type JobFailure } from "../../jobs/bulk/bulk-jobs.js";
-import { commitPlan, RecordMap } from "../../../replication/system-group/record-map.js";
+import { RecordMap } from "../../../replication/system-group/record-map.js";
 
 const findingsSchema = z.object({
   objects: z.number(),

@@ -11,7 +11,7 @@ import { DamagedObjectError } from "../../../core/object-store.js";
 import { reached } from "../../../core/reached.js";
 import {
   CANCELLED,
-  tooManyChanges,
+  CONFLICT_LIMIT,
   type BulkJob,
   type BulkJobs,
   type JobFailure,
@@ -22,7 +22,6 @@ import { BucketUnreachable, failureOf } from "./job-failure.js";
 
 /** High enough for a rolling restart, which can hit one owner after another while a job sorts its changes. */
 const TAKEOVERS_MAX = 4;
-const CANCEL_ATTEMPTS_MAX = 32;
 /** How long an import or export retries an unreachable bucket. A permanent error can look like an outage. */
 const BUCKET_WAIT_MS = 24 * 3_600_000;
 
@@ -135,13 +134,13 @@ export class BulkJobDriver<State> implements Job<BulkTask> {
   /** Ends a job, whichever node runs it. Resolves to false if no such job is running. Rejects with CoveyError. */
   async cancel(id: string): Promise<boolean> {
     const { jobs } = this.#work;
-    for (let attempt = 0; attempt < CANCEL_ATTEMPTS_MAX; attempt++) {
+    for (let attempt = 0; attempt < CONFLICT_LIMIT.attemptsMax; attempt++) {
       const job = jobs.get(id);
       if (job === undefined || job.endedAtMs !== undefined) return false;
       if (await this.#work.fail(job, { code: CANCELLED, message: "An operator canceled the job" }))
         return true;
     }
-    throw tooManyChanges();
+    throw new CoveyError("ThrottlingException", CONFLICT_LIMIT.message);
   }
 
   #failureAfterWaiting({ id, fraction, itemCount }: BulkJob<State>, error: unknown): JobFailure | undefined {

@@ -13,6 +13,7 @@ import {
   type SystemGroup,
   type SystemRecord,
 } from "../../../replication/system-group/system-group.js";
+import { transact } from "../../../replication/system-group/transact.js";
 import type { ReferenceTime } from "../../reference-time.js";
 
 /** How many jobs of each group can run at a time (B23). */
@@ -29,7 +30,10 @@ const HISTORY_MAX = 1_000;
 const HISTORY_BYTES_MAX = 4 * 2 ** 20;
 /** A start deletes at most this many old records, to keep its log entry small. */
 const DELETIONS_MAX = 16;
-const ATTEMPTS_MAX = 32;
+export const CONFLICT_LIMIT = {
+  attemptsMax: 32,
+  message: "too many restores, imports and exports at the same time",
+};
 
 /** The failure code of a job that an operator has canceled, or whose new table was deleted before it was complete. */
 export const CANCELLED = "Cancelled";
@@ -163,14 +167,13 @@ export class BulkJobs<State> {
    * running, the kind's `conflict` error, or the error of `prepare`.
    */
   async start({ token: value, parameters, tenant, prepare }: JobRequest<State>): Promise<BulkJob<State>> {
-    const { clock, newUuid } = this.#options;
+    const { group, clock, newUuid } = this.#options;
     const digest = createHash("sha256").update(JSON.stringify(parameters)).digest("base64");
     const token = value === undefined ? undefined : { value, digest };
     const startedAtMs = Math.floor(clock.wallMs());
     const id = `${String(startedAtMs).padStart(14, "0")}-${newUuid().slice(-8)}`;
     const key = this.#prefix + id;
-    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      await this.refresh();
+    return await transact(group, CONFLICT_LIMIT, async () => {
       const running = this.#runningList();
       const all = this.#all();
       const earlier = token && this.#withToken(all, token);
@@ -180,7 +183,7 @@ export class BulkJobs<State> {
         prepared = await prepare(id);
       } catch (error) {
         // Another attempt of this request may have just succeeded, and taken the table's name.
-        if (error instanceof CoveyError && this.#runningList().version !== running.version) continue;
+        if (error instanceof CoveyError && this.#runningList().version !== running.version) return undefined;
         throw error;
       }
       const { state, commit = this.#commit } = prepared;
@@ -198,12 +201,11 @@ export class BulkJobs<State> {
         { key: RUNNING_KEY, expectedVersion: running.version, value: encodeJson([...running.keys, key]) },
         ...this.#oldRecords(all),
       ];
-      if (!(await commit(changes))) continue;
-      const started = this.#decode(this.#options.group.get(key)!);
+      if (!(await commit(changes))) return undefined;
+      const started = this.#decode(group.get(key)!);
       this.onOwnStart?.(started);
       return started;
-    }
-    throw tooManyChanges();
+    });
   }
 
   /** Changes a running job. Resolves to undefined if its record is no longer at `job.version`. */
@@ -222,18 +224,16 @@ export class BulkJobs<State> {
     result: JobUpdate<State> & { readonly failure?: JobFailure },
     alongWith: () => readonly SystemChange[],
   ): Promise<boolean> {
-    const { clock, time } = this.#options;
+    const { group, clock, time } = this.#options;
     const endedAtMs = Math.floor(time.latest(clock.wallMs()));
     const ended = this.#replace({ ...job, ...(!result.failure && { fraction: 1 }), ...result, endedAtMs });
-    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      await this.refresh();
+    return await transact(group, CONFLICT_LIMIT, async () => {
       if (this.get(job.id)?.version !== job.version) return false;
       const { keys, version } = this.#runningList();
       const value = encodeJson(keys.filter((key) => key !== ended.key));
       const running = { key: RUNNING_KEY, expectedVersion: version, value };
-      if (await this.#commit([ended, running, ...alongWith()])) return true;
-    }
-    throw tooManyChanges();
+      return (await this.#commit([ended, running, ...alongWith()])) ? true : undefined;
+    });
   }
 
   readonly #commit: Commit = async (changes) =>
@@ -328,8 +328,4 @@ function tooManyJobs(limit: string): CoveyError {
     "LimitExceededException",
     `Subscriber limit exceeded: only ${limit} can run at the same time`,
   );
-}
-
-export function tooManyChanges(): CoveyError {
-  return new CoveyError("ThrottlingException", "too many restores, imports and exports at the same time");
 }

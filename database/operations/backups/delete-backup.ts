@@ -1,5 +1,6 @@
 /** Marks a backup as deleted. `BackupFinisher` then removes its manifest and its pin. */
 import { CoveyError, validationError } from "../../../core/errors.js";
+import { transact } from "../../../replication/system-group/transact.js";
 import { backupNotFound, type BackupRecord } from "../../backup/records/backup-record.js";
 import { markDeleting } from "../../backup/records/backups.js";
 import { readManifest, type Manifest } from "../../backup/records/manifests.js";
@@ -10,8 +11,6 @@ import type { Operation, Services } from "../operation.js";
 import { backupDescription, backupTypeOf } from "./backup-description.js";
 import { BACKUP_ARN, backupPermission, checkBackupArn } from "./backup-members.js";
 import { beforeDeadline } from "./deadline.js";
-
-const ATTEMPTS_MAX = 16;
 
 export const deleteBackup: Operation<{ readonly BackupArn: string }> = {
   name: "DeleteBackup",
@@ -27,8 +26,8 @@ export const deleteBackup: Operation<{ readonly BackupArn: string }> = {
   async run({ BackupArn: arn }, context, services) {
     checkBackupArn(arn, this.name, services);
     const { group, backups, others } = services.backup;
-    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      await group.refresh();
+    const limit = { attemptsMax: 16, message: `too many concurrent changes to one backup: ${arn}` };
+    return await transact(group, limit, async () => {
       const entry = backups.byArn(arn);
       if (entry === undefined) {
         const { clusterId } = await beforeDeadline(context, services, (signal) => others.find(arn, signal));
@@ -41,7 +40,7 @@ export const deleteBackup: Operation<{ readonly BackupArn: string }> = {
       refuseIfKept(backup, arn);
       const manifest =
         backup.state === "available" ? await manifestIfReadable(backup, context, services) : undefined;
-      if ((await group.compareAndSet([markDeleting(entry)])) === undefined) continue;
+      if ((await group.compareAndSet([markDeleting(entry)])) === undefined) return undefined;
       const deleted = { ...backup, state: "deleting" } as const;
       const definition = manifest?.definition ?? backup.definition;
       return jsonResponse({
@@ -52,8 +51,7 @@ export const deleteBackup: Operation<{ readonly BackupArn: string }> = {
           manifest?.point.base.itemCount,
         ),
       });
-    }
-    throw new CoveyError("ThrottlingException", `too many concurrent changes to one backup: ${arn}`);
+    });
   },
 };
 
