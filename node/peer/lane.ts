@@ -9,10 +9,10 @@
  * who opened it.
  */
 import type { IssuedCertificate } from "../../access/tls/node-certificates.js";
+import { backoffMs } from "../../core/async/backoff.js";
 import type { NodeId } from "../../core/ids.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import { peerTlsOptions } from "../tls/peer-tls.js";
-import { backoffMs } from "./backoff.js";
 import { OpenedCall } from "./call/opened-call.js";
 import {
   compareStreams,

@@ -2,7 +2,7 @@
  * Exponential backoff for reopening a stream. Jitter keeps all peers from reconnecting to a restarted node at the same
  * moment.
  */
-import { nextBetween, type Random } from "../../core/random.js";
+import { nextBetween, type Random } from "../random.js";
 
 export interface BackoffBounds {
   readonly backoffMinMs: number;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { backoffMs } from "../../../node/peer/backoff.js";
+import { backoffMs } from "../../../core/async/backoff.js";
 
 it("the pause between attempts doubles up to its bound and is between a half and the whole of that", () => {
   const bounds = { backoffMinMs: 50, backoffMaxMs: 2_000 };
