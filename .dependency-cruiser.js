@@ -74,7 +74,7 @@ export const pure = [
 
 /** Modules that pure folders may import, besides each other. */
 const pureImports = [
-  "^core/(ballot|bounded-map|byte-writer|crypto/aead|errors|fault-tolerance|ids|json-document|node-key|random|reached|token|version)[.]ts$",
+  "^core/(async/backoff|ballot|bounded-map|byte-writer|crypto/aead|errors|fault-tolerance|ids|json-document|node-key|random|reached|token|version)[.]ts$",
   "^replication/machine[.]ts$",
   "^node_modules/(hashring|zod)/",
   // For hashes. eslint.config.js forbids its randomness.
@@ -102,7 +102,7 @@ const browserCode = [
   "^node/admin/api/",
   "^ring/replication-factor[.]ts$",
   "^client/dynamodb/",
-  "^core/(random|record-splitter)[.]ts$",
+  "^core/(async/backoff|random|record-splitter)[.]ts$",
   "^core/(expressions|partiql)/",
   "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",
   "^cli/format[.]ts$",

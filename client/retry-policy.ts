@@ -7,6 +7,7 @@
  *
  * Delays use exponential backoff with full jitter, so that clients that fail together do not retry together.
  */
+import { backoffMs } from "../core/async/backoff.js";
 import type { CoveyError, ErrorCode } from "../core/errors.js";
 import { nextBetween, type Random } from "../core/random.js";
 
@@ -45,17 +46,17 @@ export function retryDelayMs(policy: RetryPolicy, failed: FailedAttempt, random:
   const { error, repeatable } = failed;
   if (!TRANSIENT_ERRORS.has(error.code)) return undefined;
   if (error.outcome === "unknown" && !repeatable) return undefined;
-  return backoffMs(policy, failed, random);
+  return nextDelayMs(policy, failed, random);
 }
 
 /** Returns the backoff delay after a retryable failure, or `undefined` if no attempts or time remain. */
-export function backoffMs(
+export function nextDelayMs(
   policy: RetryPolicy,
   { attempt, remainingMs }: Pick<FailedAttempt, "attempt" | "remainingMs">,
   random: Random,
 ): number | undefined {
   if (attempt >= policy.attemptsMax) return undefined;
-  const bound = Math.min(policy.delayMsMax, policy.delayMsMin * 2 ** (attempt - 1));
+  const bound = backoffMs({ minMs: policy.delayMsMin, maxMs: policy.delayMsMax }, attempt - 1);
   const delayMs = nextBetween(random, 0, bound);
   return delayMs < remainingMs ? delayMs : undefined;
 }

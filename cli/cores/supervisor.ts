@@ -5,6 +5,7 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { backoffMs } from "../../core/async/backoff.js";
 import type { Clock } from "../../core/clock.js";
 import { StartError } from "../../core/start-error.js";
 import { VERSION } from "../../core/version.js";
@@ -25,7 +26,7 @@ import { planCores, type CorePlan } from "./plan.js";
 
 const POLL_MS = 250;
 /** The pause before a restart doubles up to the maximum, and starts over after a run that lasted for a while. */
-const RESTART_MS = { min: 250, max: 10_000, resetAfter: 60_000 };
+const RESTART_BACKOFF = { minMs: 250, maxMs: 10_000, resetAfterMs: 60_000 };
 /** Stands in for the metrics of a node that has none, so that the alert for nodes that are not ready fires. */
 const NOT_READY_METRICS = "# TYPE covey_ready gauge\ncovey_ready 0\n";
 const UNUSED = "node is no longer a member, and its directory is unused";
@@ -42,7 +43,7 @@ interface Slot {
   /** The node has been in a cluster. */
   hasEntered: boolean;
   hasLeft: boolean;
-  restartMs: number;
+  restarts: number;
 }
 
 /** Resolves when the DynamoDB port is open. Rejects with StartError. */
@@ -101,7 +102,7 @@ class Supervisor implements Running {
       isWaiting: plan.core > 1 && !plan.hasCluster,
       hasEntered: plan.hasCluster,
       hasLeft: false,
-      restartMs: 0,
+      restarts: 0,
     }));
     for (const slot of this.#slots) if (!slot.isWaiting) this.#launch(slot);
     this.#stopPolling = this.#clock.every(POLL_MS, () => this.#poll());
@@ -162,7 +163,7 @@ class Supervisor implements Running {
     const run = child.ended.then(async (exit) => {
       slot.child = undefined;
       slot.reason = `ended with ${exit.how}`;
-      if (this.#clock.monotonicMs() - startedMs > RESTART_MS.resetAfter) slot.restartMs = 0;
+      if (this.#clock.monotonicMs() - startedMs > RESTART_BACKOFF.resetAfterMs) slot.restarts = 0;
       await this.#handleExit(slot, exit);
       this.#runs.delete(run);
       return exit;
@@ -193,9 +194,9 @@ class Supervisor implements Running {
     // It may have ended because its directory is gone. It must then not form a second cluster behind the shared port.
     if (slot.hasEntered) slot.plan = { ...slot.plan, config: { ...config, expect: 0 } };
     slot.hasLeft = false;
-    slot.restartMs = Math.min(RESTART_MS.max, Math.max(RESTART_MS.min, 2 * slot.restartMs));
-    this.#logger.error({ child, how, restartMs: slot.restartMs }, "node ended, and will be restarted");
-    this.#clock.after(slot.restartMs, () => this.#launch(slot));
+    const restartMs = backoffMs(RESTART_BACKOFF, slot.restarts++);
+    this.#logger.error({ child, how, restartMs }, "node ended, and will be restarted");
+    this.#clock.after(restartMs, () => this.#launch(slot));
   }
 
   /** Forgets a node. If it was the last one, the supervisor exits because of `why`. */

@@ -15,6 +15,7 @@ import {
   type OperationName,
   type Output,
 } from "../../client/dynamodb/api.js";
+import { backoffMs } from "../../core/async/backoff.js";
 import { tokenize } from "../../core/partiql/statement-reader.js";
 import type { Clock } from "../../core/clock.js";
 import { pause } from "../../core/async/pause.js";
@@ -23,7 +24,7 @@ import { signRequest, type Credentials } from "../../core/signature.js";
 const CONNECT_TIMEOUT_MS = 5_000;
 const RESPONSE_TIMEOUT_MS = 60_000;
 const ATTEMPTS_MIN = 3;
-const PAUSE_MS_MAX = 2_000;
+const BACKOFF = { minMs: 25, maxMs: 2_000 };
 /** How long a batch is retried under one id. A new id no longer protects it from a delayed earlier attempt. */
 const RENEW_CALL_MS = 30_000;
 const READS = /^((Batch|Transact)?Get|Query|Scan|List|Describe)/;
@@ -96,7 +97,7 @@ export class HttpApi implements DynamoApi {
         )
           call = { id: randomUUID(), attempts: 0, beganAtMs: clock.monotonicMs() };
         if (attempt >= ATTEMPTS_MIN) this.#patience?.onRetry(error);
-        await pause(clock, Math.min(25 * 2 ** attempt, PAUSE_MS_MAX) * (0.5 + Math.random() / 2), signal);
+        await pause(clock, backoffMs(BACKOFF, attempt, { next: Math.random }), signal);
       }
     }
   }

@@ -7,7 +7,7 @@ import { pause } from "../../core/async/pause.js";
 import type { Random } from "../../core/random.js";
 import type { Json } from "../request-shape.js";
 import type { CallOptions } from "../requests.js";
-import { backoffMs, type RetryPolicy } from "../retry-policy.js";
+import { nextDelayMs, type RetryPolicy } from "../retry-policy.js";
 
 export interface BatchSender {
   readonly clock: Clock;
@@ -53,7 +53,7 @@ export async function sendUntilProcessed(
     }
     if (left.size === 0) return;
     if (left.size < sizeBefore) attempt = 0;
-    const delayMs = backoffMs(retryPolicy, { attempt, remainingMs: Infinity }, random);
+    const delayMs = nextDelayMs(retryPolicy, { attempt, remainingMs: Infinity }, random);
     if (delayMs === undefined) {
       const message = `part of a batch is still unprocessed after ${attempt} attempts`;
       throw conflict ?? new CoveyError("ThrottlingException", message);

@@ -1,4 +1,5 @@
 /** Delivers one shard's records to the handler in order and tracks the checkpoint. */
+import { backoffMs } from "../../core/async/backoff.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/async/pause.js";
@@ -7,8 +8,7 @@ import type { FollowedRecords, StreamRecord } from "../streams/stream-requests.j
 
 /** Checkpoint value for a closed shard whose records have all been handled. */
 export const SHARD_END = "end";
-const RETRY_MS_MIN = 100;
-const RETRY_MS_MAX = 10_000;
+const BACKOFF = { minMs: 100, maxMs: 10_000 };
 
 export interface ShardReaderOptions {
   readonly client: Pick<CoveyClient, "followStream">;
@@ -26,7 +26,7 @@ export class ShardReader {
   readonly #options: ShardReaderOptions;
   readonly #abort = new AbortController();
   readonly #done: Promise<void>;
-  #retryMs = RETRY_MS_MIN;
+  #retries = 0;
   /** The handler has finished all records before this position. */
   checkpoint: string;
   recordCount = 0;
@@ -98,14 +98,13 @@ export class ShardReader {
         await this.#pause();
       }
     }
-    this.#retryMs = RETRY_MS_MIN;
+    this.#retries = 0;
     this.#behindSinceMs = records.at(-1)?.dynamodb.approximateCreationDateTime.getTime();
     this.recordCount += records.length;
     this.checkpoint = position;
   }
 
   async #pause(): Promise<void> {
-    await pause(this.#options.clock, this.#retryMs, this.#abort.signal);
-    this.#retryMs = Math.min(2 * this.#retryMs, RETRY_MS_MAX);
+    await pause(this.#options.clock, backoffMs(BACKOFF, this.#retries++), this.#abort.signal);
   }
 }

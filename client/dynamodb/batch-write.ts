@@ -1,4 +1,5 @@
 /** Writes any number of items with BatchWriteItem, in parallel, with the same result as writing them one by one. */
+import { backoffMs } from "../../core/async/backoff.js";
 import { ApiError, type DynamoApi, type Item, type TableDescription } from "./api.js";
 import { keyIdentity, keySchemaOf, type KeySchema } from "./keys.js";
 import { sleep } from "./sleep.js";
@@ -54,8 +55,8 @@ async function sendAll(
   writes: readonly Write[],
   { timeoutMs = 60_000, signal }: BatchOptions,
 ): Promise<void> {
-  let [left, pauseMs, progressAtMs] = [[...writes], 25, performance.now()];
-  for (;;) {
+  let [left, progressAtMs] = [[...writes], performance.now()];
+  for (let retries = 0; ; retries++) {
     const output = await api.call("BatchWriteItem", { RequestItems: { [tableName]: left } }, signal);
     const [unprocessed = []] = Object.values(output.UnprocessedItems ?? {}) as Write[][];
     if (unprocessed.length === 0) return;
@@ -64,8 +65,8 @@ async function sendAll(
       throw new ApiError("Timeout", `timed out waiting for table "${tableName}" to accept more writes`, {
         status: 200,
       });
-    await sleep(pauseMs * (0.5 + Math.random() / 2), signal);
-    [left, pauseMs] = [unprocessed, Math.min(2 * pauseMs, 2_000)];
+    await sleep(backoffMs({ minMs: 25, maxMs: 2_000 }, retries, { next: Math.random }), signal);
+    left = unprocessed;
   }
 }
 

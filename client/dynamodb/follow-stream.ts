@@ -1,4 +1,5 @@
 /** Follows all shards of a table's stream with the Streams API. */
+import { backoffMs } from "../../core/async/backoff.js";
 import { ApiError, type DynamoApi, type StreamRecord } from "./api.js";
 import { sleep } from "./sleep.js";
 import { isShort, StreamReader } from "./stream-reader.js";
@@ -44,14 +45,15 @@ async function* follow(reader: StreamReader, options: FollowOptions): AsyncGener
   await (fromStart ? reader.list() : reader.skipToEnd());
   onReady?.();
   let changedAtMs = performance.now();
-  for (let pauseMs = PAUSE_MS_MIN; !reader.hasEnded;) {
+  for (let idleRounds = 0; !reader.hasEnded;) {
     let [hasChanged, isBehind] = [false, false];
     for await (const pages of reader.round()) {
       if (pages.every((page) => page.length === 0)) continue;
       [hasChanged, isBehind] = [true, isBehind || !pages.every(isShort)];
       yield pages.flat();
     }
-    pauseMs = Math.min(hasChanged ? PAUSE_MS_MIN : 2 * pauseMs, pauseMsMax);
+    idleRounds = hasChanged ? 0 : idleRounds + 1;
+    const pauseMs = backoffMs({ minMs: PAUSE_MS_MIN, maxMs: pauseMsMax }, idleRounds);
     if (hasChanged) changedAtMs = performance.now();
     const idleness = Math.min((performance.now() - changedAtMs) / IDLE_MS, 1);
     const shortestMs = pauseMsPerShard * reader.shardCount * (1 + 3 * idleness);

@@ -1,4 +1,5 @@
 /** Lists, creates, changes and empties tables. Every function that sends a request rejects with ApiError if it fails. */
+import { backoffMs } from "../../core/async/backoff.js";
 import {
   ApiError,
   hasCode,
@@ -217,8 +218,9 @@ export async function until(
   isDone: () => Promise<boolean>,
 ): Promise<void> {
   const deadlineMs = performance.now() + timeoutMs;
-  for (let pauseMs = 25; !(await isDone()); pauseMs = Math.min(2 * pauseMs, 2_000)) {
+  for (let retries = 0; !(await isDone()); retries++) {
     if (performance.now() >= deadlineMs) throw new WaitTimeout(`timed out waiting for ${what}`);
+    const pauseMs = backoffMs({ minMs: 25, maxMs: 2_000 }, retries);
     if (pauseMs === 1_600) onSlow?.(what);
     await sleep(pauseMs, signal);
   }

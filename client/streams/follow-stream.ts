@@ -2,6 +2,7 @@
  * Wraps Database.FollowStream with failover. The client tracks its position in each shard and resumes from there on
  * another node.
  */
+import { backoffMs } from "../../core/async/backoff.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, type ErrorCode } from "../../core/errors.js";
 import { pause } from "../../core/async/pause.js";
@@ -10,8 +11,7 @@ import type { ClusterConnections } from "../cluster-connections.js";
 import { fromWire, type Json } from "../request-shape.js";
 import type { FollowedRecords, FollowStreamInput, GetRecordsOutput } from "./stream-requests.js";
 
-const RETRY_MS_MIN = 50;
-const RETRY_MS_MAX = 2_000;
+const BACKOFF = { minMs: 50, maxMs: 2_000 };
 /** Errors that a retry may fix, on the same node or another one. */
 const TRANSIENT_ERRORS: ReadonlySet<ErrorCode> = new Set([
   "ServiceUnavailable",
@@ -29,7 +29,7 @@ export async function* followStream(
   const closed = new Set<string>();
   const { signal } = input;
   const isStopped = (): boolean => signal?.aborted === true;
-  let retryMs = RETRY_MS_MIN;
+  let retries = 0;
   while (!isStopped()) {
     try {
       const connection = await cluster.anyConnection();
@@ -41,7 +41,7 @@ export async function* followStream(
       };
       for await (const message of connection.callStream(followStreamMethod, request, signal)) {
         const page = pageOf(message);
-        retryMs = RETRY_MS_MIN;
+        retries = 0;
         if (closed.has(page.shardId)) continue;
         yield page;
         // Advance the position only now. By requesting the next page, the caller has shown that it is done with this
@@ -53,8 +53,7 @@ export async function* followStream(
     } catch (error) {
       if (isStopped()) return;
       if (!(error instanceof CoveyError) || !TRANSIENT_ERRORS.has(error.code) || cluster.closed) throw error;
-      await pause(clock, retryMs, signal);
-      retryMs = Math.min(2 * retryMs, RETRY_MS_MAX);
+      await pause(clock, backoffMs(BACKOFF, retries++), signal);
     }
   }
 }

@@ -1,4 +1,5 @@
 /** Polls until a table, an index or a job such as an export has the wanted status. */
+import { backoffMs } from "../../core/async/backoff.js";
 import { TIMER_MS_MAX, type Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/async/pause.js";
@@ -7,8 +8,7 @@ import { WaiterFailedError, WaiterTimeoutError } from "../errors.js";
 import type { OperationsClient } from "../operations-client.js";
 import type { TableDescription } from "../requests.js";
 
-const POLL_MS_MIN = 25;
-const POLL_MS_MAX = 1_000;
+const POLL_BACKOFF = { minMs: 25, maxMs: 1_000 };
 const JOB_SUCCESSES = /^(AVAILABLE|ACTIVE|UPDATING|COMPLETED)$/;
 const JOB_FAILURES = /^(DELETING|DELETED|FAILED|CANCELLED)$/;
 
@@ -114,10 +114,10 @@ async function poll(
   const cancel = timeoutMs > TIMER_MS_MAX ? undefined : clock.after(timeoutMs, expire);
   const signal = AbortSignal.any([timeout.signal, ...(callerSignal ? [callerSignal] : [])]);
   try {
-    for (let pollMs = POLL_MS_MIN; ; pollMs = Math.min(2 * pollMs, POLL_MS_MAX)) {
+    for (let retries = 0; ; retries++) {
       state = await untilAborted(check(signal), signal);
       if (state === undefined) return;
-      await pause(clock, pollMs, signal);
+      await pause(clock, backoffMs(POLL_BACKOFF, retries), signal);
     }
   } finally {
     cancel?.();

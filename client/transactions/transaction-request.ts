@@ -10,7 +10,7 @@ import { pause } from "../../core/async/pause.js";
 import type { Random } from "../../core/random.js";
 import { TransactionCanceledError, UnknownOutcomeError } from "../errors.js";
 import type { Json } from "../request-shape.js";
-import { backoffMs, type RetryPolicy } from "../retry-policy.js";
+import { nextDelayMs, type RetryPolicy } from "../retry-policy.js";
 
 /** The parts of the client that transactions use. */
 export interface TransactionSender {
@@ -59,7 +59,7 @@ export class TransactionRequest {
         return await this.#send(remainingMs());
       } catch (error) {
         if (!(error instanceof TransactionCanceledError && error.isTransient)) throw error;
-        const delayMs = backoffMs(retryPolicy, { attempt, remainingMs: remainingMs() }, random);
+        const delayMs = nextDelayMs(retryPolicy, { attempt, remainingMs: remainingMs() }, random);
         if (delayMs === undefined) throw error;
         await pause(clock, delayMs);
         if (remainingMs() <= 0) throw error;

@@ -1,16 +1,15 @@
-/**
- * Exponential backoff for reopening a stream. Jitter keeps all peers from reconnecting to a restarted node at the same
- * moment.
- */
 import { nextBetween, type Random } from "../random.js";
 
-export interface BackoffBounds {
-  readonly backoffMinMs: number;
-  readonly backoffMaxMs: number;
+export interface Backoff {
+  readonly minMs: number;
+  readonly maxMs: number;
 }
 
-/** Returns the delay before the next attempt, given the number of consecutive `failures` (at least 1). */
-export function backoffMs(failures: number, bounds: BackoffBounds, random: Random): number {
-  const ceiling = Math.min(bounds.backoffMaxMs, bounds.backoffMinMs * 2 ** Math.min(failures - 1, 30));
-  return nextBetween(random, ceiling / 2, ceiling);
+/**
+ * Exponential backoff: returns `minMs` if there have been no `retries` yet, and twice as much after each, up to `maxMs`.
+ * With `random`, the delay is shortened by up to half, so that callers that failed together do not retry together.
+ */
+export function backoffMs({ minMs, maxMs }: Backoff, retries: number, random?: Random): number {
+  const delayMs = Math.min(maxMs, minMs * 2 ** retries);
+  return random === undefined ? delayMs : nextBetween(random, delayMs / 2, delayMs);
 }

@@ -2,12 +2,12 @@
  * Schedules attempts to contact the seeds. Until one replies, attempts back off exponentially. After that, seeds that
  * are not live members are retried occasionally, which reunites a split cluster whose halves have forgotten each other.
  */
+import { backoffMs } from "../../core/async/backoff.js";
 import { quoted } from "../../core/errors.js";
 import { nextBetween, type Random } from "../../core/random.js";
 import type { Address } from "../wire/member.js";
 
-const FIRST_DELAY_MS = 500;
-const DELAY_MS_MAX = 10_000;
+const BACKOFF = { minMs: 500, maxMs: 10_000 };
 const JOINED_DELAY_MS = 30_000;
 const SEEDS_MAX = 64;
 
@@ -25,8 +25,7 @@ export class SeedSchedule {
       this.#attempts = 0;
       return nextBetween(this.#random, 0.5 * JOINED_DELAY_MS, 1.5 * JOINED_DELAY_MS);
     }
-    const delayMs = Math.min(DELAY_MS_MAX, FIRST_DELAY_MS * 2 ** this.#attempts);
-    this.#attempts = Math.min(this.#attempts + 1, 16);
+    const delayMs = backoffMs(BACKOFF, this.#attempts++);
     return nextBetween(this.#random, 0.5 * delayMs, 1.5 * delayMs);
   }
 }

@@ -3,6 +3,7 @@
  * few shards at a time and pauses under backpressure, so it buffers at most a few pages.
  */
 import type { ServerWritableStream } from "@grpc/grpc-js";
+import { backoffMs } from "../../core/async/backoff.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, type ErrorCode } from "../../core/errors.js";
 import {
@@ -37,8 +38,7 @@ const PAGE_CONCURRENCY = 4;
 /** The memory that a position or a shard id of the request takes once it is decoded. It may be two bytes on the wire. */
 const ENTRY_BYTES = 100;
 /** Initial poll interval for a shard without new records. It doubles with each empty page. */
-const PAUSE_MS_MIN = 20;
-const PAUSE_MS_MAX = 1_000;
+const POLL_BACKOFF = { minMs: 20, maxMs: 1_000 };
 /**
  * Maximum time between reads of a shard that appears unchanged. It must still be read occasionally, because this node's
  * replica may be lagging and iterators expire.
@@ -61,7 +61,8 @@ interface Shard {
   iterator: string;
   /** True until the client has been notified that it is caught up on this shard. */
   isBehind: boolean;
-  pauseMs: number;
+  /** Number of pauses since the last page with records. */
+  pauses: number;
   /** Monotonic time of the next read. */
   dueMs: number;
   /** Set if the shard's last page was empty. */
@@ -184,7 +185,7 @@ class Follower {
       if (this.#isStopped) break;
       if (wanted.size > 0 && !wanted.has(shardId)) continue;
       const iterator = await this.#startOf(shardId, known.get(shardId));
-      shards.push({ shardId, iterator, isBehind: true, pauseMs: PAUSE_MS_MIN, dueMs: 0 });
+      shards.push({ shardId, iterator, isBehind: true, pauses: 0, dueMs: 0 });
     }
     return shards;
   }
@@ -276,7 +277,7 @@ class Follower {
       const { shardId, iterator: position, isBehind } = shard;
       shard.isBehind = Records.length > 0;
       if (Records.length > 0 || isClosed) {
-        shard.pauseMs = PAUSE_MS_MIN;
+        shard.pauses = 0;
         shard.dueMs = clock.monotonicMs();
         return { shardId, body, position, isClosed };
       }
@@ -291,9 +292,7 @@ class Follower {
 
   #nextPauseMs(shard: Shard): number {
     const slowdown = Math.max(1, (this.#shardCounts.get(this.#owner) ?? 0) / PROMPT_SHARDS_MAX);
-    const pauseMs = slowdown * shard.pauseMs;
-    shard.pauseMs = Math.min(2 * shard.pauseMs, PAUSE_MS_MAX);
-    return pauseMs;
+    return slowdown * backoffMs(POLL_BACKOFF, shard.pauses++);
   }
 
   /** Sends a response and waits for any backpressure to clear. */

@@ -247,8 +247,8 @@ export class Lane implements StreamOwner {
   }
 
   #retryLater(): void {
-    this.#failures++;
-    const pauseMs = backoffMs(this.#failures, this.#context.limits, this.#context.random);
+    const { backoffMinMs: minMs, backoffMaxMs: maxMs } = this.#context.limits;
+    const pauseMs = backoffMs({ minMs, maxMs }, this.#failures++, this.#context.random);
     this.#cancelRetry = this.#context.clock.after(pauseMs, () => {
       this.#cancelRetry = undefined;
       // The bulk lane reopens only on demand.

@@ -20,6 +20,7 @@ import { BatchWriter, keyedPart, type Entry, type Write } from "../../../client/
 import { sleep } from "../../../client/dynamodb/sleep.js";
 import { RETENTION_MS, type StreamProgress } from "../../../client/dynamodb/stream-reader.js";
 import { createTable, deleteTable, untilActive } from "../../../client/dynamodb/tables.js";
+import { backoffMs } from "../../../core/async/backoff.js";
 import { Turns } from "../../../core/async/turns.js";
 import { scanPages, type Position } from "../transfer/parallel-scan.js";
 import { removeIndexesFor } from "./indexes.js";
@@ -237,7 +238,7 @@ export class ProgressTable {
   async #transact(TransactItems: Action[]): Promise<void> {
     const { target, settings, job } = this.#run;
     const deadlineMs = performance.now() + settings.timeout;
-    for (let pauseMs = 25; ; pauseMs = Math.min(2 * pauseMs, 2_000)) {
+    for (let retries = 0; ; retries++) {
       try {
         return void (await target.api.call("TransactWriteItems", { TransactItems }, job.signal));
       } catch (error) {
@@ -251,7 +252,7 @@ export class ProgressTable {
           hasCode(error, "TransactionInProgressException") ||
           reasons.some(({ Code = "" }) => PASSING_REASONS.test(Code));
         if (!mayPass || performance.now() >= deadlineMs) throw error;
-        await sleep(pauseMs * (0.5 + Math.random() / 2), job.signal);
+        await sleep(backoffMs({ minMs: 25, maxMs: 2_000 }, retries, { next: Math.random }), job.signal);
       }
     }
   }

@@ -1,4 +1,5 @@
 /** Schedules one job: polls for its tasks, picks those that this node owns, limits how many run, and retries failures. */
+import { backoffMs } from "../../../core/async/backoff.js";
 import { CoveyError } from "../../../core/errors.js";
 import { pause } from "../../../core/async/pause.js";
 import { nextBetween } from "../../../core/random.js";
@@ -6,8 +7,7 @@ import type { Job, JobContext, JobHandle, Task } from "./job.js";
 import { TaskRunner, type JobStats } from "./task-runner.js";
 
 /** The delay before a retry doubles with each failure, between these limits. Jitter makes it up to twice as long. */
-const BACKOFF_MIN_MS = 500;
-const BACKOFF_MAX_MS = 4_000;
+const BACKOFF = { minMs: 500, maxMs: 4_000 };
 /** The task id under which a failure of `find` is logged. */
 const POLL = "poll";
 
@@ -171,8 +171,7 @@ export class JobRunner<T extends Task = Task> implements JobHandle<T> {
     do {
       const failures = await this.#tasks.attempt(task.id, (attempt) => this.#job.run(task, attempt));
       if (failures === 0 || this.#job.retry === "nextPoll") return;
-      const backoffMs = Math.min(BACKOFF_MIN_MS * 2 ** (failures - 1), BACKOFF_MAX_MS);
-      await pause(this.#context.clock, this.#withJitter(backoffMs), signal);
+      await pause(this.#context.clock, this.#withJitter(backoffMs(BACKOFF, failures - 1)), signal);
     } while (!signal.aborted);
   }
 
