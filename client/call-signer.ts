@@ -1,5 +1,6 @@
 /** Signs each gRPC call when it opens (A6). The call is signed as a POST to the method's path with an empty body. */
 import { Metadata } from "@grpc/grpc-js";
+import { within } from "../core/async/within.js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError } from "../core/errors.js";
 import { signRequest, type Credentials } from "../core/signature.js";
@@ -21,14 +22,10 @@ export async function signCall(
 ): Promise<Metadata> {
   const metadata = new Metadata();
   if (source === undefined) return metadata;
-  let cancel = (): void => undefined;
   try {
-    const credentials = await new Promise<Credentials>((resolve, reject) => {
-      cancel = clock.after(PROVIDER_TIMEOUT_MS, () =>
-        reject(new Error("the provider did not respond in time")),
-      );
-      Promise.resolve(typeof source === "function" ? source() : source).then(resolve, reject);
-    });
+    const provide = async () => (typeof source === "function" ? source() : source);
+    const credentials = await within(clock, PROVIDER_TIMEOUT_MS, provide);
+    if (credentials === undefined) throw new Error("the provider did not respond in time");
     const options = { credentials, service: SIGNING_SERVICE, region: "covey", nowMs: clock.wallMs() };
     const headers = signRequest({ method: "POST", path, headers: { host } }, options);
     // gRPC sends the host as `:authority`.
@@ -38,7 +35,5 @@ export async function signCall(
     throw new CoveyError("MissingAuthenticationTokenException", "the client cannot get usable credentials", {
       cause,
     });
-  } finally {
-    cancel();
   }
 }

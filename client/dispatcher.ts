@@ -2,6 +2,7 @@
  * Runs one request: picks a node, sends the request, and retries according to the retry policy until the deadline. Its
  * errors distinguish requests that definitely had no effect from those that may have had one.
  */
+import { within } from "../core/async/within.js";
 import { TIMER_MS_MAX, type Clock } from "../core/clock.js";
 import {
   CoveyError,
@@ -100,10 +101,13 @@ export class Dispatcher {
     remainingMs: number,
     avoid: Set<NodeId>,
   ): Promise<Uint8Array> {
-    const { cluster } = this.#options;
+    const { clock, cluster } = this.#options;
     if (cluster.closed) throw new CoveyError("ServiceUnavailable", "the client is closed");
-    if (cluster.routes.epoch === 0) await this.#within(remainingMs, cluster.refresh());
-    else cluster.refreshWhenOld();
+    if (cluster.routes.epoch === 0) {
+      const refresh = () => cluster.refresh().then(() => true);
+      if (!(await within(clock, Math.min(remainingMs, TIMER_MS_MAX), refresh)))
+        throw cluster.unreachableError();
+    } else cluster.refreshWhenOld();
     const { operation, body, operationId, token, purpose } = request;
     const partition = token === undefined ? undefined : cluster.routes.partitionOf(token);
     const node = cluster.choose({ partition, purpose }, avoid);
@@ -125,14 +129,6 @@ export class Dispatcher {
       }
       throw error;
     }
-  }
-
-  #within(timeoutMs: number, work: Promise<void>): Promise<void> {
-    const { clock, cluster } = this.#options;
-    return new Promise((resolve, reject) => {
-      const cancel = clock.after(Math.min(timeoutMs, TIMER_MS_MAX), () => reject(cluster.unreachableError()));
-      work.then(resolve, reject).finally(cancel);
-    });
   }
 }
 

@@ -3,6 +3,7 @@
  * the leader of the item's partition to reply once the item's index rows have been delivered. Reads of such an index are
  * strong reads, so they show those rows through any node.
  */
+import { within } from "../core/async/within.js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError } from "../core/errors.js";
 import type { PartitionId } from "../core/ids.js";
@@ -65,17 +66,15 @@ export class SynchronousIndexes {
     const waitMs = Math.max(0, Math.min(DELIVERY_WAIT_MS, (deadlineMs - nowMs) / 2));
     const options = { consistency: "strong", deadlineMs: nowMs + waitMs, trace } as const;
     // A read can outlast its deadline, for example while the leader's disk is slow, so we need a timer of our own.
-    let cancel!: () => void;
-    const isDelivered = await new Promise<boolean>((resolve, reject) => {
-      cancel = this.#clock.after(waitMs, () => resolve(false));
-      const asked = Array.from(this.#byPartition(itemKeys), ([partition, keys]) =>
-        this.#isDelivered(partition, keys, options),
-      );
-      Promise.all(asked).then((replies) => resolve(!replies.includes(false)), reject);
-    });
-    cancel();
+    const replies = await within(this.#clock, waitMs, () =>
+      Promise.all(
+        Array.from(this.#byPartition(itemKeys), ([partition, keys]) =>
+          this.#isDelivered(partition, keys, options),
+        ),
+      ),
+    );
     this.counters.waits++;
-    if (!isDelivered) this.counters.timeouts++;
+    if (replies === undefined || replies.includes(false)) this.counters.timeouts++;
   }
 
   async #isDelivered(

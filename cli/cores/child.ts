@@ -4,6 +4,7 @@
  */
 import { fork, type ChildProcess } from "node:child_process";
 import type { Socket } from "node:net";
+import { within } from "../../core/async/within.js";
 import type { Clock } from "../../core/clock.js";
 import { MALLOC_ENVIRONMENT } from "../../node/malloc-environment.js";
 import {
@@ -74,7 +75,7 @@ export class Child implements Receiver {
   }
 
   finishRequests(graceMs: number): Promise<void> {
-    return this.#within(graceMs, this.#channel.call("finishRequests"));
+    return within(this.#clock, graceMs, () => this.#channel.call("finishRequests"));
   }
 
   stop(): void {
@@ -98,7 +99,7 @@ export class Child implements Receiver {
   /** Resolves to undefined if the node has no metrics yet, or does not respond. */
   async metrics(): Promise<string | undefined> {
     if (this.fitness === Fitness.silent) return undefined;
-    this.#scraping ??= this.#within(REPLY_MS, this.#channel.call("metrics")).finally(
+    this.#scraping ??= within(this.#clock, REPLY_MS, () => this.#channel.call("metrics")).finally(
       () => (this.#scraping = undefined),
     );
     return (await this.#scraping) || undefined;
@@ -110,11 +111,11 @@ export class Child implements Receiver {
       // A node that has left the cluster is being stopped, which cuts its drain short.
       state === undefined || this.state.membership === "left" ? NOT_RUNNING : state,
     );
-    return this.#within(timeoutMs + REPLY_MS, drained);
+    return within(this.#clock, timeoutMs + REPLY_MS, () => drained);
   }
 
   undrain(): Promise<DrainState | undefined> {
-    return this.#within(REPLY_MS, this.#channel.call("undrain"));
+    return within(this.#clock, REPLY_MS, () => this.#channel.call("undrain"));
   }
 
   async #ask(): Promise<void> {
@@ -122,19 +123,13 @@ export class Child implements Receiver {
     if (this.fitness === Fitness.silent) return;
     const replied = this.#channel.call("state").then((state) => this.#take(state));
     // A node that is still starting or already stopping may be slow, and needs no restart.
-    if ((await this.#within(REPLY_MS, replied)) !== undefined || this.fitness === Fitness.closed) return;
+    if ((await within(this.#clock, REPLY_MS, () => replied)) !== undefined || this.fitness === Fitness.closed)
+      return;
     const problems = { liveness: SILENT, readiness: SILENT, majorityReadiness: SILENT };
     this.state = { ...this.state, fitness: Fitness.silent, problems };
   }
 
   #take(state: NodeState | undefined): NodeState {
     return (this.state = state ?? closedState("exiting"));
-  }
-
-  #within<T>(timeoutMs: number, reply: Promise<T>): Promise<T | undefined> {
-    return new Promise((resolve, reject) => {
-      const cancel = this.#clock.after(timeoutMs, () => resolve(undefined));
-      reply.then(resolve, reject).finally(cancel);
-    });
   }
 }

@@ -3,6 +3,7 @@
  * complete through any node (F7). Jobs do the work, and continue if the request stops waiting. No guarantee depends on
  * the wait.
  */
+import { within } from "../../core/async/within.js";
 import type { JobContext } from "./runner/job.js";
 
 const WAIT_MS_MAX = 1_000;
@@ -51,9 +52,6 @@ export class TableChanges {
   async #bounded(work: Promise<void>, waitMsMax: number, deadlineMs: number): Promise<void> {
     const { clock } = this.#context;
     const waitMs = Math.min(waitMsMax, Math.max(0, deadlineMs - clock.monotonicMs()) / 2);
-    let cancel!: () => void;
-    const timeout = new Promise<void>((resolve) => (cancel = clock.after(waitMs, resolve)));
-    await Promise.race([work, timeout]);
-    cancel();
+    await within(clock, waitMs, () => work);
   }
 }

@@ -1,6 +1,7 @@
 /** Serves the admin routes under `/cluster`: it polls all nodes, and keeps the last hour. See README.md. */
 import { refusalOf } from "../../access/policies/authorizer.js";
 import type { Caller } from "../../access/principal.js";
+import { within } from "../../core/async/within.js";
 import { CoveyError } from "../../core/errors.js";
 import type { NodeId } from "../../core/ids.js";
 import type { Inspector } from "../../database/inspector.js";
@@ -375,10 +376,7 @@ export class ClusterMonitor {
 
   /** Waits for `work`, but no longer than for a node's answer. */
   #briefly(work: Promise<unknown>): Promise<unknown> {
-    return new Promise((resolve, reject) => {
-      const cancel = this.#options.clock.after(ANSWER_TIMEOUT_MS, () => resolve(undefined));
-      work.finally(cancel).then(resolve, reject);
-    });
+    return within(this.#options.clock, ANSWER_TIMEOUT_MS, () => work);
   }
 
   #view(): ClusterView {

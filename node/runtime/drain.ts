@@ -2,6 +2,7 @@
  * Drains a node before shutdown: other nodes take over its partitions, and load balancers stop sending it clients. The
  * node keeps serving requests by forwarding them. A drain lasts until it is cancelled or the node restarts.
  */
+import { within } from "../../core/async/within.js";
 import type { Clock } from "../../core/clock.js";
 import type { RouteOutput } from "../admin/api/routes.js";
 import type { ClusterServices } from "./cluster-services.js";
@@ -40,16 +41,13 @@ export class Drain {
    */
   async begin(timeoutMs: number): Promise<DrainState> {
     this.#isDraining = true;
-    let cancel = (): void => undefined;
-    const timeout = new Promise<"timeout">((resolve) => {
-      cancel = this.#clock.after(timeoutMs, () => resolve("timeout"));
+    let isWaiting = true;
+    const handedOver = await within(this.#clock, timeoutMs, async () => {
+      while (isWaiting && this.#isDraining && !this.#isStopping)
+        if (await (this.#round ??= this.#handOver().finally(() => (this.#round = undefined)))) return true;
+      return false;
     });
-    let handedOver: boolean | "timeout" = false;
-    while (this.#isDraining && !this.#isStopping && handedOver === false) {
-      this.#round ??= this.#handOver().finally(() => (this.#round = undefined));
-      handedOver = await Promise.race([this.#round, timeout]);
-    }
-    cancel();
+    isWaiting = false;
     return this.#state(handedOver === true);
   }
 
