@@ -3,6 +3,7 @@
  * newer epoch, when a node fails, and when it gets old. Requests keep using the cached copy during a refresh.
  */
 import type { ChannelCredentials } from "@grpc/grpc-js";
+import { singleFlight } from "../core/async/single-flight.js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError, isAccessRefusal } from "../core/errors.js";
 import type { NodeId } from "../core/ids.js";
@@ -41,9 +42,10 @@ const TOPOLOGY_TIMEOUT_MS = 1_000;
 export class ClusterConnections {
   readonly routes = new RouteTable();
   readonly session = new Session();
+  /** Fetches the topology. Concurrent callers share one fetch. Rejects with CoveyError if no node responds. */
+  readonly refresh = singleFlight(() => this.#fetch());
   readonly #options: ClusterConnectionsOptions;
   readonly #connections = new Map<string, NodeConnection>();
-  #refreshing: Promise<void> | undefined;
   #refreshedMs = -Infinity;
   /** The node or seed address that most recently returned this cluster's topology. */
   #topologySource: string | undefined;
@@ -116,16 +118,10 @@ export class ClusterConnections {
     return chosen.connection;
   }
 
-  /** Fetches the topology. Concurrent callers share one fetch. Rejects with CoveyError if no node responds. */
-  refresh(): Promise<void> {
-    this.#refreshing ??= this.#fetch().finally(() => (this.#refreshing = undefined));
-    return this.#refreshing;
-  }
-
   /** Refreshes the topology in the background, unless it was just refreshed. */
   refreshSoon(): void {
     const nowMs = this.#options.clock.monotonicMs();
-    if (this.#closed || this.#refreshing || nowMs < this.#refreshedMs + REFRESH_INTERVAL_MS) return;
+    if (this.#closed || this.refresh.running || nowMs < this.#refreshedMs + REFRESH_INTERVAL_MS) return;
     // If the refresh fails, keep the old topology. If all nodes are unreachable, the requests will fail with their own
     // errors.
     this.refresh().catch(() => undefined);

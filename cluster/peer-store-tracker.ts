@@ -12,6 +12,7 @@
  * and all earlier writes are durable before peers learn of it, so a store that is behind what its peers remember has
  * lost data.
  */
+import { singleFlight, type SingleFlight } from "../core/async/single-flight.js";
 import type { Clock } from "../core/clock.js";
 import { ByteReader, ByteWriter } from "../core/byte-writer.js";
 import type { NodeId, StoreId } from "../core/ids.js";
@@ -91,7 +92,7 @@ export class PeerStoreTracker {
   readonly #quiet = new Set<NodeId>();
   #turns = 0;
   #stopTimer: () => void = () => undefined;
-  #turn: Promise<void> | undefined;
+  #turn: SingleFlight<void> | undefined;
 
   private constructor(options: PeerStoreTrackerOptions, known: Map<NodeId, Known>) {
     this.#options = options;
@@ -177,11 +178,8 @@ export class PeerStoreTracker {
   start(peers: () => readonly StorePeer[], onOutdated: () => void): void {
     const { clock, fail, generationRecord } = this.#options;
     this.#beganWithoutVote = generationRecord.distrusted !== undefined;
-    this.#stopTimer = clock.every(TURN_MS, () => {
-      this.#turn ??= this.#takeTurn(peers(), onOutdated)
-        .catch(fail)
-        .finally(() => (this.#turn = undefined));
-    });
+    this.#turn = singleFlight(() => this.#takeTurn(peers(), onOutdated).catch(fail));
+    this.#stopTimer = clock.every(TURN_MS, () => void this.#turn!());
   }
 
   /**
@@ -195,7 +193,7 @@ export class PeerStoreTracker {
   /** Stops polling and starts a final generation if there were writes. Call this before closing the store. */
   async stop(): Promise<void> {
     this.#stopTimer();
-    await this.#turn;
+    await this.#turn?.running;
     await this.#advance();
   }
 

@@ -4,6 +4,7 @@
  */
 import { fork, type ChildProcess } from "node:child_process";
 import type { Socket } from "node:net";
+import { singleFlight } from "../../core/async/single-flight.js";
 import { within } from "../../core/async/within.js";
 import type { Clock } from "../../core/clock.js";
 import { MALLOC_ENVIRONMENT } from "../../node/malloc-environment.js";
@@ -42,8 +43,8 @@ export class Child implements Receiver {
   readonly #process: ChildProcess;
   readonly #channel: Channel<NodeCalls>;
   /** Concurrent callers share these, so that calls do not pile up while the node is frozen. */
-  #asking: Promise<unknown> | undefined;
-  #scraping: Promise<string | undefined> | undefined;
+  readonly #sharedAsk = singleFlight(() => this.#ask());
+  readonly #scrape = singleFlight(() => within(this.#clock, REPLY_MS, () => this.#channel.call("metrics")));
 
   constructor(clock: Clock, calls: Omit<SupervisorCalls, "farewell">) {
     this.#clock = clock;
@@ -84,8 +85,7 @@ export class Child implements Receiver {
 
   /** Asks the node for its state. */
   async refresh(): Promise<void> {
-    this.#asking ??= this.#ask().finally(() => (this.#asking = undefined));
-    await this.#asking;
+    await this.#sharedAsk();
   }
 
   async offer(socket: Socket): Promise<boolean> {
@@ -99,10 +99,7 @@ export class Child implements Receiver {
   /** Resolves to undefined if the node has no metrics yet, or does not respond. */
   async metrics(): Promise<string | undefined> {
     if (this.fitness === Fitness.silent) return undefined;
-    this.#scraping ??= within(this.#clock, REPLY_MS, () => this.#channel.call("metrics")).finally(
-      () => (this.#scraping = undefined),
-    );
-    return (await this.#scraping) || undefined;
+    return (await this.#scrape()) || undefined;
   }
 
   /** Resolves to undefined if the node does not respond. */

@@ -21,21 +21,3 @@ export class Turns {
     }
   }
 }
-
-/**
- * Returns a function that settles like a run of `work` which began after the call. Only one run is under way at a time,
- * and all calls that arrive meanwhile share the next.
- */
-export function sharedRuns<T>(work: () => Promise<T>): () => Promise<T> {
-  let last: Promise<unknown> = Promise.resolve();
-  let next: Promise<T> | undefined;
-  const begin = (): Promise<T> => {
-    next = undefined;
-    return work();
-  };
-  return () => {
-    next ??= last.then(begin, begin);
-    last = next;
-    return next;
-  };
-}

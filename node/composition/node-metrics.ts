@@ -1,5 +1,6 @@
 /** Registers a node's metrics, some at startup and the rest once it belongs to a cluster. */
 import type { Registry } from "prom-client";
+import { sharedResult } from "../../core/async/single-flight.js";
 import type { Clock } from "../../core/clock.js";
 import type { ClusterServices } from "../runtime/cluster-services.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
@@ -14,7 +15,6 @@ import { registerStorageMetrics, type StorageParts } from "../metrics/storage-me
 import { registerLimitMetrics } from "../metrics/table-metrics.js";
 import { registerTopologyMetrics } from "../metrics/topology-metrics.js";
 import { STORE_CHECK_MS } from "../monitor/cluster-monitor.js";
-import { sharedResult } from "../../core/async/shared-result.js";
 
 /** However often the metrics are read, they check the object store at most this often. */
 const STORE_FRESH_MS = 5_000;

@@ -1,6 +1,7 @@
 /** Metrics for the disk, the row cache and RocksDB. */
 import { statfs } from "node:fs/promises";
 import type { Registry } from "prom-client";
+import { singleFlight } from "../../core/async/single-flight.js";
 import type { CacheStats } from "../../storage/cache/row-cache.js";
 import type { StoreStats } from "../../storage/rocks/store-stats.js";
 import { metricsOf } from "./collectors.js";
@@ -64,12 +65,11 @@ export function registerStorageMetrics(registry: Registry, parts: StorageParts):
   gauge("covey_cache_bytes", "Memory used by entries in the row cache.", ofCache("bytes"));
 
   // A scrape reads all gauges concurrently, so they share one read of the store's stats.
-  let reading: Promise<StoreStats | undefined> | undefined;
+  const readStats = singleFlight(() => store.stats());
   const ofStore = (name: string, help: string, read: (stats: StoreStats) => number): void =>
     gauge(name, help, async () => {
       if (isSilent()) return [];
-      reading ??= store.stats().finally(() => (reading = undefined));
-      const stats = await reading;
+      const stats = await readStats();
       return stats === undefined ? [] : [{ labels: {}, value: read(stats) }];
     });
   ofStore(

@@ -1,6 +1,7 @@
 /** Serves the admin routes under `/cluster`: it polls all nodes, and keeps the last hour. See README.md. */
 import { refusalOf } from "../../access/policies/authorizer.js";
 import type { Caller } from "../../access/principal.js";
+import { sharedResult } from "../../core/async/single-flight.js";
 import { within } from "../../core/async/within.js";
 import { CoveyError } from "../../core/errors.js";
 import type { NodeId } from "../../core/ids.js";
@@ -16,7 +17,6 @@ import { LoadHistory, STEP_MS } from "./load-history.js";
 import { loadOf } from "./load.js";
 import { ANSWER_TIMEOUT_MS, PeerPoll, type PeerPollOptions } from "./peer-poll.js";
 import type { Answer, Question, Reading } from "./questions.js";
-import { sharedResult } from "../../core/async/shared-result.js";
 import { MINUTE_MS, UsageLedger } from "./usage-ledger.js";
 
 const TICK_MS = 1_000;

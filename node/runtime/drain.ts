@@ -2,6 +2,7 @@
  * Drains a node before shutdown: other nodes take over its partitions, and load balancers stop sending it clients. The
  * node keeps serving requests by forwarding them. A drain lasts until it is cancelled or the node restarts.
  */
+import { singleFlight } from "../../core/async/single-flight.js";
 import { within } from "../../core/async/within.js";
 import type { Clock } from "../../core/clock.js";
 import type { RouteOutput } from "../admin/api/routes.js";
@@ -24,7 +25,7 @@ export class Drain {
   #isDraining = false;
   #isStopping = false;
   /** The handover round in progress, shared by concurrent callers. */
-  #round: Promise<boolean> | undefined;
+  readonly #round = singleFlight(() => this.#handOver());
 
   constructor(clock: Clock, services: () => ClusterServices | undefined) {
     this.#clock = clock;
@@ -43,8 +44,7 @@ export class Drain {
     this.#isDraining = true;
     let isWaiting = true;
     const handedOver = await within(this.#clock, timeoutMs, async () => {
-      while (isWaiting && this.#isDraining && !this.#isStopping)
-        if (await (this.#round ??= this.#handOver().finally(() => (this.#round = undefined)))) return true;
+      while (isWaiting && this.#isDraining && !this.#isStopping) if (await this.#round()) return true;
       return false;
     });
     isWaiting = false;
@@ -61,7 +61,7 @@ export class Drain {
   /** Finishes the current handover round and runs one more. Called at shutdown. */
   async stop(): Promise<void> {
     this.#isStopping = true;
-    await this.#round;
+    await this.#round.running;
     await this.#handOver();
   }
 

@@ -7,6 +7,7 @@
  * If only the journal's last record is damaged, the replicas query the other voters in the same way but keep their data
  * (R39).
  */
+import { singleFlight } from "../../core/async/single-flight.js";
 import { StartError } from "../../core/start-error.js";
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import type { Replica } from "../../replication/consensus/replica.js";
@@ -39,7 +40,7 @@ export class NodeStore {
   #store: Store | undefined;
   #cache: RowCache | undefined;
   #cancel: () => void = () => undefined;
-  #checking: Promise<void> | undefined;
+  readonly #checkOnce = singleFlight(() => this.#check().catch(this.#options.onFailure));
   #replication: ReplicationDriver | undefined;
   #memory: PeerStoreTracker | undefined;
   /** Addresses of the peers already consulted. */
@@ -175,16 +176,12 @@ export class NodeStore {
     this.#replication = replication;
     this.#memory!.start(peers, () => onFailure(new StoreOutdatedError(directory.path)));
     if (!this.distrusted && !directory.hasDamagedTail) return;
-    this.#cancel = clock.every(CHECK_MS, () => {
-      this.#checking ??= this.#check()
-        .catch(onFailure)
-        .finally(() => (this.#checking = undefined));
-    });
+    this.#cancel = clock.every(CHECK_MS, () => void this.#checkOnce());
   }
 
   async stop(): Promise<void> {
     this.#cancel();
-    await this.#checking;
+    await this.#checkOnce.running;
     await this.#memory?.stop();
   }
 

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import type { ClusterSecret } from "../../access/secret/cluster-secret.js";
 import { ClusterSecrets, sealerOf, type WrappedKeys } from "../../access/secret/cluster-secrets.js";
 import { readSecrets, type SecretSource } from "../../access/secret/secret-source.js";
+import { singleFlight } from "../../core/async/single-flight.js";
 import type { Clock } from "../../core/clock.js";
 import { StartError } from "../../core/start-error.js";
 import type { DataDirectory } from "../../storage/directory/data-directory.js";
@@ -37,7 +38,7 @@ export class SecretLoader {
   readonly #source: SecretSource;
   readonly #holders: WrappedKeys[] = [];
   #cancelTimer: (() => void) | undefined;
-  #reloading: Promise<void> | undefined;
+  readonly #timedReload = singleFlight(() => this.reload());
   /** The last reload error, kept so that it is logged only once. */
   #problem = "";
   #hasHadAll = false;
@@ -60,14 +61,12 @@ export class SecretLoader {
 
   start(): void {
     const intervalMs = this.#source.clusterSecretFile === undefined ? COMMAND_RELOAD_MS : FILE_RELOAD_MS;
-    this.#cancelTimer = this.#options.clock.every(intervalMs, () => {
-      this.#reloading ??= this.reload().finally(() => (this.#reloading = undefined));
-    });
+    this.#cancelTimer = this.#options.clock.every(intervalMs, () => void this.#timedReload());
   }
 
   async stop(): Promise<void> {
     this.#cancelTimer?.();
-    await this.#reloading;
+    await this.#timedReload.running;
   }
 
   /** Registers a holder of wrapped keys. A reload that would drop a secret needed by those keys is rejected. */

@@ -2,6 +2,7 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
+import { singleFlight } from "../../core/async/single-flight.js";
 import type { Clock } from "../../core/clock.js";
 import { StartError } from "../../core/start-error.js";
 import type { Logger } from "../logging.js";
@@ -51,10 +52,8 @@ export class OperatorCertificate {
 
   /** Reloads periodically until the returned function is called. */
   watch(clock: Clock): () => void {
-    let reloading: Promise<void> | undefined;
-    return clock.every(RELOAD_MS, () => {
-      reloading ??= this.reload().finally(() => (reloading = undefined));
-    });
+    const reload = singleFlight(() => this.reload());
+    return clock.every(RELOAD_MS, () => void reload());
   }
 
   /** Reloads the files. Unusable files are logged and ignored. */

@@ -3,11 +3,11 @@
  * (B5 to B8). Any node may run one at any time: of two that overlap, only one is recorded, and what the other has stored
  * is still correct. Methods reject with CoveyError.
  */
+import { sharedRuns, singleFlight } from "../../../core/async/single-flight.js";
 import { CoveyError } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { Epoch, PartitionId } from "../../../core/ids.js";
 import { pause } from "../../../core/async/pause.js";
-import { sharedRuns } from "../../../core/async/turns.js";
 import { DamagedObjectError } from "../../../core/object-store.js";
 import { reached } from "../../../core/reached.js";
 import { commitPlan } from "../../../replication/system-group/transact.js";
@@ -43,9 +43,10 @@ interface Collected {
 }
 
 export class Rounds {
+  /** Runs a round, or joins the one that this node is running. */
+  readonly run = singleFlight(() => this.#run());
   readonly #context: ArchiveContext;
   readonly #signal: () => AbortSignal;
-  #running: Promise<void> | undefined;
   /** The last head that this node has stored. */
   #head = { name: "", end: 0 };
   #isHeadMissing = false;
@@ -84,11 +85,6 @@ export class Rounds {
   /** Makes the next round due as soon as it would be under writes. Further calls do not make it any sooner. */
   request(): void {
     this.#requestedAfter = this.#context.archives.end;
-  }
-
-  /** Runs a round, or joins the one that this node is running. */
-  run(): Promise<void> {
-    return (this.#running ??= this.#run().finally(() => (this.#running = undefined)));
   }
 
   /** Runs rounds until one has reached `second`. */
