@@ -75,7 +75,7 @@ export const pure = [
 
 /** Modules that pure folders may import, besides each other. */
 const pureImports = [
-  "^core/(ballot|bounded-map|byte-writer|crypto/aead|errors|fault-tolerance|ids|json-document|node-key|random|reached|token|version)[.]ts$",
+  "^core/(async/backoff|ballot|bounded-map|byte-writer|crypto/aead|errors|fault-tolerance|ids|json-document|node-key|partition-map|random|reached|token|version)[.]ts$",
   "^replication/machine[.]ts$",
   "^node_modules/(hashring|zod)/",
   // For hashes. eslint.config.js forbids its randomness.
@@ -103,7 +103,7 @@ const browserCode = [
   "^node/admin/api/",
   "^ring/replication-factor[.]ts$",
   "^cli/dynamodb/",
-  "^core/(csv-fields|random|record-splitter)[.]ts$",
+  "^core/(async/(backoff|for-each-bounded)|csv-fields|ids|partition-map|random|record-splitter|token)[.]ts$",
   "^core/(expressions|partiql)/",
   "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",
   "^cli/format[.]ts$",

@@ -2,7 +2,7 @@
  * Says which partition holds which tokens. Code that uses it must not assume that the ranges are equal, that the partitions
  * are numbered without gaps, or that the numbers follow the order of the tokens.
  */
-import { forEachBounded } from "./for-each-bounded.js";
+import { forEachBounded } from "./async/for-each-bounded.js";
 import type { PartitionId } from "./ids.js";
 import { TOKEN_COUNT } from "./token.js";
 

@@ -1,15 +1,15 @@
 /** All background jobs of a node. README.md says how to add one. */
 import { CoveyError, validationError } from "../../core/errors.js";
-import { pause } from "../../core/pause.js";
+import { pause } from "../../core/async/pause.js";
+import { commitPlan } from "../../replication/system-group/transact.js";
 import type { BackupServices } from "../backup/backup-services.js";
 import { markDeleting } from "../backup/records/backups.js";
-import { commitPlan } from "../backup/records/record-map.js";
 import type { DeletedTable, TableDefinition } from "../tables/table-definition.js";
 import { ArchiveGarbage } from "./archive/archive-garbage.js";
 import { ArchiveKeeper } from "./archive/archive-keeper.js";
 import { ArchiveRounds } from "./archive/archive-rounds.js";
 import { BacklogBound, type BacklogBoundOptions } from "./archive/backlog-bound.js";
-import { BulkJobDriver } from "./backup/bulk-job-driver.js";
+import { BulkJobDriver } from "./bulk/bulk-job-driver.js";
 import { exportWork } from "./backup/export.js";
 import { importWork } from "./backup/import.js";
 import { restoreWork } from "./backup/restore.js";

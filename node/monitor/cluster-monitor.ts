@@ -1,6 +1,8 @@
 /** Serves the admin routes under `/cluster`: it polls all nodes, and keeps the last hour. See README.md. */
 import { refusalOf } from "../../access/policies/authorizer.js";
 import type { Caller } from "../../access/principal.js";
+import { sharedResult } from "../../core/async/single-flight.js";
+import { within } from "../../core/async/within.js";
 import { CoveyError } from "../../core/errors.js";
 import type { NodeId } from "../../core/ids.js";
 import type { Inspector } from "../../database/inspector.js";
@@ -15,7 +17,6 @@ import { LoadHistory, STEP_MS } from "./load-history.js";
 import { loadOf } from "./load.js";
 import { ANSWER_TIMEOUT_MS, PeerPoll, type PeerPollOptions } from "./peer-poll.js";
 import type { Answer, Question, Reading } from "./questions.js";
-import { sharedResult } from "./shared-result.js";
 import { MINUTE_MS, UsageLedger } from "./usage-ledger.js";
 
 const TICK_MS = 1_000;
@@ -375,10 +376,7 @@ export class ClusterMonitor {
 
   /** Waits for `work`, but no longer than for a node's answer. */
   #briefly(work: Promise<unknown>): Promise<unknown> {
-    return new Promise((resolve, reject) => {
-      const cancel = this.#options.clock.after(ANSWER_TIMEOUT_MS, () => resolve(undefined));
-      work.finally(cancel).then(resolve, reject);
-    });
+    return within(this.#options.clock, ANSWER_TIMEOUT_MS, () => work);
   }
 
   #view(): ClusterView {

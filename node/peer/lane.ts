@@ -9,10 +9,10 @@
  * who opened it.
  */
 import type { IssuedCertificate } from "../../access/tls/node-certificates.js";
+import { backoffMs } from "../../core/async/backoff.js";
 import type { NodeId } from "../../core/ids.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import { peerTlsOptions } from "../tls/peer-tls.js";
-import { backoffMs } from "./backoff.js";
 import { OpenedCall } from "./call/opened-call.js";
 import {
   compareStreams,
@@ -247,8 +247,8 @@ export class Lane implements StreamOwner {
   }
 
   #retryLater(): void {
-    this.#failures++;
-    const pauseMs = backoffMs(this.#failures, this.#context.limits, this.#context.random);
+    const { backoffMinMs: minMs, backoffMaxMs: maxMs } = this.#context.limits;
+    const pauseMs = backoffMs({ minMs, maxMs }, this.#failures++, this.#context.random);
     this.#cancelRetry = this.#context.clock.after(pauseMs, () => {
       this.#cancelRetry = undefined;
       // The bulk lane reopens only on demand.

@@ -9,18 +9,18 @@
  */
 import { setMaxListeners } from "node:events";
 import { CoveyError } from "../../../core/errors.js";
-import { pause } from "../../../core/pause.js";
+import { pause } from "../../../core/async/pause.js";
 import { reached } from "../../../core/reached.js";
-import { Turns } from "../../../core/turns.js";
+import { Turns } from "../../../core/async/turns.js";
 import type { WriteOptions } from "../../../replication/partitions.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
+import { commitPlan } from "../../../replication/system-group/transact.js";
 import { adoptEverywhere } from "../../tables/adopt-everywhere.js";
 import { derivedDataOf, withDerivedData } from "../../tables/derived-data.js";
 import type { TableCatalog } from "../../tables/table-catalog.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { parseName } from "../objects/names.js";
 import { baseFor, isDamaged, type Archive, type EndReason } from "../records/archive-record.js";
-import { commitPlan } from "../records/record-map.js";
 import type { ArchiveContext } from "./archive-context.js";
 import { BaseScan } from "./base-scan.js";
 import { Rounds } from "./rounds.js";

@@ -4,12 +4,12 @@
  */
 import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
-import { Turns } from "../../../core/turns.js";
+import { Turns } from "../../../core/async/turns.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
+import { commitPlan } from "../../../replication/system-group/transact.js";
 import { BaseWriter } from "../objects/base-writer.js";
 import type { Base } from "../objects/point.js";
 import { isDamaged, type Archive, type Scan } from "../records/archive-record.js";
-import { commitPlan } from "../records/record-map.js";
 import type { ArchiveContext } from "./archive-context.js";
 import type { Rounds } from "./rounds.js";
 

@@ -3,19 +3,20 @@
  * (B5 to B8). Any node may run one at any time: of two that overlap, only one is recorded, and what the other has stored
  * is still correct. Methods reject with CoveyError.
  */
+import { sharedRuns, singleFlight } from "../../../core/async/single-flight.js";
 import { CoveyError } from "../../../core/errors.js";
-import { forEachBounded } from "../../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { Epoch, PartitionId } from "../../../core/ids.js";
-import { pause } from "../../../core/pause.js";
-import { sharedRuns } from "../../../core/turns.js";
+import { pause } from "../../../core/async/pause.js";
+import { DamagedObjectError } from "../../../core/object-store.js";
 import { reached } from "../../../core/reached.js";
+import { commitPlan } from "../../../replication/system-group/transact.js";
 import { lossEpochsOf, recordLoss } from "../../tables/accepted-loss.js";
 import { SegmentWriter } from "../objects/segment-writer.js";
 import type { ClockState } from "../partition-changes.js";
 import type { Archive, EndReason, Log, Round } from "../records/archive-record.js";
 import { headName, intactHeads, listHeads, parseHeadName, type Head } from "../records/head.js";
-import { commitPlan } from "../records/record-map.js";
-import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
+import type { BackupStore } from "../store/backup-store.js";
 import type { ArchiveContext } from "./archive-context.js";
 
 const MARK_CONCURRENCY = 64;
@@ -44,9 +45,10 @@ interface Collected {
 }
 
 export class Rounds {
+  /** Runs a round, or joins the one that this node is running. */
+  readonly run = singleFlight(() => this.#run());
   readonly #context: ArchiveContext;
   readonly #signal: () => AbortSignal;
-  #running: Promise<void> | undefined;
   /** The last head that this node has stored. */
   #head = { name: "", end: 0 };
   #isHeadMissing = false;
@@ -88,11 +90,6 @@ export class Rounds {
   /** Makes the next round due as soon as it would be under writes. Further calls do not make it any sooner. */
   request(): void {
     this.#requestedAfter = this.#context.archives.end;
-  }
-
-  /** Runs a round, or joins the one that this node is running. */
-  run(): Promise<void> {
-    return (this.#running ??= this.#run().finally(() => (this.#running = undefined)));
   }
 
   /** Runs rounds until one has reached `second`. */

@@ -3,8 +3,9 @@
  * report all of them. The store's other errors are thrown.
  */
 import { createHash } from "node:crypto";
+import { DamagedObjectError } from "../../../core/object-store.js";
 import { TOKEN_COUNT } from "../../../core/token.js";
-import { DamagedObjectError, type BackupStore } from "../store/backup-store.js";
+import type { BackupStore } from "../store/backup-store.js";
 import { baseObjects, fetchAhead, SEGMENT_CONCURRENCY, segmentsFor } from "./archive-objects.js";
 import { splitReferences } from "./lines.js";
 import { basePrefix, LIST_SUFFIX, tokensIn } from "./names.js";

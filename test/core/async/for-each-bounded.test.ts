@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { forEachBounded } from "../../core/for-each-bounded.js";
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 
 it("forEachBounded starts nothing after an error, and rejects with the first once running calls end", async () => {
   const ended: number[] = [];

@@ -7,27 +7,28 @@
  * few nodes (B22). The count starts again after progress, and when a process survives an attempt and tries again.
  */
 import { CoveyError } from "../../../core/errors.js";
+import { DamagedObjectError } from "../../../core/object-store.js";
 import { reached } from "../../../core/reached.js";
-import type { BackupServices } from "../../backup/backup-services.js";
 import {
   CANCELLED,
-  tooManyChanges,
+  CONFLICT_LIMIT,
   type BulkJob,
   type BulkJobs,
   type JobFailure,
   type JobUpdate,
-} from "../../backup/records/bulk-jobs.js";
-import { DamagedObjectError } from "../../backup/store/backup-store.js";
+} from "./bulk-jobs.js";
 import type { Attempt, Job, JobContext, JobHandle, Task } from "../runner/job.js";
 import { BucketUnreachable, failureOf } from "./job-failure.js";
 
 /** High enough for a rolling restart, which can hit one owner after another while a job sorts its changes. */
 const TAKEOVERS_MAX = 4;
-const CANCEL_ATTEMPTS_MAX = 32;
 /** How long an import or export retries an unreachable bucket. A permanent error can look like an outage. */
 const BUCKET_WAIT_MS = 24 * 3_600_000;
 
-type Context = JobContext & { readonly backup: BackupServices; readonly newUuid: () => string };
+interface Context extends JobContext {
+  readonly backup: { readonly archiver: { reportDamage(objectName: string): Promise<unknown> } };
+  readonly newUuid: () => string;
+}
 
 /** One attempt at a job. `save` throws a CoveyError if the job has ended or another node has taken over; let it propagate. */
 export interface BulkRun<State> extends Attempt {
@@ -133,13 +134,13 @@ export class BulkJobDriver<State> implements Job<BulkTask> {
   /** Ends a job, whichever node runs it. Resolves to false if no such job is running. Rejects with CoveyError. */
   async cancel(id: string): Promise<boolean> {
     const { jobs } = this.#work;
-    for (let attempt = 0; attempt < CANCEL_ATTEMPTS_MAX; attempt++) {
+    for (let attempt = 0; attempt < CONFLICT_LIMIT.attemptsMax; attempt++) {
       const job = jobs.get(id);
       if (job === undefined || job.endedAtMs !== undefined) return false;
       if (await this.#work.fail(job, { code: CANCELLED, message: "An operator canceled the job" }))
         return true;
     }
-    throw tooManyChanges();
+    throw new CoveyError("ThrottlingException", CONFLICT_LIMIT.message);
   }
 
   #failureAfterWaiting({ id, fraction, itemCount }: BulkJob<State>, error: unknown): JobFailure | undefined {
