@@ -103,7 +103,7 @@ const browserCode = [
   "^node/admin/api/",
   "^ring/replication-factor[.]ts$",
   "^cli/dynamodb/",
-  "^core/(async/(backoff|for-each-bounded)|csv-fields|ids|partition-map|random|record-splitter|token)[.]ts$",
+  "^core/(async/backoff|csv-fields|ids|partition-map|random|record-splitter|token)[.]ts$",
   "^core/(expressions|partiql)/",
   "^core/(errors|items/(attribute-value|decimal|nesting))[.]ts$",
   "^cli/format[.]ts$",

@@ -2,7 +2,6 @@
  * Says which partition holds which tokens. Code that uses it must not assume that the ranges are equal, that the partitions
  * are numbered without gaps, or that the numbers follow the order of the tokens.
  */
-import { forEachBounded } from "./async/for-each-bounded.js";
 import type { PartitionId } from "./ids.js";
 import { TOKEN_COUNT } from "./token.js";
 
@@ -66,15 +65,6 @@ export class PartitionMap {
   /** Spreads whole numbers, such as table ids, evenly over the partitions. Every node picks the same one. */
   ownerOf(id: number): PartitionId {
     return this.all[id % this.all.length]!;
-  }
-
-  /** Runs `work` for every partition, like `forEachBounded`. Resolves to each partition's result, in token order. */
-  async everywhere<R>(
-    concurrency: number,
-    work: (partition: PartitionId) => Promise<R>,
-  ): Promise<ReadonlyMap<PartitionId, R>> {
-    const results = await forEachBounded(this.all, concurrency, (partition) => work(partition));
-    return new Map(this.all.map((partition, i) => [partition, results[i]!]));
   }
 
   #indexOf(partition: PartitionId): number {

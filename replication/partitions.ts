@@ -2,6 +2,7 @@
  * The interface through which the layer above reaches any partition of the cluster from any node. Each request is
  * routed to a replica that can serve it, either locally or over the peer stream.
  */
+import { forEachBounded } from "../core/async/for-each-bounded.js";
 import type { LogIndex, PartitionId } from "../core/ids.js";
 import type { PartitionMap } from "../core/partition-map.js";
 import type { RequestTrace } from "../core/request-trace.js";
@@ -70,4 +71,14 @@ export interface Partitions {
    * with outcome `none`.
    */
   read(partition: PartitionId, command: Uint8Array, options: ReadOptions): Promise<Uint8Array>;
+}
+
+/** Runs `work` for every partition, like `forEachBounded`. Resolves to each partition's result, in token order. */
+export async function forEachPartition<R>(
+  { map }: Pick<Partitions, "map">,
+  concurrency: number,
+  work: (partition: PartitionId) => Promise<R>,
+): Promise<ReadonlyMap<PartitionId, R>> {
+  const results = await forEachBounded(map.all, concurrency, (partition) => work(partition));
+  return new Map(map.all.map((partition, i) => [partition, results[i]!]));
 }

@@ -7,7 +7,7 @@ import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import type { LocalPartitions } from "../../replication/local-partitions.js";
-import type { Partitions } from "../../replication/partitions.js";
+import { forEachPartition, type Partitions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
 import { decodeStats } from "../commands/read-result.js";
 import type { ItemStats } from "../records/table-statistics-record.js";
@@ -76,7 +76,7 @@ export class TableStatistics {
   /** Sends `request` to every partition. Its result has one entry for each of `numbers`. */
   async #sumShares(request: Uint8Array, numbers: readonly number[]): Promise<ReadonlyMap<number, ItemStats>> {
     const sums = numbers.map(() => ({ count: 0, bytes: 0 }));
-    await this.#partitions.map.everywhere(PARTITION_CONCURRENCY, async (partition) => {
+    await forEachPartition(this.#partitions, PARTITION_CONCURRENCY, async (partition) => {
       const share = await this.#share(partition, request);
       share.forEach(({ count, bytes }, i) => {
         sums[i]!.count += count;

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PartitionMap } from "../../core/partition-map.js";
+import { forEachPartition } from "../../replication/partitions.js";
 
 const LAST_TOKEN = 2 ** 32 - 1;
 const token = fc.integer({ min: 0, max: LAST_TOKEN });
@@ -46,7 +47,7 @@ describe("a map of unequal partitions with scattered numbers", () => {
     expect(map.covering({ firstToken: 9, lastToken: 11 })).toEqual([9, 2, 40]);
     expect(map.covering({ firstToken: 12, lastToken: 13 })).toEqual([40]);
     expect(map.all.map((partition) => map.after(partition))).toEqual([2, 40, 0, undefined]);
-    const doubled = await map.everywhere(2, async (partition) => 2 * partition);
+    const doubled = await forEachPartition({ map }, 2, async (partition) => 2 * partition);
     expect([...doubled].flat()).toEqual([9, 18, 2, 4, 40, 80, 0, 0]);
   });
 

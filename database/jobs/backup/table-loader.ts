@@ -4,7 +4,7 @@ import { CoveyError } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { CanonicalItem } from "../../../core/items/item-codec.js";
-import { REPEATABLE, type Partitions } from "../../../replication/partitions.js";
+import { forEachPartition, REPEATABLE, type Partitions } from "../../../replication/partitions.js";
 import { NO_CLAUSES } from "../../commands/clauses.js";
 import { decodeBackfillResult } from "../../commands/derived-commands.js";
 import type { PutCommand } from "../../commands/item-command.js";
@@ -83,13 +83,13 @@ export class TableLoader {
   /** Makes every partition refuse further loads, and waits until the global indexes have all rows. Safe to repeat. */
   async end(): Promise<void> {
     const partitions = this.#partitions;
-    const positions = await partitions.map.everywhere(END_CONCURRENCY, async (partition) => {
+    const positions = await forEachPartition(partitions, END_CONCURRENCY, async (partition) => {
       const result = await this.#load(partition, { term: FINAL_TERM, sequence: 0, puts: [] });
       if (result.kind !== "loaded") throw refusedBy(partition);
       return result.position;
     });
     if (derivedDataOf(this.#table).globalIndexes.length === 0) return;
-    await partitions.map.everywhere(END_CONCURRENCY, (partition) =>
+    await forEachPartition(partitions, END_CONCURRENCY, (partition) =>
       untilDelivered(partitions, partition, positions.get(partition)!, this.#attempt.pause),
     );
   }

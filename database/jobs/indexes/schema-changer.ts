@@ -8,6 +8,7 @@
  *        when all its rows have arrived (X9, X10).
  */
 import type { PartitionId } from "../../../core/ids.js";
+import { forEachPartition } from "../../../replication/partitions.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
 import { derivedIndexesOf, type DerivedIndex } from "../../replica/index-kinds.js";
 import { adoptEverywhere } from "../../tables/adopt-everywhere.js";
@@ -148,7 +149,7 @@ export class SchemaChanger implements Job<TableTask> {
   }
 
   async #everywhere<R>(work: (partition: PartitionId) => Promise<R>): Promise<ReadonlyMap<PartitionId, R>> {
-    return await this.#context.partitions.map.everywhere(PARTITION_CONCURRENCY, work);
+    return await forEachPartition(this.#context.partitions, PARTITION_CONCURRENCY, work);
   }
 
   async #progressOf(table: TableDefinition): Promise<string> {

@@ -16,7 +16,7 @@ import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { Position } from "../../../core/position.js";
 import { RecordKind } from "../../../core/record-kind.js";
-import { REPEATABLE, type Partitions } from "../../../replication/partitions.js";
+import { forEachPartition, REPEATABLE, type Partitions } from "../../../replication/partitions.js";
 import { decodeBackfillResult, type BackfilledItem } from "../../commands/derived-commands.js";
 import { encodeCommand } from "../../commands/write-command.js";
 import { addressOfExpiryKey, rangeOfDerived } from "../../records/derived-key.js";
@@ -252,7 +252,7 @@ export class TableRepair {
   }
 
   async #everywhere<R>(work: (partition: PartitionId) => Promise<R>): Promise<ReadonlyMap<PartitionId, R>> {
-    return await this.#options.partitions.map.everywhere(PARTITION_CONCURRENCY, work);
+    return await forEachPartition(this.#options.partitions, PARTITION_CONCURRENCY, work);
   }
 }
 
