@@ -1,6 +1,6 @@
 // The structural rules that need ESLint's selectors: time, timers, sockets and randomness reach the code that the
-// simulator runs as arguments. ESLint is slow, so it reads only the folders that these rules name. The general rules are in .oxlintrc.json,
-// and which folder may import which is in .dependency-cruiser.js.
+// simulator runs as arguments, and names avoid the retired words. ESLint is slow, so it skips most tests. The general rules
+// are in .oxlintrc.json, and which folder may import which is in .dependency-cruiser.js.
 import tseslint from "typescript-eslint";
 import { injected, injectedFiles, pure, withRealRandomness, worldly } from "./.dependency-cruiser.js";
 
@@ -42,11 +42,21 @@ const impure = [
   ...["fetch", "crypto", "process", "global", "globalThis"],
 ];
 
+// CONTRIBUTING.md says what to write instead. A `question` to a person, and the `answer`, are still called that.
+const retiredWords = [
+  ...["Answer|ANSWER", "Question(?!Icon)|QUESTION", "^figures|Figures|FIGURES", "AtOnce|AT_ONCE"],
+  ...["[Pp]atien|PATIEN", "[Ff]arewell", "[Ff]itness", "^Turns$"],
+];
+
 export default tseslint.config(
   { ignores: ["node_modules", "dist", "proto/generated", "docs"] },
   {
-    files: [...simulated, "cli/dynamodb/**/*.ts", "console/**/*.{ts,tsx}"],
+    files: ["**/*.{ts,tsx}"],
+    ignores: ["{test,bench,examples}/**"],
     languageOptions: { parser: tseslint.parser },
+    rules: {
+      "id-match": ["error", `^(?!.*(${retiredWords.join("|")}))`, { properties: true, classFields: true }],
+    },
   },
   {
     // Time, timers and randomness are injected. core/system.ts provides the real implementations.

@@ -94,8 +94,8 @@ async function measureCosts(...sides: Side[]): Promise<void> {
   const busy = await cpu();
   await sleep(seconds * 1_000);
   const idle = (await cpu()).map((after, i) => (after - busy[i]!) / seconds / 1e4 / Number(values.nodes));
-  const both = (figures: number[], digits: number, unit: string): string =>
-    figures.map((figure) => `${figure.toFixed(digits)}${unit}`).join(" and ");
+  const both = (stats: number[], digits: number, unit: string): string =>
+    stats.map((stat) => `${stat.toFixed(digits)}${unit}`).join(" and ");
   const p99 = latencies.map((all) => quantile(all, 0.99));
   console.log(`PutItem on ${values.nodes} nodes, without and with point-in-time recovery`);
   console.log(`  CPU: ${both(costs, 0, " µs")}, ${(costs[1]! / costs[0]!).toFixed(2)} times as much`);

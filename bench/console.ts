@@ -47,8 +47,8 @@ try {
     responses = 0;
     const [withConsole, without] = await Promise.all([cpuPercent(watched), cpuPercent(unwatched)]);
     if (responses === 0) throw new Error(`${name} got no response from the node`);
-    const figures = [withConsole, without, withConsole - without, responses / (durationMs / 1_000)];
-    rows.push([name, ...figures.map((figure) => figure.toFixed(2))]);
+    const stats = [withConsole, without, withConsole - without, responses / (durationMs / 1_000)];
+    rows.push([name, ...stats.map((stat) => stat.toFixed(2))]);
     if (withConsole - without > PERCENT_MAX) process.exitCode = 1;
   }
   console.log(table(rows));

@@ -47,18 +47,18 @@ const results = new Map(Object.keys(SERVERS).map((server) => [server as Server, 
 // The first round fills the code cache, and is not counted.
 for (let round = 0; round <= Number(values.rounds); round++) {
   for (const [server, rounds] of results) {
-    const figures = await measure(server);
-    if (round > 0) rounds.push(figures);
+    const stats = await measure(server);
+    if (round > 0) rounds.push(stats);
   }
 }
 agent.destroy();
 const rows = MEASURES.map((name, i) => {
-  const medians = Array.from(results.values(), (rounds) => median(rounds.map((figures) => figures[i]!)));
+  const medians = Array.from(results.values(), (rounds) => median(rounds.map((stats) => stats[i]!)));
   return [name, ...medians.map((value) => `${value.toFixed(1)} (${(value / medians.at(-1)!).toFixed(2)}x)`)];
 });
 console.log(table([[`median of ${values.rounds}`, ...results.keys()], ...rows]));
 
-/** Launches the server once, and returns the figures in the order of `MEASURES`. */
+/** Launches the server once, and returns the stats in the order of `MEASURES`. */
 async function measure(server: Server): Promise<number[]> {
   const { httpPort: port, adminPort } = await freePlacement("", 1);
   const isCovey = server !== "dynalite";

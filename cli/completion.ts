@@ -82,7 +82,7 @@ export async function complete(program: Command, line: string, namesOf: NamesOf)
   return candidates.filter((word) => word.startsWith(begun) && HARMLESS.test(word));
 }
 
-/** Prints the candidates, one per line. If the cluster does not answer in time, it prints nothing and ends the process. */
+/** Prints the candidates, one per line. If the cluster does not respond in time, it prints nothing and ends the process. */
 export async function printCandidates(
   program: Command,
   line: string,

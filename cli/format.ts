@@ -1,4 +1,4 @@
-/** Formats figures for people. The console uses this file too. */
+/** Formats numbers for people. The console uses this file too. */
 const UNITS = ["B", "kB", "MB", "GB", "TB"];
 /** Characters that a terminal would act on, including those that reverse the direction of text. */
 const CONTROLS = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;

@@ -135,7 +135,7 @@ export interface ScrubRows extends ScrubHeader {
   readonly refused: boolean;
 }
 
-export type ScrubQuestion = ScrubRequest | ScrubRowsRequest;
+export type AnyScrubRequest = ScrubRequest | ScrubRowsRequest;
 export type AnyScrubReply = ScrubReply | ScrubRows;
 
 /** Repairs a replica by sending it the majority's version of the rows that it has wrong. */
@@ -237,7 +237,7 @@ export type ReplicaMessage =
   | HintOffer
   | TransferRequest
   | TransferChunk
-  | ScrubQuestion
+  | AnyScrubRequest
   | ScrubHeal;
 
 /** A message about one partition, handled by its replica or by a node-wide component. */

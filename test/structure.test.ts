@@ -28,6 +28,15 @@ it.each([
   ]);
 });
 
+it.each([
+  "class Turns {}",
+  "const WRITES_AT_ONCE = 1",
+  "function lastAnswer() {}",
+  "class A { #patienceMs = 1 }",
+])("a name may not contain a retired word: %s", async (code) => {
+  expect(await brokenRules(`export ${code}`, "cli/new.ts")).toEqual(["id-match"]);
+});
+
 describe("a pure folder", () => {
   it("may compute", async () => {
     const code = 'import { createHash } from "node:crypto"; export const x = createHash("md5");';

@@ -36,8 +36,8 @@ async function startNode(number: number) {
   const reply = async <T>() => (await once(child, "message"))[0] as T;
   return {
     ports: await reply<Ports>(),
-    ask<T>(question: Serializable): Promise<T> {
-      child.send(question);
+    ask<T>(request: Serializable): Promise<T> {
+      child.send(request);
       return reply<T>();
     },
     async stop() {

@@ -26,11 +26,11 @@ export class FailoverClient {
   }
 
   /** Resolves to the first response. Throws AdminError if a node refuses the request or none responds. */
-  async ask<T>(question: (node: AdminClient) => Promise<T>): Promise<T> {
+  async ask<T>(request: (node: AdminClient) => Promise<T>): Promise<T> {
     let failure: unknown;
     for (const client of this.#clients) {
       try {
-        const response = await question(client);
+        const response = await request(client);
         this.#clients = [client, ...this.#clients.filter((other) => other !== client)];
         return response;
       } catch (error) {

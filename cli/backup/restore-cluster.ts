@@ -12,12 +12,12 @@ import { print } from "../data/output.js";
 import { counted, escapeControls, formatDuration, table as formatTable } from "../format.js";
 import { ProgressBar } from "../progress-bar.js";
 import { poll } from "./backups.js";
-import { PatientAdmin } from "./patient-admin.js";
+import { RetryingAdmin } from "./retrying-admin.js";
 import type { RestoreOptions } from "./restore-table.js";
 import { parseTime } from "./time.js";
 
 /** As many as a cluster runs at once. If other jobs are running, a table waits for its turn. */
-const TABLES_AT_ONCE = 8;
+const TABLE_CONCURRENCY = 8;
 /** These can deny access, so they come before the identities. */
 const GUARDS = ["tags", "policy"];
 
@@ -29,7 +29,7 @@ export async function restoreCluster(context: DataContext, options: RestoreOptio
     if (options[flag] !== undefined)
       throw new CommandError(`--${flag} is for one table; name the table, or see "covey restore --help"`);
   const second = options.time === undefined ? undefined : parseTime(options.time, context.clock.wallMs());
-  const admin = new PatientAdmin(context, options);
+  const admin = new RetryingAdmin(context, options);
   const { clusters, plan: whole } = await admin.call("planRestore", { cluster: options.cluster, second });
   if (clusters.length > 1 || whole === undefined) await print(context, [clustersText(clusters)]);
   if (whole === undefined) throw new CommandError(whyNoPlan(clusters));
@@ -79,13 +79,13 @@ class Restore {
   /** The tables whose items are all there. */
   readonly tables: Table[];
   readonly #plan: Plan;
-  readonly #admin: PatientAdmin;
+  readonly #admin: RetryingAdmin;
   readonly #context: DataContext;
   readonly #bar: ProgressBar;
   readonly #progress = new Map<Table, RouteOutput<"restoreProgress">>();
   #lastStart: Promise<unknown> = Promise.resolve();
 
-  constructor(plan: Plan, admin: PatientAdmin, context: DataContext, bar: ProgressBar) {
+  constructor(plan: Plan, admin: RetryingAdmin, context: DataContext, bar: ProgressBar) {
     [this.#plan, this.#admin, this.#context, this.#bar] = [plan, admin, context, bar];
     this.tables = plan.tables.filter(({ state }) => state === "restored");
     const taken = plan.tables.filter(({ state }) => state === "taken");
@@ -104,7 +104,7 @@ class Restore {
       .sort(
         (a, b) => Number(a.state === "missing") - Number(b.state === "missing") || weightOf(b) - weightOf(a),
       );
-    await forEachBounded(waiting, TABLES_AT_ONCE, (table) => this.#restoreItems(table, waiting));
+    await forEachBounded(waiting, TABLE_CONCURRENCY, (table) => this.#restoreItems(table, waiting));
 
     const areGuarded = await this.#restoreSettings((name) => GUARDS.includes(name));
     if (identities.missing > 0 && !areGuarded)
@@ -157,7 +157,7 @@ class Restore {
 
   /** Resolves to false if the node refused any. */
   async #restoreSettings(isDue: (name: string) => boolean): Promise<boolean> {
-    const results = await forEachBounded(this.tables, TABLES_AT_ONCE, async ({ name, settings: all }) => {
+    const results = await forEachBounded(this.tables, TABLE_CONCURRENCY, async ({ name, settings: all }) => {
       const settings = all.filter(isDue);
       if (settings.length === 0) return true;
       return await this.#attempt(`table "${name}" may lack its ${settings.join(", ")}`, async () => {

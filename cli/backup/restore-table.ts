@@ -6,7 +6,7 @@ import { CommandError } from "../command-context.js";
 import type { Session } from "../data/session.js";
 import { Job } from "../data/transfer/job.js";
 import { findBackup, listBackups, poll } from "./backups.js";
-import type { AdminOptions } from "./patient-admin.js";
+import type { AdminOptions } from "./retrying-admin.js";
 import { parseTime } from "./time.js";
 
 export interface RestoreOptions extends AdminOptions {

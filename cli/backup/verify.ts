@@ -8,7 +8,7 @@ import { Job } from "../data/transfer/job.js";
 import { scanPages, type Position } from "../data/transfer/parallel-scan.js";
 import { counted, formatBytes, formatDuration } from "../format.js";
 import { poll } from "./backups.js";
-import { PatientAdmin, type AdminOptions } from "./patient-admin.js";
+import { RetryingAdmin, type AdminOptions } from "./retrying-admin.js";
 import { sourceOf, startRestore, untilRestored, type Source } from "./restore-table.js";
 
 const SCAN_SEGMENTS = 4;
@@ -28,7 +28,7 @@ export async function verify(
   const tableId = backup === undefined ? (await describeTable(session, table)).TableId : undefined;
   const source = await sourceOf(session.api, table, backup);
   const job = new Job(session, options);
-  const admin = new PatientAdmin({ clock: session.clock, note: (line) => job.note(line) }, options);
+  const admin = new RetryingAdmin({ clock: session.clock, note: (line) => job.note(line) }, options);
   await job.run(async () => {
     const { id } = await admin.call(
       "verifyBackup",
@@ -59,7 +59,7 @@ export async function verify(
  * A node waits for an unusable store forever. The returned function takes the job's progress and, while that stays the
  * same, reports such a store. It throws CommandError after `timeoutMs`.
  */
-function storeWatcher({ clock }: Session, admin: PatientAdmin, job: Job, timeoutMs: number) {
+function storeWatcher({ clock }: Session, admin: RetryingAdmin, job: Job, timeoutMs: number) {
   let last = { progress: "", atMs: 0, isNoted: false };
   return async (progress: string): Promise<void> => {
     if (progress !== last.progress) last = { progress, atMs: clock.monotonicMs(), isNoted: false };
@@ -75,7 +75,7 @@ function storeWatcher({ clock }: Session, admin: PatientAdmin, job: Job, timeout
   };
 }
 
-async function drill(session: Session, source: Source, admin: PatientAdmin, job: Job): Promise<void> {
+async function drill(session: Session, source: Source, admin: RetryingAdmin, job: Job): Promise<void> {
   const TableName = `covey-drill-${randomBytes(6).toString("hex")}`;
   let isLeft = true;
   const check = async (): Promise<void> => {

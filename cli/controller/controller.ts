@@ -142,7 +142,7 @@ export class Controller {
     }
   }
 
-  /** Logs the status and publishes it, unless only its figures have changed. */
+  /** Logs the status and publishes it, unless only its stats have changed. */
   async #announce(isActive: boolean, set: WorkloadView | undefined): Promise<void> {
     const { clock, lease, workload, log } = this.#options;
     const { kind, message } = this.#report;

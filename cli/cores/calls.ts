@@ -9,7 +9,7 @@ import type { CorePlan } from "./plan.js";
 export const WORKER_FLAG = "--supervised";
 
 /** How suitable a node is for a new connection. Only the most suitable nodes get any. */
-export const Fitness = {
+export const Health = {
   /** It cannot take a connection. */
   closed: 0,
   /** It does not respond to the supervisor. */
@@ -22,7 +22,7 @@ export const Fitness = {
 } as const;
 
 export interface NodeState {
-  readonly fitness: number;
+  readonly health: number;
   readonly membership: ReturnType<SupervisedNode["membership"]>;
   /** Why each of the three probes fails. A list is empty if its probe succeeds. */
   readonly problems: Readonly<Record<Probe, readonly string[]>>;
@@ -33,7 +33,7 @@ export type Probe = "liveness" | "readiness" | "majorityReadiness";
 /** Returns the state of a node that is not ready and takes no connections, but needs no restart. */
 export function closedState(reason: string): NodeState {
   const problems = { liveness: [], readiness: [reason], majorityReadiness: [reason] };
-  return { fitness: Fitness.closed, membership: "none", problems };
+  return { health: Health.closed, membership: "none", problems };
 }
 
 export type DrainState = RouteOutput<"drain">;
@@ -42,7 +42,7 @@ export type DrainState = RouteOutput<"drain">;
 export const NOT_RUNNING: DrainState = { draining: false, handedOver: true, leading: 0 };
 
 /** Why a node exits, if it is not because of a signal or a crash. */
-export interface Farewell {
+export interface ExitReason {
   readonly problem: StartProblem;
   readonly message: string;
 }
@@ -58,12 +58,12 @@ export interface NodeCalls extends AdminCalls {
   state(): Promise<NodeState>;
   finishRequests(): Promise<void>;
   /** Takes the connection, unless the node has become less fit than the supervisor believes. */
-  accept(fitness: number, socket: Socket): Promise<boolean>;
+  accept(health: number, socket: Socket): Promise<boolean>;
 }
 
 export interface SupervisorCalls extends AdminCalls {
   /** `release` is the supervisor's. This call and that field stay the same in every release. */
   plan(): CorePlan & { readonly release: string };
   problems(probe: Probe): Promise<string[]>;
-  farewell(farewell: Farewell): void;
+  exitReason(exitReason: ExitReason): void;
 }

@@ -10,11 +10,11 @@ import type { Clock } from "../../core/clock.js";
 import { MALLOC_ENVIRONMENT } from "../../node/malloc-environment.js";
 import {
   closedState,
-  Fitness,
+  Health,
   NOT_RUNNING,
   WORKER_FLAG,
   type DrainState,
-  type Farewell,
+  type ExitReason,
   type NodeCalls,
   type NodeState,
   type SupervisorCalls,
@@ -31,7 +31,7 @@ export interface Exit {
   readonly code: number | null;
   /** For example, "exit code 74" or "signal SIGKILL". */
   readonly how: string;
-  readonly farewell: Farewell | undefined;
+  readonly exitReason: ExitReason | undefined;
 }
 
 export class Child implements Receiver {
@@ -46,7 +46,7 @@ export class Child implements Receiver {
   readonly #sharedAsk = singleFlight(() => this.#ask());
   readonly #scrape = singleFlight(() => within(this.#clock, REPLY_MS, () => this.#channel.call("metrics")));
 
-  constructor(clock: Clock, calls: Omit<SupervisorCalls, "farewell">) {
+  constructor(clock: Clock, calls: Omit<SupervisorCalls, "exitReason">) {
     this.#clock = clock;
     this.#process = fork(process.argv[1]!, ["start", WORKER_FLAG], {
       detached: true,
@@ -54,15 +54,15 @@ export class Child implements Receiver {
       env: { ...MALLOC_ENVIRONMENT, ...process.env },
       stdio: ["ignore", "inherit", "inherit", "ipc"],
     });
-    let farewell: Farewell | undefined;
-    const ours: SupervisorCalls = { ...calls, farewell: (given) => void (farewell = given) };
+    let exitReason: ExitReason | undefined;
+    const ours: SupervisorCalls = { ...calls, exitReason: (given) => void (exitReason = given) };
     this.#channel = new Channel(this.#process, ours);
     this.ended = new Promise((resolve) => {
       this.#process.on("error", ({ message }) => {
-        if (this.pid === undefined) resolve({ code: null, how: message, farewell });
+        if (this.pid === undefined) resolve({ code: null, how: message, exitReason });
       });
       this.#process.once("close", (code, signal) =>
-        resolve({ code, how: signal === null ? `exit code ${code}` : `signal ${signal}`, farewell }),
+        resolve({ code, how: signal === null ? `exit code ${code}` : `signal ${signal}`, exitReason }),
       );
     });
   }
@@ -71,8 +71,8 @@ export class Child implements Receiver {
     return this.#process.pid;
   }
 
-  get fitness(): number {
-    return this.state.fitness;
+  get health(): number {
+    return this.state.health;
   }
 
   finishRequests(graceMs: number): Promise<void> {
@@ -90,7 +90,7 @@ export class Child implements Receiver {
 
   async offer(socket: Socket): Promise<boolean> {
     this.offers++;
-    const isTaken = (await this.#channel.call("accept", this.fitness, socket)) === true;
+    const isTaken = (await this.#channel.call("accept", this.health, socket)) === true;
     this.offers--;
     if (!isTaken) this.#take(await this.#channel.call("state"));
     return isTaken;
@@ -98,7 +98,7 @@ export class Child implements Receiver {
 
   /** Resolves to undefined if the node has no metrics yet, or does not respond. */
   async metrics(): Promise<string | undefined> {
-    if (this.fitness === Fitness.silent) return undefined;
+    if (this.health === Health.silent) return undefined;
     return (await this.#scrape()) || undefined;
   }
 
@@ -117,13 +117,13 @@ export class Child implements Receiver {
 
   async #ask(): Promise<void> {
     // The previous call is still pending, and its reply will update the state.
-    if (this.fitness === Fitness.silent) return;
+    if (this.health === Health.silent) return;
     const replied = this.#channel.call("state").then((state) => this.#take(state));
     // A node that is still starting or already stopping may be slow, and needs no restart.
-    if ((await within(this.#clock, REPLY_MS, () => replied)) !== undefined || this.fitness === Fitness.closed)
+    if ((await within(this.#clock, REPLY_MS, () => replied)) !== undefined || this.health === Health.closed)
       return;
     const problems = { liveness: SILENT, readiness: SILENT, majorityReadiness: SILENT };
-    this.state = { ...this.state, fitness: Fitness.silent, problems };
+    this.state = { ...this.state, health: Health.silent, problems };
   }
 
   #take(state: NodeState | undefined): NodeState {

@@ -4,7 +4,7 @@
  */
 import { createServer, type Socket } from "node:net";
 import { listen } from "../../node/listener.js";
-import { Fitness } from "./calls.js";
+import { Health } from "./calls.js";
 
 /**
  * Limits on connections that no node has taken yet. Further ones are closed immediately. Beyond `shared`, only addresses
@@ -13,10 +13,10 @@ import { Fitness } from "./calls.js";
 const WAITING_MAX = { all: 2_048, shared: 1_024, few: 32 };
 
 export interface Receiver {
-  readonly fitness: number;
+  readonly health: number;
   /** Connections that it was offered and has not replied to. */
   readonly offers: number;
-  /** Resolves to whether the node took the connection. If not, it has read nothing, and `fitness` is up to date. */
+  /** Resolves to whether the node took the connection. If not, it has read nothing, and `health` is up to date. */
   offer(socket: Socket): Promise<boolean>;
 }
 
@@ -81,8 +81,8 @@ export class Dispatcher {
     const all = this.#receivers();
     let best: Receiver | undefined;
     for (const receiver of [...all.slice(this.#turn), ...all.slice(0, this.#turn)]) {
-      if (receiver.fitness === Fitness.closed) continue;
-      if (best === undefined || (receiver.fitness - best.fitness || best.offers - receiver.offers) > 0)
+      if (receiver.health === Health.closed) continue;
+      if (best === undefined || (receiver.health - best.health || best.offers - receiver.offers) > 0)
         best = receiver;
     }
     if (best !== undefined) this.#turn = all.indexOf(best) + 1;

@@ -171,20 +171,20 @@ class Supervisor implements Running {
     this.#runs.add(run);
   }
 
-  async #handleExit(slot: Slot, { code, how, farewell }: Exit): Promise<void> {
+  async #handleExit(slot: Slot, { code, how, exitReason }: Exit): Promise<void> {
     const { core, path, isSurplus, config } = slot.plan;
     const child = config.name;
     if (core > 1 && (await removeIfRetired(path))) {
       this.#logger.info({ child, path }, "node has left, and its data is deleted");
       return this.#dismiss(slot);
     }
-    if (farewell?.problem === "removed" || (isSurplus && farewell?.problem === "store-fenced")) {
+    if (exitReason?.problem === "removed" || (isSurplus && exitReason?.problem === "store-fenced")) {
       this.#logger.warn({ child, path }, UNUSED);
       return this.#dismiss(slot);
     }
     if (this.#isStopping) return;
     if (code === EXIT_CANNOT_START) {
-      const { problem = "node-ended", message = how } = farewell ?? {};
+      const { problem = "node-ended", message = how } = exitReason ?? {};
       const why = new StartError(problem, `all nodes stop because of ${child}: ${message}`);
       if (problem !== "store-fenced") return this.#refuse(why);
       this.#logger.warn({ child, path }, UNUSED);

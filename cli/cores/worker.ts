@@ -15,7 +15,7 @@ import { EXIT_BUG, runNodeProcess, type StartNode } from "../../node/node-proces
 import type { SupervisedNode } from "../../node/supervision.js";
 import {
   closedState,
-  Fitness,
+  Health,
   NOT_RUNNING,
   type NodeCalls,
   type NodeState,
@@ -45,9 +45,9 @@ export async function runWorker(startNode: StartNode): Promise<void> {
   const { config } = plan;
   const clock = new SystemClock();
   const logger = createLogger({ level: config.logLevel, node: config.name });
-  const sayFarewell = async (error: unknown): Promise<void> => {
+  const reportExit = async (error: unknown): Promise<void> => {
     if (error instanceof StartError)
-      await supervisor.call("farewell", { problem: error.problem, message: error.message });
+      await supervisor.call("exitReason", { problem: error.problem, message: error.message });
   };
   const supervise = (node: SupervisedNode): AdminHandlers => {
     worker.node = node;
@@ -63,10 +63,10 @@ export async function runWorker(startNode: StartNode): Promise<void> {
     isSupervised: true,
     startNode: async () => {
       const node = await startNode(config, logger, supervise).catch(async (error: unknown) => {
-        await sayFarewell(error);
+        await reportExit(error);
         throw error;
       });
-      const refused = node.refused.then((error) => sayFarewell(error).then(() => error));
+      const refused = node.refused.then((error) => reportExit(error).then(() => error));
       return { refused, stop: () => node.stop() };
     },
   });
@@ -84,10 +84,10 @@ class Worker implements NodeCalls {
     const live = await admin.liveness(undefined, undefined);
     const { reasons: readiness } = await admin.readiness(undefined, undefined);
     const { reasons: majorityReadiness } = await admin.majorityReadiness(undefined, undefined);
-    const fitness =
-      readiness.length === 0 ? Fitness.ready : readiness[0] === DRAINING ? Fitness.draining : Fitness.unready;
+    const health =
+      readiness.length === 0 ? Health.ready : readiness[0] === DRAINING ? Health.draining : Health.unready;
     return {
-      fitness: this.#isClosed ? Fitness.closed : fitness,
+      health: this.#isClosed ? Health.closed : health,
       membership: this.node.membership(),
       problems: { liveness: live === LIVE ? [] : [live.trim()], readiness, majorityReadiness },
     };
@@ -95,7 +95,7 @@ class Worker implements NodeCalls {
 
   /** Replies before the event loop turns. So a node that declines, or dies without a reply, has read nothing. */
   readonly accept: NodeCalls["accept"] = async (believed, socket) => {
-    const isFit = (await this.state()).fitness >= believed;
+    const isFit = (await this.state()).health >= believed;
     if (isFit && this.node!.accept(socket)) return true;
     this.#isClosed ||= isFit;
     socket.destroy();

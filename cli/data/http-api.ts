@@ -43,7 +43,7 @@ export interface Endpoint {
 }
 
 /** How long a call keeps trying. Without it, a call makes three attempts, as the AWS SDK does, or ends at a timeout. */
-export interface Patience {
+export interface RetryOptions {
   readonly forMs: number;
   /** Called before each attempt after the third. */
   readonly onRetry: (error: ApiError) => void;
@@ -54,11 +54,11 @@ export class UncertainWrite extends ApiError {}
 
 export class HttpApi implements DynamoApi {
   readonly #endpoint: Endpoint;
-  readonly #patience: Patience | undefined;
+  readonly #retry: RetryOptions | undefined;
 
-  constructor(endpoint: Endpoint, patience?: Patience) {
+  constructor(endpoint: Endpoint, retry?: RetryOptions) {
     this.#endpoint = endpoint;
-    this.#patience = patience;
+    this.#retry = retry;
   }
 
   async call<Name extends OperationName>(
@@ -74,7 +74,7 @@ export class HttpApi implements DynamoApi {
     const body = Buffer.from(
       JSON.stringify(hasToken ? { ClientRequestToken: call.id, ...(input as object) } : input),
     );
-    const deadlineMs = clock.monotonicMs() + (this.#patience?.forMs ?? 0);
+    const deadlineMs = clock.monotonicMs() + (this.#retry?.forMs ?? 0);
     let isUncertain = false;
     for (let attempt = 1; ; attempt++) {
       try {
@@ -96,7 +96,7 @@ export class HttpApi implements DynamoApi {
           clock.monotonicMs() - call.beganAtMs >= RENEW_CALL_MS
         )
           call = { id: randomUUID(), attempts: 0, beganAtMs: clock.monotonicMs() };
-        if (attempt >= ATTEMPTS_MIN) this.#patience?.onRetry(error);
+        if (attempt >= ATTEMPTS_MIN) this.#retry?.onRetry(error);
         await pause(clock, backoffMs(BACKOFF, attempt, { next: Math.random }), signal);
       }
     }

@@ -10,7 +10,7 @@ import type { Credentials } from "../../core/signature.js";
 import { CommandError, EXIT_FAILED, EXIT_TIMEOUT } from "../command-context.js";
 import { Connection, LOOPBACK } from "../connection.js";
 import type { DataContext, DataOptions } from "./context.js";
-import { HttpApi, NOT_CONNECTED, UncertainWrite, UNTRUSTED, type Patience } from "./http-api.js";
+import { HttpApi, NOT_CONNECTED, UncertainWrite, UNTRUSTED, type RetryOptions } from "./http-api.js";
 import { escapeControls } from "../format.js";
 
 const PLACEHOLDER = { accessKeyId: "covey", secretAccessKey: "covey" };
@@ -24,7 +24,7 @@ export interface Session extends DataContext {
   /** Makes three attempts at each call. */
   readonly api: DynamoApi;
   /** Returns an API for long work, whose calls outlast the restart of a node. */
-  readonly patientApi: (patience: Patience) => DynamoApi;
+  readonly retryingApi: (retry: RetryOptions) => DynamoApi;
 }
 
 /** Runs `work` with a session, and closes its connections. Rejects with the result of `explain`. */
@@ -79,9 +79,9 @@ export async function withSession(
         ? new https.Agent({ keepAlive: true, ...trust })
         : new http.Agent({ keepAlive: true }),
   };
-  const patientApi = (patience: Patience): DynamoApi => new HttpApi(target, patience);
+  const retryingApi = (retry: RetryOptions): DynamoApi => new HttpApi(target, retry);
   try {
-    await work({ ...context, endpoint, side, api: new HttpApi(target), patientApi });
+    await work({ ...context, endpoint, side, api: new HttpApi(target), retryingApi });
   } catch (error) {
     throw explain(error, endpoint, side);
   } finally {

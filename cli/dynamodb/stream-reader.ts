@@ -6,7 +6,7 @@ export const RETENTION_MS = 23.5 * 3_600_000;
 /** A response with this many records, or bytes, suggests that more are waiting. */
 const BEHIND_RECORDS = 100;
 const BEHIND_BYTES = 100_000;
-const SHARDS_AT_ONCE = 8;
+const SHARD_CONCURRENCY = 8;
 const LIST_INTERVAL_MS = 10_000;
 /** How far this machine's clock may be ahead of the server's. */
 const CLOCK_MARGIN_MS = 60_000;
@@ -189,8 +189,8 @@ export class StreamReader {
 }
 
 function groupsOf(shards: readonly Shard[]): Shard[][] {
-  const length = Math.ceil(shards.length / SHARDS_AT_ONCE);
-  return Array.from({ length }, (_, i) => shards.slice(i * SHARDS_AT_ONCE, (i + 1) * SHARDS_AT_ONCE));
+  const length = Math.ceil(shards.length / SHARD_CONCURRENCY);
+  return Array.from({ length }, (_, i) => shards.slice(i * SHARD_CONCURRENCY, (i + 1) * SHARD_CONCURRENCY));
 }
 
 /** Whether the page seems to reach the shard's end. */

@@ -78,7 +78,7 @@ export function findingsOf(cluster: Nodes, topology: Topology, backups: BackupSt
       `There is ${summarizeBackups(backups)}.`,
     ],
   ];
-  // The other checks need at least one node's figures.
+  // The other checks need at least one node's stats.
   return checks.slice(0, up.length === 0 ? 1 : undefined).flatMap(([check, troubles, message]) =>
     (troubles.length > 0 ? troubles : [{ level: "ok" as const, message }]).map((one) => ({
       check,

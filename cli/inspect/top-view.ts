@@ -54,7 +54,7 @@ export function topLines({ health, total, nodes, hot }: Snapshot, rowsMax = Infi
 
 function nodeRow(node: Snapshot["nodes"][number]): string[] {
   const { name, zone, load, details, replicas } = node;
-  const figures =
+  const stats =
     load === undefined || details === undefined
       ? Array<string>(7).fill("-")
       : [
@@ -66,7 +66,7 @@ function nodeRow(node: Snapshot["nodes"][number]): string[] {
           formatPercent(load.diskBytesUsed / details.diskBytes),
           `${details.leaders}/${replicas}`,
         ];
-  return [name, zone, conditionOf(node), ...figures];
+  return [name, zone, conditionOf(node), ...stats];
 }
 
 function tableRow(hot: Snapshot["hot"]["tables"][number]): string[] {

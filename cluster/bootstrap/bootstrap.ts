@@ -199,8 +199,10 @@ export class Bootstrap {
     const { record, writing } = this.#state;
     if (message.kind === "formed") return this.#learn(message);
     if (record.formed !== undefined) {
-      const question = message.kind === "prepare" || message.kind === "accept" || message.kind === "ask";
-      return question ? [send(from, { kind: "formed", ballot: message.ballot, cluster: record.formed })] : [];
+      const isRequest = message.kind === "prepare" || message.kind === "accept" || message.kind === "ask";
+      return isRequest
+        ? [send(from, { kind: "formed", ballot: message.ballot, cluster: record.formed })]
+        : [];
     }
     // Drop the message while a write is in flight, so that decisions are based only on durable state. The sender will
     // retry.

@@ -12,7 +12,7 @@ import { configurationOf, isQuorum, votersOf } from "../../ring/configuration.js
 import type { Topology, TopologyMember } from "../../ring/topology.js";
 import { refused, type Refused } from "../changes/refusal.js";
 
-const COMMITS_AT_ONCE = 64;
+const COMMIT_CONCURRENCY = 64;
 const NAMED_MAX = 10;
 
 export interface FenceCheckOptions {
@@ -51,7 +51,7 @@ export async function checkFences(
     return stillNeeded(`${subject} no majority without it${cause}`);
   }
   try {
-    await forEachBounded(affected, COMMITS_AT_ONCE, ({ partition }) => commitBarrier(partition));
+    await forEachBounded(affected, COMMIT_CONCURRENCY, ({ partition }) => commitBarrier(partition));
   } catch (error) {
     if (!(error instanceof CoveyError)) throw error;
     return stillNeeded(

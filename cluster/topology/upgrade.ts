@@ -112,7 +112,7 @@ export class Upgrade {
   }
 
   /** Asks each member until its reply is final or time runs out. Resolves to the latest replies. */
-  async #ask(question: UpgradeMessage, isFinal: (reply: Reply) => boolean): Promise<Map<NodeId, Reply>> {
+  async #ask(request: UpgradeMessage, isFinal: (reply: Reply) => boolean): Promise<Map<NodeId, Reply>> {
     const { clock, topology } = this.#options;
     const replies = new Map<NodeId, Reply>();
     this.#steps.add(replies);
@@ -122,7 +122,7 @@ export class Upgrade {
         return reply === undefined || !isFinal(reply);
       });
       if (awaited.length === 0) break;
-      if (waitedMs % RESEND_MS === 0) for (const { nodeId } of awaited) this.#send(nodeId, question);
+      if (waitedMs % RESEND_MS === 0) for (const { nodeId } of awaited) this.#send(nodeId, request);
       await pause(clock, POLL_MS);
     }
     this.#steps.delete(replies);

@@ -1,4 +1,4 @@
-/** Formats figures for the pages. Sizes, durations and plurals are those of the command line. */
+/** Formats numbers for the pages. Sizes, durations and plurals are those of the command line. */
 export { counted, formatBytes, formatDuration, formatPercent, formatToken } from "../../cli/format.js";
 
 const WHOLE = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });

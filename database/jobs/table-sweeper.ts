@@ -9,7 +9,7 @@
  */
 import { forEachBounded } from "../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../core/ids.js";
-import { Turns } from "../../core/async/turns.js";
+import { Semaphore } from "../../core/async/semaphore.js";
 import { rangesOfTable } from "../records/derived-key.js";
 import { rangeOfTableLock } from "../records/table-lock.js";
 import { sweepRanges } from "../tables/range-sweep.js";
@@ -22,7 +22,7 @@ import { TableCloser } from "./table-closer.js";
 
 const PARTITION_CONCURRENCY = 8;
 /** For all tables together. Thousands of scans at once take gigabytes of the store's memory. */
-const SWEEPS_AT_ONCE = 16;
+const SWEEP_CONCURRENCY = 16;
 /** How long after a table's deletion other nodes take over its sweep. They also do if the deletion time is this far in the future. */
 const TAKE_OVER_MS = 30_000;
 
@@ -40,7 +40,7 @@ export class TableSweeper implements Job<SweepTask> {
   readonly #context: BackupJobContext;
   readonly #changes: TableChanges;
   readonly #closer: TableCloser;
-  readonly #sweeps = new Turns(SWEEPS_AT_ONCE);
+  readonly #sweeps = new Semaphore(SWEEP_CONCURRENCY);
 
   constructor(context: BackupJobContext, changes: TableChanges) {
     this.#context = context;

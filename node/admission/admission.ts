@@ -3,16 +3,16 @@
  *
  * Each principal may have a bounded cost in flight on this node, so that no one can fill the event loop, the disk or the
  * peer links with a backlog that others would wait behind. The rest of its requests wait, and are throttled once the
- * wait grows too long (`window.ts`). While several principals or tables share the node, the bound is the smallest
+ * wait grows too long (`fair-queue.ts`). While several principals or tables share the node, the bound is the smallest
  * that keeps the event loop busy. Principals that stay under the bound never wait.
  */
 import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
-import { Window, type Slot, type Waiter, type WindowStats } from "./window.js";
+import { FairQueue, type Slot, type Waiter, type QueueStats } from "./fair-queue.js";
 
 /** A request costs 1 per item, plus the bytes that it sends or reads divided by this. A full page costs about 256. */
 const BYTES_PER_COST = 4 * 1024;
-/** Requests whose bytes cost this much or more have a window of their own, so that small ones never wait for them. */
+/** Requests whose bytes cost this much or more have a queue of their own, so that small ones never wait for them. */
 const LARGE_COST = 15;
 /** The bound never shrinks below this. */
 const COST_MIN = 32;
@@ -78,7 +78,7 @@ export interface AdmissionRequest extends UnparsedRequest, Pick<Waiter, "table">
 /** An admitted request. Pass it to `finish` exactly once. */
 export interface Ticket {
   readonly slot: Slot;
-  readonly window: Window;
+  readonly queue: FairQueue;
   readonly results: ResultSize;
   readonly itemCount: number;
 }
@@ -91,12 +91,12 @@ interface ResultSize {
   isMeasured: boolean;
 }
 
-/** Reads and writes have separate windows, so that a slow disk does not hold up reads from memory. */
+/** Reads and writes have separate queues, so that a slow disk does not hold up reads from memory. */
 interface Principal {
-  readonly reads: Window;
-  readonly writes: Window;
-  readonly large: Window;
-  readonly unparsed: Window;
+  readonly reads: FairQueue;
+  readonly writes: FairQueue;
+  readonly large: FairQueue;
+  readonly unparsed: FairQueue;
   /** Monotonic time before which it may parse no large body. */
   parsesAtMs: number;
   /** By table, then by operation. */
@@ -104,14 +104,14 @@ interface Principal {
 }
 
 export class Admission {
-  readonly stats: WindowStats = { waiting: 0, waited: 0, waitedMs: 0, throttled: 0, abandoned: 0 };
+  readonly stats: QueueStats = { waiting: 0, waited: 0, waitedMs: 0, throttled: 0, abandoned: 0 };
   readonly costMax: number;
   readonly #clock: Clock;
   readonly #contention: () => number;
   readonly #idleMs: () => number;
   readonly #principals = new Map<string | undefined, Principal>();
-  /** The windows that have waiting requests, or more in flight than `COST_MIN`. */
-  readonly #busy = new Set<Window>();
+  /** The queues that have waiting requests, or more in flight than `COST_MIN`. */
+  readonly #busy = new Set<FairQueue>();
   #bound: number;
   /** Identifies the principal and table of the previous request. */
   #lastFlow: object | undefined;
@@ -132,7 +132,7 @@ export class Admission {
     this.#contention = contention ?? ((): number => 1);
   }
 
-  /** The cost that each window may have in flight now. */
+  /** The cost that each queue may have in flight now. */
   get bound(): number {
     return this.#bound;
   }
@@ -150,15 +150,15 @@ export class Admission {
     const cost = costNow();
     const isLarge = cost - itemCount >= LARGE_COST;
     if (!isLarge) this.#lastSmallMs = request.arrivedMs;
-    const window = isLarge ? principal.large : request.isRead ? principal.reads : principal.writes;
-    if (window.hasRoom) {
-      const slot = window.take(cost, request.arrivedMs);
-      if (window.cost > COST_MIN && request.arrivedMs < this.#sharedUntilMs) this.#watch(window);
-      return { window, results, itemCount, slot };
+    const queue = isLarge ? principal.large : request.isRead ? principal.reads : principal.writes;
+    if (queue.hasRoom) {
+      const slot = queue.take(cost, request.arrivedMs);
+      if (queue.cost > COST_MIN && request.arrivedMs < this.#sharedUntilMs) this.#watch(queue);
+      return { queue, results, itemCount, slot };
     }
-    const waiting = window.wait({ ...request, parsedBytes: requestBytes }, costNow);
-    this.#watch(window);
-    return waiting.then((slot) => ({ window, results, itemCount, slot }));
+    const waiting = queue.wait({ ...request, parsedBytes: requestBytes }, costNow);
+    this.#watch(queue);
+    return waiting.then((slot) => ({ queue, results, itemCount, slot }));
   }
 
   /**
@@ -166,17 +166,17 @@ export class Admission {
    * So a backlog of large requests waits as bytes, and those that are throttled are never parsed.
    */
   admitUnparsed(request: UnparsedRequest): Ticket | Promise<Ticket> {
-    const window = this.#principal(request.owner).unparsed;
+    const queue = this.#principal(request.owner).unparsed;
     const cost = 1 + Math.floor(request.requestBytes / BYTES_PER_COST);
     const ticket = (slot: Slot): Ticket => ({
-      window,
+      queue,
       slot,
       results: { bytes: 0, isMeasured: false },
       itemCount: 1,
     });
-    if (window.hasRoom) return ticket(window.take(cost, request.arrivedMs));
-    const waiting = window.wait({ ...request, table: "", parsedBytes: 0 }, () => cost);
-    this.#watch(window);
+    if (queue.hasRoom) return ticket(queue.take(cost, request.arrivedMs));
+    const waiting = queue.wait({ ...request, table: "", parsedBytes: 0 }, () => cost);
+    this.#watch(queue);
     return waiting.then(ticket);
   }
 
@@ -207,16 +207,16 @@ export class Admission {
    * `resultBytes` is the size of the response, or of the items that were read for it if that is more. It is 0 for a
    * request that failed without reading anything, which says nothing about the next one.
    */
-  finish({ window, slot, results, itemCount }: Ticket, resultBytes: number): void {
+  finish({ queue, slot, results, itemCount }: Ticket, resultBytes: number): void {
     if (resultBytes > 0) {
       results.bytes += (resultBytes / itemCount - results.bytes) * (results.isMeasured ? LEARNING_RATE : 1);
       results.isMeasured = true;
-      window.succeeded(slot);
+      queue.succeeded(slot);
     }
     const isLarge = slot.cost - itemCount >= LARGE_COST;
     // A large request can take longer than `SHARED_MS`, so its end counts as well as its arrival.
     if (isLarge && results.flow !== undefined) this.#noticeSharing(results.flow, this.#clock.monotonicMs());
-    window.release(slot, isLarge && window.hasWaiters ? this.#restMs(slot) : 0);
+    queue.release(slot, isLarge && queue.hasWaiters ? this.#restMs(slot) : 0);
   }
 
   #restMs({ startedMs }: Slot): number {
@@ -233,13 +233,13 @@ export class Admission {
         for (const [other, { reads, writes, large, unparsed }] of this.#principals)
           if (reads.isIdle && writes.isIdle && large.isIdle && unparsed.isIdle)
             this.#principals.delete(other);
-      const window = (): Window => new Window(this.#clock, this, this.stats);
+      const queue = (): FairQueue => new FairQueue(this.#clock, this, this.stats);
       const results = new BoundedMap<string, Map<string, ResultSize>>(RESULT_SIZES_MAX);
       principal = {
-        reads: window(),
-        writes: window(),
-        large: window(),
-        unparsed: window(),
+        reads: queue(),
+        writes: queue(),
+        large: queue(),
+        unparsed: queue(),
         results,
         parsesAtMs: -Infinity,
       };
@@ -272,9 +272,9 @@ export class Admission {
     this.#lastMs = nowMs;
   }
 
-  /** The timer runs only while some window is busy, so that an idle node does not wake up for it. */
-  #watch(window: Window): void {
-    this.#busy.add(window);
+  /** The timer runs only while some queue is busy, so that an idle node does not wake up for it. */
+  #watch(queue: FairQueue): void {
+    this.#busy.add(queue);
     if (this.#isTicking) return;
     this.#isTicking = true;
     this.#tickLater();
@@ -292,9 +292,9 @@ export class Admission {
     const isShared = nowMs < this.#sharedUntilMs;
     const factor = busyPart > BUSY_PART ? SHRINK_FACTOR : GROWTH_FACTOR;
     this.#bound = Math.min(this.costMax, isShared ? Math.max(COST_MIN, this.#bound * factor) : Infinity);
-    for (const window of this.#busy) {
-      window.tick(nowMs);
-      if (!window.hasWaiters && (window.cost <= COST_MIN || !isShared)) this.#busy.delete(window);
+    for (const queue of this.#busy) {
+      queue.tick(nowMs);
+      if (!queue.hasWaiters && (queue.cost <= COST_MIN || !isShared)) this.#busy.delete(queue);
     }
     this.#isTicking = this.#busy.size > 0 || this.#bound < this.costMax;
     if (this.#isTicking) this.#tickLater();

@@ -1,5 +1,5 @@
 /**
- * Sends the refusals of one window. A refusal over TLS takes a tenth to a quarter of the work of a write, so clients that
+ * Sends the refusals of one queue. A refusal over TLS takes a tenth to a quarter of the work of a write, so clients that
  * retry without a pause could fill the node with refusals. Beyond a certain rate they are therefore delayed, which also
  * delays the next request on each connection.
  */

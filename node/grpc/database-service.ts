@@ -27,7 +27,7 @@ import { serviceError } from "./status.js";
  * Longer unary messages are decoded when their request runs, so that the time is not charged to the CPU budget if a
  * policy allows the request (W9). Decoding an item of many small values can be most of a node's work.
  */
-const DECODED_AT_ONCE_BYTES_MAX = 1024;
+const EAGER_BYTES_MAX = 1024;
 
 export interface DatabaseServiceOptions {
   readonly runner: CallRunner;
@@ -79,7 +79,7 @@ function asReceived(method: { requestDeserialize(bytes: Buffer): object }): obje
     }
   };
   const requestDeserialize = (bytes: Buffer): Received => {
-    if (bytes.length > DECODED_AT_ONCE_BYTES_MAX) return { bytes: bytes.length, message: decodeLater(bytes) };
+    if (bytes.length > EAGER_BYTES_MAX) return { bytes: bytes.length, message: decodeLater(bytes) };
     const message = method.requestDeserialize(bytes);
     return { bytes: bytes.length, message: () => message };
   };

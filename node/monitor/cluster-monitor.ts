@@ -12,17 +12,17 @@ import { memberOf, type Topology } from "../../ring/topology.js";
 import type { ParsedInput, RouteOutput } from "../admin/api/routes.js";
 import { HISTORY_MS } from "../admin/api/summary.js";
 import { EventLog, type ClusterView } from "./event-log.js";
-import { hotAnswerOf, hotSpotsOf } from "./hot-spots.js";
+import { hotReplyOf, hotSpotsOf } from "./hot-spots.js";
 import { LoadHistory, STEP_MS } from "./load-history.js";
 import { loadOf } from "./load.js";
-import { ANSWER_TIMEOUT_MS, PeerPoll, type PeerPollOptions } from "./peer-poll.js";
-import type { Answer, Question, Reading } from "./questions.js";
+import { REPLY_TIMEOUT_MS, PeerPoll, type PeerPollOptions } from "./peer-poll.js";
+import type { PollReply, PollRequest, Reading } from "./poll-requests.js";
 import { MINUTE_MS, UsageLedger } from "./usage-ledger.js";
 
 const TICK_MS = 1_000;
-/** Requests share the answers of a poll for this long. */
+/** Requests share the replies of a poll for this long. */
 const FRESH_MS = 500;
-/** Figures by table are shared for this long for each row that was read, so they cost little however many there are. */
+/** Stats by table are shared for this long for each row that was read, so they cost little however many there are. */
 const FRESH_MS_PER_ROW = 15;
 const HEAT_ROWS_MAX = 128;
 /** Another node's history is worth fetching if it is longer than this node's by this much. */
@@ -34,7 +34,7 @@ const DRAIN_TIMEOUT_MS = 8_000;
 /** A node gives the object store this long to respond to a check. */
 export const STORE_CHECK_MS = 5_000;
 
-export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "answers"> {
+export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "replies"> {
   readonly inspector: Inspector;
   readonly topology: () => Topology;
   /** The nodes that gossip knows. */
@@ -45,10 +45,10 @@ export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "answers"> 
   readonly clockOffsets: () => ReadonlyMap<NodeId, number>;
   readonly own: {
     reading(): Omit<Reading, "accesses" | "historyMs">;
-    usage(): Answer<"usage">;
-    leading(): Answer<"leading">;
+    usage(): PollReply<"usage">;
+    leading(): PollReply<"leading">;
     /** Resolves within `STORE_CHECK_MS`. */
-    backup(storeId: string | undefined): Promise<Answer<"backup">>;
+    backup(storeId: string | undefined): Promise<PollReply<"backup">>;
     /** Does not wait for the handover. */
     setDraining(draining: boolean): boolean;
   };
@@ -85,14 +85,14 @@ export class ClusterMonitor {
     this.#log = new EventLog(this.#startedAtMs, memberOf(topology(), self)?.name ?? self, this.#view());
     this.#poll = new PeerPoll({
       ...options,
-      answers: {
+      replies: {
         reading: () => ({ ...own.reading(), accesses: this.#ownAccesses(), historyMs: this.#historyMs }),
         usage: () => own.usage(),
         leading: () => own.leading(),
         backup: (storeId) => own.backup(storeId),
         drain: () => own.setDraining(true),
         undrain: () => own.setDraining(false),
-        hot: () => hotAnswerOf(inspector.traffic.report()),
+        hot: () => hotReplyOf(inspector.traffic.report()),
         past: () => ({
           historyMs: this.#historyMs,
           load: this.#history.load,
@@ -248,15 +248,15 @@ export class ClusterMonitor {
   /** `caller` is undefined if the node does not verify signatures. */
   async hot(caller: Caller | undefined): Promise<RouteOutput<"hot">> {
     const { clock, inspector, topology } = this.#options;
-    const answers = await this.#hot();
+    const replies = await this.#hot();
     // Evaluate the policies directly: hiding a key is not a refused request, and must not reach the audit log.
     const spots = hotSpotsOf(
-      [...answers.values()],
+      [...replies.values()],
       inspector,
       (permission, count) =>
         caller === undefined || refusalOf(caller, permission, clock.wallMs(), count) === undefined,
     );
-    const unreachable = topology().members.filter(({ nodeId }) => !answers.has(nodeId));
+    const unreachable = topology().members.filter(({ nodeId }) => !replies.has(nodeId));
     return { ...spots, unreachable: unreachable.map(({ name }) => name) };
   }
 
@@ -272,7 +272,7 @@ export class ClusterMonitor {
     return { ...place, replicas, leader };
   }
 
-  /** Rejects with CoveyError if there is no such member, or it does not answer. */
+  /** Rejects with CoveyError if there is no such member, or it does not reply. */
   async drainMember({ node, draining }: ParsedInput<"drainMember">): Promise<RouteOutput<"drainMember">> {
     const { self, transport } = this.#options;
     const { members } = this.#options.topology();
@@ -281,10 +281,10 @@ export class ClusterMonitor {
       throw new CoveyError("ResourceNotFoundException", "no single member has this id or name");
     if (member.nodeId !== self && !transport.isLinked(member.nodeId))
       throw new CoveyError("ServiceUnavailable", `${member.name} is unreachable, so nothing was changed`);
-    const [answer] = (
+    const [reply] = (
       await this.#poll.ask(draining ? "drain" : "undrain", [member.nodeId], DRAIN_TIMEOUT_MS)
     ).values();
-    if (answer !== undefined) return { draining: answer };
+    if (reply !== undefined) return { draining: reply };
     throw new CoveyError(
       "InternalServerError",
       `${member.name} did not answer, but may have got the request`,
@@ -293,11 +293,11 @@ export class ClusterMonitor {
 
   /** Resolves to the state of backups on each member that responds. They need longer if they check the object store. */
   async backupNodes(checksStore: boolean, storeId?: string): Promise<RouteOutput<"backupStatus">["nodes"]> {
-    const timeoutMs = ANSWER_TIMEOUT_MS + (checksStore ? STORE_CHECK_MS : 0);
-    const answers = await this.#poll.ask("backup", this.#memberIds(), timeoutMs, storeId);
+    const timeoutMs = REPLY_TIMEOUT_MS + (checksStore ? STORE_CHECK_MS : 0);
+    const replies = await this.#poll.ask("backup", this.#memberIds(), timeoutMs, storeId);
     const { members } = this.#options.topology();
     return members.flatMap(({ nodeId, name }) =>
-      answers.has(nodeId) ? { name, ...answers.get(nodeId)! } : [],
+      replies.has(nodeId) ? { name, ...replies.get(nodeId)! } : [],
     );
   }
 
@@ -323,8 +323,8 @@ export class ClusterMonitor {
     return this.#options.topology().members.map(({ nodeId }) => nodeId);
   }
 
-  #askAll<Name extends Question>(question: Name): Promise<ReadonlyMap<NodeId, Answer<Name>>> {
-    return this.#poll.ask(question, this.#memberIds());
+  #askAll<Name extends PollRequest>(request: Name): Promise<ReadonlyMap<NodeId, PollReply<Name>>> {
+    return this.#poll.ask(request, this.#memberIds());
   }
 
   async #read() {
@@ -343,9 +343,9 @@ export class ClusterMonitor {
 
   async #readUsage() {
     await this.#briefly(this.#past());
-    const answers = await this.#askAll("usage");
-    this.#ledger.add(this.#options.clock.monotonicMs(), this.#memberIds(), answers);
-    const rows = [...answers.values()].reduce((sum, { tables }) => sum + tables.length, this.#ledger.rows);
+    const replies = await this.#askAll("usage");
+    this.#ledger.add(this.#options.clock.monotonicMs(), this.#memberIds(), replies);
+    const rows = [...replies.values()].reduce((sum, { tables }) => sum + tables.length, this.#ledger.rows);
     return { sums: this.#ledger.sums(), rows };
   }
 
@@ -374,9 +374,9 @@ export class ClusterMonitor {
     this.#ledger.adopt(clock.monotonicMs(), past.usage);
   }
 
-  /** Waits for `work`, but no longer than for a node's answer. */
+  /** Waits for `work`, but no longer than for a node's reply. */
   #briefly(work: Promise<unknown>): Promise<unknown> {
-    return within(this.#options.clock, ANSWER_TIMEOUT_MS, () => work);
+    return within(this.#options.clock, REPLY_TIMEOUT_MS, () => work);
   }
 
   #view(): ClusterView {

@@ -17,7 +17,7 @@ export interface NodeView {
   /** Undefined while gossip does not know the node. */
   readonly state: "alive" | "suspect" | "dead" | "left" | undefined;
   readonly draining: boolean;
-  /** Undefined until the node has answered. */
+  /** Undefined until the node has replied. */
   readonly diskProblem: string | undefined;
 }
 

@@ -9,7 +9,7 @@ import {
 } from "../../database/traffic/traffic-sampler.js";
 import type { RouteOutput } from "../admin/api/routes.js";
 import { rounded } from "./load.js";
-import type { Answer } from "./questions.js";
+import type { PollReply } from "./poll-requests.js";
 
 const SHOWN_MAX = 20;
 /** A node reports more partitions than are shown, because their loads are often close to each other. */
@@ -19,7 +19,7 @@ const PARTITIONS_REPORTED_MAX = 64;
 export type IsAllowed = (permission: Permission, count: number) => boolean;
 
 /** Trims this node's report to the part that it sends to other nodes. */
-export function hotAnswerOf({ tables, partitions, keys }: TrafficReport): Answer<"hot"> {
+export function hotReplyOf({ tables, partitions, keys }: TrafficReport): PollReply<"hot"> {
   return {
     perSecond: tables.reduce((sum, table) => sum + totalOf(table), 0),
     tables: busiest(tables, SHOWN_MAX),
@@ -29,23 +29,23 @@ export function hotAnswerOf({ tables, partitions, keys }: TrafficReport): Answer
 }
 
 export function hotSpotsOf(
-  answers: readonly Answer<"hot">[],
+  replies: readonly PollReply<"hot">[],
   inspector: Pick<Inspector, "table" | "name">,
   isAllowed: IsAllowed,
 ): Omit<RouteOutput<"hot">, "unreachable"> {
-  const perSecond = answers.reduce((sum, answer) => sum + answer.perSecond, 0);
+  const perSecond = replies.reduce((sum, reply) => sum + reply.perSecond, 0);
   const rates = (traffic: Traffic) => ({
     readsPerSecond: traffic.reads,
     writesPerSecond: traffic.writes,
     share: Math.min(1, rounded(totalOf(traffic) / perSecond)),
   });
-  const tables = busiest(sumByTable(answers.flatMap((one) => one.tables)), SHOWN_MAX);
+  const tables = busiest(sumByTable(replies.flatMap((one) => one.tables)), SHOWN_MAX);
   const partitions = merged(
-    answers.flatMap((one) => one.partitions),
+    replies.flatMap((one) => one.partitions),
     ({ partition }) => partition,
   );
   const keys = merged(
-    answers.flatMap((one) => one.keys),
+    replies.flatMap((one) => one.keys),
     idOf,
   );
   return {

@@ -3,7 +3,7 @@ import type { NodeId } from "../../core/ids.js";
 import type { RouteOutput } from "../admin/api/routes.js";
 import { appendPoints, HISTORY_MS } from "../admin/api/summary.js";
 import { heatOf, loadOf, type Interval } from "./load.js";
-import type { Answer, Reading } from "./questions.js";
+import type { PollReply, Reading } from "./poll-requests.js";
 
 export const STEP_MS = 10_000;
 const POINTS_MAX = HISTORY_MS / STEP_MS;
@@ -54,7 +54,7 @@ export class LoadHistory {
   }
 
   /** Puts another node's points before this node's own. */
-  adopt({ load, heat }: Pick<Answer<"past">, "load" | "heat">): void {
+  adopt({ load, heat }: Pick<PollReply<"past">, "load" | "heat">): void {
     const firstMs = this.load[0]?.atMs ?? Infinity;
     this.load = [...load.filter(({ atMs }) => atMs < firstMs), ...this.load].slice(-POINTS_MAX);
     this.heat = [...heat.filter(({ atMs }) => atMs < firstMs), ...this.heat].slice(-POINTS_MAX);

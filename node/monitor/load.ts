@@ -1,7 +1,7 @@
 /** Turns readings of the nodes' totals into rates and percentiles. */
 import type { RouteOutput } from "../admin/api/routes.js";
 import { percentileMs } from "../metrics/latency-histogram.js";
-import type { Reading } from "./questions.js";
+import type { Reading } from "./poll-requests.js";
 
 export type Load = RouteOutput<"nodes">["total"];
 

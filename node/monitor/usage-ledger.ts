@@ -4,37 +4,37 @@
  */
 import type { NodeId } from "../../core/ids.js";
 import { HISTORY_MS } from "../admin/api/summary.js";
-import type { Answer } from "./questions.js";
+import type { PollReply } from "./poll-requests.js";
 
 export const MINUTE_MS = 60_000;
 
-type Row = Answer<"usage">["tables"][number];
-type Handover = Answer<"past">["usage"];
+type Row = PollReply<"usage">["tables"][number];
+type Handover = PollReply<"past">["usage"];
 
 export class UsageLedger {
   /** Oldest first. */
   #minutes: { readonly startMs: number; readonly tables: Map<string, Row> }[] = [];
   /** Each node's last totals. */
-  #totals = new Map<NodeId, Answer<"usage">>();
+  #totals = new Map<NodeId, PollReply<"usage">>();
 
-  /** Takes the newest totals of the nodes that answered. `nowMs` is monotonic. */
-  add(nowMs: number, members: readonly NodeId[], answers: ReadonlyMap<NodeId, Answer<"usage">>): void {
+  /** Takes the newest totals of the nodes that replied. `nowMs` is monotonic. */
+  add(nowMs: number, members: readonly NodeId[], replies: ReadonlyMap<NodeId, PollReply<"usage">>): void {
     this.#minutes = this.#minutes.filter(({ startMs }) => nowMs - startMs < HISTORY_MS);
     if (nowMs - (this.#minutes.at(-1)?.startMs ?? -Infinity) >= MINUTE_MS)
       this.#minutes.push({ startMs: nowMs, tables: new Map() });
     const { tables } = this.#minutes.at(-1)!;
-    for (const [nodeId, answer] of answers) {
+    for (const [nodeId, reply] of replies) {
       const last = this.#totals.get(nodeId);
       // An adopted ledger can be ahead of a response that was on its way.
-      if (last?.run === answer.run && last.uptimeMs > answer.uptimeMs) continue;
-      const earlier = byName(last?.run === answer.run ? last.tables : []);
-      for (const row of answer.tables) {
+      if (last?.run === reply.run && last.uptimeMs > reply.uptimeMs) continue;
+      const earlier = byName(last?.run === reply.run ? last.tables : []);
+      for (const row of reply.tables) {
         const before = earlier.get(row[0]);
         // A total that shrank has started again: the table was deleted, and a new one has its name.
         const growth = before === undefined || row[1] < before[1] ? row : sumOf(row, before, -1);
         if (growth.some((value, i) => i > 0 && value !== 0)) addTo(tables, growth);
       }
-      this.#totals.set(nodeId, answer);
+      this.#totals.set(nodeId, reply);
     }
     for (const nodeId of this.#totals.keys()) if (!members.includes(nodeId)) this.#totals.delete(nodeId);
   }
@@ -57,14 +57,14 @@ export class UsageLedger {
         ageMs: nowMs - startMs,
         tables: [...tables.values()],
       })),
-      totals: Array.from(this.#totals, ([nodeId, answer]) => ({ nodeId, ...answer })),
+      totals: Array.from(this.#totals, ([nodeId, reply]) => ({ nodeId, ...reply })),
     };
   }
 
   /** Continues another node's ledger instead of this one. Its minutes and totals match, so nothing is counted twice. */
   adopt(nowMs: number, { minutes, totals }: Handover): void {
     this.#minutes = minutes.map(({ ageMs, tables }) => ({ startMs: nowMs - ageMs, tables: byName(tables) }));
-    this.#totals = new Map(totals.map(({ nodeId, ...answer }) => [nodeId, answer]));
+    this.#totals = new Map(totals.map(({ nodeId, ...reply }) => [nodeId, reply]));
   }
 }
 

@@ -355,7 +355,7 @@ export const RECORDS: {
     kind: "commitRequest",
     partition: io.unsigned32(1, message.partition),
     epoch: io.unsigned(2, message.epoch),
-    question: io.unsigned(10, message.question),
+    requestNumber: io.unsigned(10, message.requestNumber),
   })),
   commitReply: record(32, (io, message) => ({
     kind: "commitReply",
@@ -363,7 +363,7 @@ export const RECORDS: {
     epoch: io.unsigned(2, message.epoch),
     ballot: io.ballot(3, message.ballot),
     commitIndex: io.unsigned(6, message.commitIndex),
-    question: io.unsigned(10, message.question),
+    requestNumber: io.unsigned(10, message.requestNumber),
   })),
 };
 

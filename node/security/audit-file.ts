@@ -51,7 +51,7 @@ export class AuditFile {
       this.#waiting = [];
       this.#waitingLength = 0;
       try {
-        await appendAtOnce(this.#path, Buffer.from(lines.join("")));
+        await appendInOneWrite(this.#path, Buffer.from(lines.join("")));
         this.#isFailing = false;
       } catch (error) {
         this.#lose(lines.length, error);
@@ -68,7 +68,7 @@ export class AuditFile {
 }
 
 /** The nodes of a machine share the file. `appendFile` writes in pieces, so their lines could end up inside each other. */
-async function appendAtOnce(path: string, bytes: Buffer): Promise<void> {
+async function appendInOneWrite(path: string, bytes: Buffer): Promise<void> {
   const file = await open(path, "a", PRIVATE.mode);
   try {
     const { bytesWritten } = await file.write(bytes);

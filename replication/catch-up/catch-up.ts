@@ -163,7 +163,7 @@ export class CatchUp {
    * is picked at random because some followers may have lost their vote too.
    */
   refused(from: NodeId, { ballot, promised, partition, epoch }: Promised): void {
-    if (this.#shortSinceMs === undefined || !sameBallot(ballot, this.#question)) return;
+    if (this.#shortSinceMs === undefined || !sameBallot(ballot, this.#queryBallot)) return;
     const { self, transport, random } = this.#context;
     const isOther = (id: NodeId): boolean => id !== self && id !== from && transport.isLinked(id);
     const followers = votersOf(this.#replica.consensus.configuration).filter(isOther);
@@ -542,14 +542,14 @@ export class CatchUp {
     const { header } = this.#replica.consensus;
     this.#shortSinceMs ??= clock.monotonicMs();
     if (clock.monotonicMs() - this.#shortSinceMs < SHORT_MS) return;
-    transport.send(peer, { kind: "prepare", ...header, ballot: this.#question, ...EMPTY_LOG });
+    transport.send(peer, { kind: "prepare", ...header, ballot: this.#queryBallot, ...EMPTY_LOG });
   }
 
   get #closed(): boolean {
     return this.#closing.signal.aborted;
   }
 
-  get #question(): Ballot {
+  get #queryBallot(): Ballot {
     return { round: 0, nodeId: this.#context.self, boot: this.#context.boot };
   }
 }

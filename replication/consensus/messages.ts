@@ -140,13 +140,13 @@ export interface Confirmed extends BallotHeader {
 export interface CommitRequest extends MessageHeader {
   readonly kind: "commitRequest";
   /** Request id, unique until the sender restarts. */
-  readonly question: number;
+  readonly requestNumber: number;
 }
 
 /** The leader's reply to a `CommitRequest`. Other replicas do not reply. */
 export interface CommitReply extends BallotHeader {
   readonly kind: "commitReply";
-  readonly question: number;
+  readonly requestNumber: number;
   readonly commitIndex: LogIndex;
 }
 

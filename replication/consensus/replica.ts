@@ -242,7 +242,7 @@ export class Replica {
       case "confirmed":
         return this.#proposerWith(message.ballot)?.confirmed(from, message, nowMs);
       case "commitRequest":
-        return this.#onCommitQuestion(from, message);
+        return this.#onCommitRequest(from, message);
       case "commitReply":
         return this.#acceptor.commitReply(message);
       case "takeOver":
@@ -470,7 +470,7 @@ export class Replica {
     if (sameBallot(message.ballot, this.promised)) this.campaign(this.#nowMs, { skipPreVote: true });
   }
 
-  #onCommitQuestion(to: NodeId, { question }: CommitRequest): void {
+  #onCommitRequest(to: NodeId, { requestNumber }: CommitRequest): void {
     if (this.#proposer?.isOpen !== true) return;
     const { ballot } = this.#proposer;
     const { commitIndex } = this;
@@ -478,7 +478,7 @@ export class Replica {
       kind: "commitReply",
       ...this.header,
       ballot,
-      question,
+      requestNumber,
       commitIndex,
     });
   }

@@ -24,7 +24,7 @@ const WAIT_MS = 25;
 interface Waiting {
   readonly read: PendingRequest;
   /** Id of the commit-index request whose reply may shorten the wait, or 0 if there is none. */
-  question: number;
+  requestNumber: number;
   /** The read waits until this index is readable from the store. */
   index: LogIndex;
   readonly untilMs: number;
@@ -75,7 +75,7 @@ export class CurrentReads {
     const isInDoubt = !consensus.isLeading && index > consensus.commitIndex;
     this.#waiting.push({
       read,
-      question: !isInDoubt ? 0 : this.#isLeaving ? this.#asked : this.#asked + 1,
+      requestNumber: !isInDoubt ? 0 : this.#isLeaving ? this.#asked : this.#asked + 1,
       index,
       untilMs: clock.monotonicMs() + WAIT_MS,
     });
@@ -84,13 +84,13 @@ export class CurrentReads {
   }
 
   /** Handles the leader's reply with its commit index. The consensus replica has already processed it. */
-  onCommitReply({ question, commitIndex }: CommitReply): void {
-    if (question <= this.#replied || question > this.#asked) return;
-    this.#replied = question;
+  onCommitReply({ requestNumber, commitIndex }: CommitReply): void {
+    if (requestNumber <= this.#replied || requestNumber > this.#asked) return;
+    this.#replied = requestNumber;
     for (const waiting of this.#waiting) {
-      if (waiting.question === 0 || waiting.question > question) continue;
+      if (waiting.requestNumber === 0 || waiting.requestNumber > requestNumber) continue;
       waiting.index = Math.max(commitIndex, waiting.read.request.afterIndex);
-      waiting.question = 0;
+      waiting.requestNumber = 0;
     }
     this.visible();
     this.#askForOthers();
@@ -123,7 +123,7 @@ export class CurrentReads {
 
   /** Sends another request for the reads that arrived after the last one was sent. */
   #askForOthers(): void {
-    if (this.#waiting.some(({ question }) => question > this.#replied)) this.#ask();
+    if (this.#waiting.some(({ requestNumber }) => requestNumber > this.#replied)) this.#ask();
   }
 
   /**
@@ -140,7 +140,7 @@ export class CurrentReads {
       const leader = this.#otherLeader;
       // With no leader to ask, send nothing. The request expires when the reads waiting for it time out.
       if (leader === undefined) return;
-      transport.send(leader, { kind: "commitRequest", ...consensus.header, question: this.#asked });
+      transport.send(leader, { kind: "commitRequest", ...consensus.header, requestNumber: this.#asked });
     });
   }
 
@@ -158,7 +158,7 @@ export class CurrentReads {
   #expire(nowMs: number): void {
     const expired = takeWhere(this.#waiting, ({ untilMs }) => untilMs <= nowMs);
     if (expired.length === 0) return;
-    const pending = Math.max(...expired.map(({ question }) => question));
+    const pending = Math.max(...expired.map(({ requestNumber }) => requestNumber));
     const isGivenUp = pending > this.#replied;
     if (isGivenUp) this.#replied = Math.min(pending, this.#asked);
     const { visibleIndex, serve } = this.#options;

@@ -40,7 +40,7 @@ export class VoterStateQuery {
   readonly #context: Pick<NodeContext, "self" | "transport">;
   readonly #consensus: Pick<Replica, "partition" | "configuration">;
   /** A ballot that cannot be promised. It includes the boot id, so that replies from before a restart are ignored. */
-  readonly #question: Ballot;
+  readonly #queryBallot: Ballot;
   readonly #replies = new Map<NodeId, VoterState>();
   readonly #forgetful = new Set<NodeId>();
   readonly #hasForgotten: boolean;
@@ -57,7 +57,7 @@ export class VoterStateQuery {
     this.#hasForgotten = forgotten;
     this.#context = context;
     this.#consensus = consensus;
-    this.#question = { round: 0, nodeId: context.self, boot: context.boot };
+    this.#queryBallot = { round: 0, nodeId: context.self, boot: context.boot };
   }
 
   /**
@@ -77,7 +77,7 @@ export class VoterStateQuery {
    */
   heard(from: NodeId, message: Promised): void {
     const { ballot, granted, promised, lastBallot, lastIndex, partition, epoch } = message;
-    if (sameBallot(ballot, this.#question)) {
+    if (sameBallot(ballot, this.#queryBallot)) {
       if (granted) {
         this.#forgetful.add(from);
       } else {
@@ -106,8 +106,8 @@ export class VoterStateQuery {
   /** Asks all other voters. A voter's newest reply replaces its earlier ones. */
   ask(): void {
     const { configuration, partition } = this.#consensus;
-    const question = { partition, epoch: configuration.epoch, ballot: this.#question, ...EMPTY_LOG };
-    for (const to of this.#others) this.#context.transport.send(to, { kind: "prepare", ...question });
+    const query = { partition, epoch: configuration.epoch, ballot: this.#queryBallot, ...EMPTY_LOG };
+    for (const to of this.#others) this.#context.transport.send(to, { kind: "prepare", ...query });
   }
 
   get #others(): NodeId[] {

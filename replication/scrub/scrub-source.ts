@@ -12,7 +12,7 @@ import { holdsLeaf, leafOf, MerkleTree } from "./merkle-tree.js";
 import type {
   AnyScrubReply,
   ScrubHeal,
-  ScrubQuestion,
+  AnyScrubRequest,
   ScrubRequest,
   ScrubRows,
   ScrubRowsRequest,
@@ -66,12 +66,12 @@ export class ScrubSource {
   }
 
   /** Handles a message from another node's scrub and sends the reply, if any. */
-  receive(from: NodeId, message: ScrubQuestion | ScrubHeal): void {
+  receive(from: NodeId, message: AnyScrubRequest | ScrubHeal): void {
     if (message.kind === "scrubHeal") void this.heal(from, message);
     else void this.reply(from, message).then((reply) => this.#context.transport.sendBulk(from, reply));
   }
 
-  reply(from: NodeId, request: ScrubQuestion): Promise<AnyScrubReply> {
+  reply(from: NodeId, request: AnyScrubRequest): Promise<AnyScrubReply> {
     return request.kind === "scrubRequest" ? this.#tree(from, request) : this.#rows(from, request);
   }
 

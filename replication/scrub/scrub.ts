@@ -23,7 +23,7 @@ import type {
   AnyScrubReply,
   ScrubHeader,
   ScrubHeal,
-  ScrubQuestion,
+  AnyScrubRequest,
   ScrubReply,
   ScrubRows,
 } from "../messages.js";
@@ -72,7 +72,7 @@ interface ScrubRun {
 }
 
 interface Waiting {
-  readonly request: ScrubQuestion;
+  readonly request: AnyScrubRequest;
   readonly settle: (reply: AnyScrubReply | undefined) => void;
   readonly deadlineMs: number;
 }
@@ -328,7 +328,7 @@ export class Scrub {
   async #ask<Reply extends AnyScrubReply>(
     scrub: ScrubRun,
     replicas: readonly NodeId[],
-    request: ScrubQuestion,
+    request: AnyScrubRequest,
   ): Promise<Map<NodeId, Reply>> {
     const replies = new Map<NodeId, Reply>();
     if (this.#stopped) return replies;
@@ -343,7 +343,7 @@ export class Scrub {
     return replies;
   }
 
-  #askOther(scrub: ScrubRun, nodeId: NodeId, request: ScrubQuestion): Promise<AnyScrubReply | undefined> {
+  #askOther(scrub: ScrubRun, nodeId: NodeId, request: AnyScrubRequest): Promise<AnyScrubReply | undefined> {
     const { clock, settings, transport } = this.#context;
     return new Promise((resolve) => {
       scrub.waiting.set(nodeId, {
@@ -377,7 +377,7 @@ function headerOf({ replica, epoch, id }: ScrubRun): ScrubHeader {
 }
 
 /** Whether the reply belongs to this request, since a reply to an earlier one may still arrive. */
-function isReplyTo(request: ScrubQuestion, reply: AnyScrubReply): boolean {
+function isReplyTo(request: AnyScrubRequest, reply: AnyScrubReply): boolean {
   if (reply.scrubId !== request.scrubId) return false;
   if (request.kind === "scrubRequest") return reply.kind === "scrubReply";
   return reply.kind === "scrubRows" && sameBytes(reply.afterKey, request.afterKey);

@@ -1,5 +1,5 @@
 /** Changes the system group optimistically: refresh, decide, compare-and-set, and start again after a conflict. */
-import { Turns } from "../../core/async/turns.js";
+import { Semaphore } from "../../core/async/semaphore.js";
 import { CoveyError } from "../../core/errors.js";
 import type { SystemChange, SystemGroup } from "./system-group.js";
 
@@ -12,7 +12,7 @@ export interface ConflictLimit {
 /** These follow a plan's first attempt. */
 const PLAN_RETRIES = { attemptsMax: 31, message: "too many concurrent changes to the backups of one table" };
 /** After a conflict, the plans of one node take turns, or each would keep defeating the others. */
-const retries = new WeakMap<SystemGroup, Turns>();
+const retries = new WeakMap<SystemGroup, Semaphore>();
 
 /**
  * Calls `attempt` until it resolves to something other than undefined, which means a conflict. This node's copy is
@@ -49,7 +49,7 @@ export async function commitPlan(
     const changes = [...planned, ...alongWith];
     return changes.length === 0 || (await group.compareAndSet(changes)) !== undefined ? true : undefined;
   };
-  if (!retries.has(group)) retries.set(group, new Turns(1));
+  if (!retries.has(group)) retries.set(group, new Semaphore(1));
   await group.refresh();
   return (await attempt()) ?? (await retries.get(group)!.take(() => transact(group, PLAN_RETRIES, attempt)));
 }

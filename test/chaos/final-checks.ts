@@ -2,7 +2,7 @@
 import { checkHintsDrained } from "../checkers/hints.js";
 import { InvariantViolation } from "../checkers/violation.js";
 import { metricOf } from "../end-to-end/support/metrics.js";
-import { until } from "../end-to-end/support/patience.js";
+import { until } from "../end-to-end/support/waiting.js";
 import type { Cluster } from "./cluster/cluster.js";
 
 /** Runs the checks and resolves to a summary. Rejects with the first violation. */

@@ -17,7 +17,7 @@ import { SteppedClock } from "../node/http/stepped-clock.js";
 
 const PARTITIONS = 8;
 /** Long timeouts, so that a busy test machine does not cause retries. */
-const PATIENT = { attemptTimeoutMs: 60_000, requestTimeoutMs: 120_000 };
+const LONG_WAIT = { attemptTimeoutMs: 60_000, requestTimeoutMs: 120_000 };
 
 const DESCRIPTION = {
   Table: {
@@ -83,7 +83,7 @@ describe("CoveyClient", () => {
   }
 
   function connect(options: Partial<CoveyClientOptions> = {}): CoveyClient {
-    const client = new CoveyClient({ endpoints: [nodes[0]!.address], ...PATIENT, ...options });
+    const client = new CoveyClient({ endpoints: [nodes[0]!.address], ...LONG_WAIT, ...options });
     clients.push(client);
     return client;
   }
@@ -348,7 +348,7 @@ describe("CoveyClient", () => {
     respondToAll(() => (held.length < 2 ? new Promise((resolve) => held.push(() => resolve({}))) : {}));
     const [first, second, late] = [1, 2, 3].map(() => client.putItem(chat("x")));
     await expect.poll(() => held.length, { timeout: 10_000 }).toBe(2);
-    clock.pass(PATIENT.attemptTimeoutMs / 2 + 1);
+    clock.pass(LONG_WAIT.attemptTimeoutMs / 2 + 1);
     held[0]!();
     await expect(late).rejects.toMatchObject({ code: "ThrottlingException", outcome: "none" });
     held[1]!();

@@ -136,9 +136,9 @@ test("nodes poll each other immediately after a write, and rarely otherwise", as
   await b.start(a);
   for (let i = 0; i < 12; i++) for (const node of [a, b]) await node.turn();
   const generationAtB = (): number | undefined => b.memory.report(a.identity.storeId).yours?.generation;
-  const before = b.questions;
+  const before = b.requests;
   for (let i = 0; i < 20; i++) for (const node of [a, b]) await node.turn();
-  expect(b.questions - before).toBe(2);
+  expect(b.requests - before).toBe(2);
   await a.write();
   for (const node of [a, b]) await node.turn();
   expect(generationAtB()).toBe(a.identity.storeGeneration);
@@ -155,7 +155,7 @@ class Node {
   /** Whether the updates that this node pushes reach the other nodes. */
   isConnected = true;
   hasEnded = false;
-  questions = 0;
+  requests = 0;
   memory!: PeerStoreTracker;
   #store = new MemoryStore({ partitionCount: 1 });
   #tick: () => void = () => undefined;
@@ -180,7 +180,7 @@ class Node {
     };
     const ask: AskStore = async ({ nodeId }) => {
       const other = others.find((node) => node.#nodeId === nodeId)!;
-      this.questions++;
+      this.requests++;
       return other.isReachable && (other.memory as PeerStoreTracker | undefined) !== undefined
         ? other.memory.report(this.identity.storeId)
         : "unreachable";

@@ -22,7 +22,7 @@ const FAST = {
 };
 
 /** A long timeout, so that a busy test machine does not miss a seed's reply. */
-const PATIENT = { ...FAST, streamTimeoutMs: 60_000 };
+const LONG_WAIT = { ...FAST, streamTimeoutMs: 60_000 };
 
 const running = new Set<GossipDriver>();
 
@@ -224,7 +224,7 @@ test("a copy of a running node's identity gives way before it finishes joining, 
 
   const copyEvents: GossipEvent[] = [];
   const self = recordOf(2, { bootCount: 2 });
-  const copy = await startNode(2, { seeds: seedsOf(seed), self, events: copyEvents, config: PATIENT });
+  const copy = await startNode(2, { seeds: seedsOf(seed), self, events: copyEvents, config: LONG_WAIT });
   await copy.seedsTried;
   const { host, port } = first.self;
   expect(copyEvents).toContainEqual({
@@ -253,7 +253,7 @@ test("an older copy of an identity gives way if the cluster remembers a later ru
 
   const events: GossipEvent[] = [];
   const self = recordOf(2, { bootCount: 4 });
-  const older = await startNode(2, { seeds: seedsOf(seed), self, events, config: PATIENT });
+  const older = await startNode(2, { seeds: seedsOf(seed), self, events, config: LONG_WAIT });
   await older.seedsTried;
   expect(events).toContainEqual(
     expect.objectContaining({ kind: "identityConflict", refusedSelf: true, bootCount: 7 }),

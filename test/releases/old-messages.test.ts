@@ -9,7 +9,7 @@ import { decodeCommand } from "../../database/commands/write-command.js";
 import { decodePacket } from "../../gossip/wire/packet.js";
 import { readResponse } from "../../node/admin/api/responses.js";
 import { MONITOR_TOPIC } from "../../node/monitor/peer-poll.js";
-import { ANSWERS } from "../../node/monitor/questions.js";
+import { REPLIES } from "../../node/monitor/poll-requests.js";
 import { readFrame, type Frame } from "../../node/peer/frame-reader.js";
 import { PROTOCOL_VERSION } from "../../node/peer/peer-limits.js";
 import { StringCache } from "../../node/peer/string-cache.js";
@@ -63,11 +63,11 @@ describe.each(recordedReleases())("the messages of %s", (release) => {
     expect(payloadsOf(TOPOLOGY_TOPIC).map((bytes) => decodeTopologyMessage(bytes).kind)).toEqual(
       expect.arrayContaining(["join", "document", "report", "askVersions", "versions"]),
     );
-    const answers = payloadsOf(MONITOR_TOPIC).map(
+    const replies = payloadsOf(MONITOR_TOPIC).map(
       (bytes) => (JSON.parse(Buffer.from(bytes).toString()) as { answer?: object }).answer,
     );
-    const readings = answers.filter((answer) => answer !== undefined && "details" in answer);
-    expect(readings.map((answer) => ANSWERS.reading.parse(answer).details.version)).toContain(release);
+    const readings = replies.filter((answer) => answer !== undefined && "details" in answer);
+    expect(readings.map((answer) => REPLIES.reading.parse(answer).details.version)).toContain(release);
   });
 });
 

@@ -130,12 +130,12 @@ test("an eventual read ignores a commit index reply that was meant for an earlie
   await pass(1_000);
   const late = sent.find(({ message }) => message.kind === "commitReply")!;
   await restart(n3);
-  let questions = 0;
+  let requests = 0;
   cluster.network.tap = (_from, _to, { kind }) => {
     if (kind !== "commitRequest") return;
-    questions++;
+    requests++;
     n3.driver.onMessage(late.from, late.message);
   };
   expect(await readAfterPut(2)).toBe(2);
-  expect(questions).toBe(1);
+  expect(requests).toBe(1);
 });

@@ -7,7 +7,7 @@ import { SinkWorker, type SinkWorkerOptions } from "../../sinks/sink-worker.js";
 import { Sightings, StreamCluster } from "../client/streams/stream-cluster.js";
 import { createTable } from "../support/tables.js";
 
-const PATIENT = { timeout: 20_000 };
+const LONG_WAIT = { timeout: 20_000 };
 
 describe("a sink's worker", () => {
   let cluster: StreamCluster;
@@ -58,12 +58,12 @@ describe("a sink's worker", () => {
   it("delivers the changes of all shards together, and resumes where the last worker stopped", async () => {
     await cluster.write(20, 0, 3);
     const first = await start(sink());
-    await expect.poll(() => seen.isComplete(20, 3), PATIENT).toBe(true);
+    await expect.poll(() => seen.isComplete(20, 3), LONG_WAIT).toBe(true);
     expect(deliveries).toBeLessThan(10);
     await first.stop();
     await cluster.write(20, 3, 5);
     await start(sink());
-    await expect.poll(() => seen.isComplete(20, 5), PATIENT).toBe(true);
+    await expect.poll(() => seen.isComplete(20, 5), LONG_WAIT).toBe(true);
     expect(seen.count).toBe(100);
   }, 60_000);
 
@@ -73,7 +73,7 @@ describe("a sink's worker", () => {
     const deliver = (records: readonly StreamRecord[]) =>
       Promise.resolve(records.map((record) => ({ record, reason: "no" })));
     const worker = await start(sink({ deliver }), { onRefused: (count) => reasons.push(count) });
-    await expect.poll(() => worker.stats().refused, PATIENT).toBe(3);
+    await expect.poll(() => worker.stats().refused, LONG_WAIT).toBe(3);
     expect(reasons.reduce((sum, count) => sum + count, 0)).toBe(3);
     const { items } = await client.scan({ tableName: "sink-dead-letters" });
     expect(items!.map(({ reason }) => reason)).toEqual(["no", "no", "no"]);
@@ -82,7 +82,7 @@ describe("a sink's worker", () => {
     // Simulate an operator clearing the dead letters.
     await cluster.node.run("DeleteTable", { TableName: "sink-dead-letters" });
     await cluster.write(3, 1, 2);
-    await expect.poll(() => worker.stats().refused, PATIENT).toBe(6);
+    await expect.poll(() => worker.stats().refused, LONG_WAIT).toBe(6);
     expect((await client.scan({ tableName: "sink-dead-letters" })).items).toHaveLength(3);
   }, 60_000);
 
@@ -112,7 +112,7 @@ describe("a sink's worker", () => {
     const deliver: Sink["deliver"] = (records, signal) =>
       failures-- > 0 ? Promise.reject(new Error("away")) : made.deliver(records, signal);
     await start({ ...made, deliver });
-    await expect.poll(() => seen.isComplete(5, 2), PATIENT).toBe(true);
+    await expect.poll(() => seen.isComplete(5, 2), LONG_WAIT).toBe(true);
   }, 60_000);
 
   it("continues with other shards while the receiver cannot handle one record", async () => {
@@ -123,7 +123,7 @@ describe("a sink's worker", () => {
       records.some(isBad) ? Promise.reject(new Error("status 500")) : made.deliver(records, signal);
     const worker = await start({ ...made, deliver });
     // Not everything is delivered, because the bad record blocks the other items in its shard.
-    await expect.poll(() => seen.byItem.size, PATIENT).toBeGreaterThan(5);
+    await expect.poll(() => seen.byItem.size, LONG_WAIT).toBeGreaterThan(5);
     expect(worker.stats().delivered).toBeLessThan(20);
   }, 60_000);
 

@@ -9,7 +9,7 @@ import { Receiver, type Received } from "../support/receiver.js";
 import { NEVER, recordOf, STREAM_ARN } from "./records.js";
 
 /** A clock that records pauses instead of waiting. */
-class ImpatientClock extends SystemClock implements Clock {
+class FastClock extends SystemClock implements Clock {
   readonly pausesMs: number[] = [];
   minutes = 0;
 
@@ -25,14 +25,14 @@ class ImpatientClock extends SystemClock implements Clock {
 
 describe("a webhook", () => {
   let receiver: Receiver;
-  let clock: ImpatientClock;
+  let clock: FastClock;
   const webhook = (options: Partial<WebhookOptions> = {}) =>
     new Webhook({ streamArn: STREAM_ARN, keyNames: ["pk"], clock, url: receiver.url, ...options });
   const idsIn = ({ body }: Received) =>
     (JSON.parse(body.toString()) as { Records: { eventID: string }[] }).Records.map(({ eventID }) => eventID);
 
   beforeEach(async () => {
-    clock = new ImpatientClock();
+    clock = new FastClock();
     receiver = await new Receiver().start();
   });
   afterEach(() => receiver.stop());
@@ -187,7 +187,7 @@ describe("a webhook", () => {
   it("has its delivery aborted when the worker stops", async () => {
     receiver.respond = () => ({ status: 400 });
     const abort = new AbortController();
-    clock = new SystemClock() as ImpatientClock;
+    clock = new SystemClock() as FastClock;
     const delivery = webhook().deliver([recordOf("a", 1)], abort.signal);
     await expect.poll(() => receiver.requests.length).toBe(1);
     abort.abort();

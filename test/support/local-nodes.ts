@@ -246,9 +246,9 @@ export class LocalNodes {
     const child = this.#children.get(i);
     if (child === undefined) throw new Error(`node ${i} is not running`);
     child.signal(signal);
-    const patience = setTimeout(() => child.signal("SIGKILL"), STOP_TIMEOUT_MS);
+    const timeout = setTimeout(() => child.signal("SIGKILL"), STOP_TIMEOUT_MS);
     const how = await child.ended;
-    clearTimeout(patience);
+    clearTimeout(timeout);
     child.log.close();
     this.#children.delete(i);
     return how;

@@ -1,4 +1,4 @@
-import type { Reading } from "../../node/monitor/questions.js";
+import type { Reading } from "../../node/monitor/poll-requests.js";
 
 /** Returns the details of a healthy node, as `/cluster/nodes` reports them. */
 export function nodeDetails(changes: Partial<Reading["details"]> = {}): Reading["details"] {

@@ -34,7 +34,7 @@ try {
 /** Resolves when the window shows the latest messages. */
 async function open(author: string): Promise<Page> {
   const page = await browser.newPage();
-  page.setDefaultTimeout(Number(process.env["PATIENCE_SECONDS"]) * 1_000);
+  page.setDefaultTimeout(Number(process.env["WAIT_SECONDS"]) * 1_000);
   await page.goto(`http://127.0.0.1:3000/?author=${author}`);
   await page
     .getByRole("listitem")

@@ -21,7 +21,7 @@ import { BatchWriter, keyedPart, type Entry, type Write } from "../../dynamodb/b
 import { sleep } from "../../dynamodb/sleep.js";
 import { RETENTION_MS, type StreamProgress } from "../../dynamodb/stream-reader.js";
 import { createTable, deleteTable, untilActive } from "../../dynamodb/tables.js";
-import { Turns } from "../../../core/async/turns.js";
+import { Semaphore } from "../../../core/async/semaphore.js";
 import { scanPages, type Position } from "../transfer/parallel-scan.js";
 import { removeIndexesFor } from "./indexes.js";
 import { FinalError, idOf, tableOf, waiting, type Run } from "./run.js";
@@ -64,7 +64,7 @@ export class ProgressTable {
   readonly #run: Run;
   readonly #runId = randomUUID();
   readonly #freeLanes: number[];
-  readonly #indexChanges = new Turns(1);
+  readonly #indexChanges = new Semaphore(1);
   #batches = 0;
   #state: State | undefined;
   #savedAtMs = -Infinity;

@@ -47,7 +47,7 @@ export class Job {
         `${session.endpoint} fails with ${code}; retrying for up to ${formatDuration(this.#timeoutMs)}`,
       );
     };
-    const api = session.patientApi({ forMs: this.#timeoutMs, onRetry });
+    const api = session.retryingApi({ forMs: this.#timeoutMs, onRetry });
     return {
       call: (name, input, signal) =>
         api.call(name, input, signal).catch((error: Error) => {

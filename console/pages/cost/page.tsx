@@ -49,7 +49,7 @@ export default function CostPage() {
 
 function Estimate({ usage, prices }: { readonly usage: RouteOutput<"tables">; readonly prices: Prices }) {
   const { tables, sum } = estimate(usage, prices);
-  const figure = (label: string, part: keyof Cost) => (
+  const stat = (label: string, part: keyof Cost) => (
     <Card key={part} component="section" aria-label={label}>
       <Fact label={label} size="xl">
         {formatDollars(sum[part])}
@@ -84,8 +84,8 @@ function Estimate({ usage, prices }: { readonly usage: RouteOutput<"tables">; re
         </Alert>
       )}
       <SimpleGrid cols={{ base: 2, sm: 4 }}>
-        {figure("Total per month", "total")}
-        {PARTS.map((part) => figure(LABELS[part], part))}
+        {stat("Total per month", "total")}
+        {PARTS.map((part) => stat(LABELS[part], part))}
       </SimpleGrid>
       <Panel title="By table" description="Indexes are included.">
         <PagedList noun="tables" rows={tables} nameOf={({ name }) => name} head={head}>

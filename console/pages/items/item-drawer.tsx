@@ -31,19 +31,19 @@ export function ItemDrawer({ table, itemKey, template, onCopy, onSaved, onDelete
   const isDirty = useRef(false);
   useEffect(() => void (isDirty.current &&= isOpen), [isOpen]);
   useWindowEvent("beforeunload", (event) => isDirty.current && event.preventDefault());
-  const [question, setQuestion] = useState<"discard" | "delete">();
+  const [prompt, setPrompt] = useState<"discard" | "delete">();
   const name = itemKey.map((text) => preview({ S: text }, 60)).join(" / ");
   const isSaving = useIsMutating({ mutationKey: SAVE_ITEM }) > 0;
   // A save cannot be taken back, so the editor stays until it can show the outcome.
   const leave = (): void => {
-    if (isSaving || question) return;
-    if (isDirty.current) setQuestion("discard");
+    if (isSaving || prompt) return;
+    if (isDirty.current) setPrompt("discard");
     else onClose();
   };
   // The Back button cannot be canceled, but the address can be put back before any component has seen the change.
   const address = location.hash;
   useWindowEvent("popstate", () => {
-    if (!isDirty.current && !isSaving && !question) return;
+    if (!isDirty.current && !isSaving && !prompt) return;
     history.pushState(null, "", address);
     leave();
   });
@@ -66,7 +66,7 @@ export function ItemDrawer({ table, itemKey, template, onCopy, onSaved, onDelete
         onSaved(stored, wasNew);
         onClose();
       }}
-      onDelete={() => setQuestion("delete")}
+      onDelete={() => setPrompt("delete")}
       onCancel={leave}
     />
   );
@@ -79,22 +79,22 @@ export function ItemDrawer({ table, itemKey, template, onCopy, onSaved, onDelete
               {(item) => editor(item, false)}
             </StoredItem>
           )}
-      {question === "discard" && (
+      {prompt === "discard" && (
         <ConfirmDialog
           title="Discard your changes?"
           action="Discard"
           isDestructive
           onConfirm={() => Promise.resolve(onClose())}
-          onClose={() => setQuestion(undefined)}
+          onClose={() => setPrompt(undefined)}
         />
       )}
-      {question === "delete" && (
+      {prompt === "delete" && (
         <ConfirmDialog
           title={`Delete ${name}?`}
           action="Delete"
           isDestructive
           onConfirm={remove}
-          onClose={() => setQuestion(undefined)}
+          onClose={() => setPrompt(undefined)}
         >
           <Text>This cannot be undone.</Text>
         </ConfirmDialog>

@@ -1,4 +1,4 @@
-/** Requests, latency and errors: the current figure, and the last hour. */
+/** Requests, latency and errors: the current stat, and the last hour. */
 import { Group, SegmentedControl, SimpleGrid, Text } from "@mantine/core";
 import { useState } from "react";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
@@ -22,7 +22,7 @@ interface Chart {
   readonly title: string;
   readonly unit: string;
   readonly format: (value: number) => string;
-  /** The first is the large figure, and the one that is shown by node. */
+  /** The first is the large stat, and the one that is shown by node. */
   readonly lines: readonly [Line, ...Line[]];
 }
 
@@ -121,7 +121,7 @@ function ChartPanel({
   const { atMs, total } = points[index]!;
   const format = (value: number | null | undefined): string =>
     typeof value === "number" ? chart.format(value) : "–";
-  const figure = (
+  const stat = (
     <Group gap={6} align="baseline">
       <Text fz={22} lh={1} fw={650}>
         {format(total[chart.lines[0].field])}
@@ -132,7 +132,7 @@ function ChartPanel({
     </Group>
   );
   return (
-    <Panel title={chart.title} actions={figure} style={{ fontVariantNumeric: "tabular-nums" }}>
+    <Panel title={chart.title} actions={stat} style={{ fontVariantNumeric: "tabular-nums" }}>
       <TimeChart
         label={`${chart.title} in the last hour`}
         timesMs={points.map((point) => point.atMs)}

@@ -12,8 +12,8 @@ import { ChangeDialog, changesFor, type Change } from "./changes.js";
 /** Bars turn orange from this share on. */
 const HIGH_SHARE = 0.8;
 
-/** The columns of figures. A node that does not respond has only the first. */
-const FIGURES: Readonly<Record<string, (node: ClusterNode) => string | number | undefined>> = {
+/** The columns of stats. A node that does not respond has only the first. */
+const STATS: Readonly<Record<string, (node: ClusterNode) => string | number | undefined>> = {
   Replicas: ({ replicas }) => replicas,
   Leads: ({ details }) => details?.leaders,
   "Requests/s": ({ load }) => load && formatCompact(load.requestsPerSecond),
@@ -42,7 +42,7 @@ export function NodeTable({ cluster: { nodes } }: { readonly cluster: Cluster })
               {["Node", "State", "Zone"].map((title) => (
                 <Table.Th key={title}>{title}</Table.Th>
               ))}
-              {Object.keys(FIGURES).map((title) => (
+              {Object.keys(STATS).map((title) => (
                 <Table.Th key={title} ta="right">
                   {title}
                 </Table.Th>
@@ -100,7 +100,7 @@ function NodeRow({
         )}
       </Table.Td>
       <Table.Td>{node.zone}</Table.Td>
-      {Object.entries(FIGURES).map(([title, of]) => (
+      {Object.entries(STATS).map(([title, of]) => (
         <Table.Td key={title} ta="right">
           {of(node) ?? "–"}
         </Table.Td>

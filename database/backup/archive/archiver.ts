@@ -11,7 +11,7 @@ import { setMaxListeners } from "node:events";
 import { CoveyError } from "../../../core/errors.js";
 import { pause } from "../../../core/async/pause.js";
 import { reached } from "../../../core/reached.js";
-import { Turns } from "../../../core/async/turns.js";
+import { Semaphore } from "../../../core/async/semaphore.js";
 import type { WriteOptions } from "../../../replication/partitions.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import { commitPlan } from "../../../replication/system-group/transact.js";
@@ -26,7 +26,7 @@ import { BaseScan } from "./base-scan.js";
 import { Rounds } from "./rounds.js";
 
 /** How many tables at a time a node asks all partitions to adopt. */
-const ADOPTIONS_AT_ONCE = 2;
+const ADOPTION_CONCURRENCY = 2;
 /** How long a new backup waits for the base that replaces a damaged one. It is enough for a small table. */
 const NEW_BASE_WAIT_MS = 6_000;
 const POLL_MS = 100;
@@ -38,7 +38,7 @@ export class Archiver {
   readonly rounds: Rounds;
   readonly #context: ArchiveContext;
   readonly #bases: BaseScan;
-  readonly #adoptions = new Turns(ADOPTIONS_AT_ONCE);
+  readonly #adoptions = new Semaphore(ADOPTION_CONCURRENCY);
   #controller = newController();
   #onWork: ((tableId: number) => void) | undefined;
 

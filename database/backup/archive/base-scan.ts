@@ -4,7 +4,7 @@
  */
 import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
-import { Turns } from "../../../core/async/turns.js";
+import { Semaphore } from "../../../core/async/semaphore.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import { commitPlan } from "../../../replication/system-group/transact.js";
 import { BaseWriter } from "../objects/base-writer.js";
@@ -14,12 +14,12 @@ import type { ArchiveContext } from "./archive-context.js";
 import type { Rounds } from "./rounds.js";
 
 /** Each scan buffers a few megabytes. Tables take turns after every object, so a large one holds up no other. */
-const SCANS_AT_ONCE = 4;
+const SCAN_CONCURRENCY = 4;
 
 type Stored = Pick<Base, "list" | "itemCount" | "bytes">;
 
 export class BaseScan {
-  readonly #turns = new Turns(SCANS_AT_ONCE);
+  readonly #semaphore = new Semaphore(SCAN_CONCURRENCY);
   readonly #context: ArchiveContext;
   readonly #rounds: Rounds;
   readonly #signal: () => AbortSignal;
@@ -62,7 +62,7 @@ export class BaseScan {
     const { group, archives } = this.#context;
     const scan = archives.scanOf(archive) ?? this.#newScan(archive);
     const removal = archives.scanChange(archive, undefined);
-    const result = await this.#turns.take(() => this.#scanObject(archive, scan, isWanted));
+    const result = await this.#semaphore.take(() => this.#scanObject(archive, scan, isWanted));
     if (result === undefined) return true;
     if ("list" in result) return await this.#complete(archive, scan, result, removal);
     const next = { ...archives.scanChange(archive, result), expectedVersion: removal.expectedVersion };

@@ -34,7 +34,7 @@ import {
   type BackupStore,
 } from "../store/backup-store.js";
 
-const OBJECTS_AT_ONCE = 16;
+const OBJECT_CONCURRENCY = 16;
 const IDENTITY_PART_BYTES = 4 * 2 ** 20;
 /** A larger catalog is stored in parts even at cluster version 1, because no release could read it otherwise. */
 const WHOLE_BYTES_MAX = OBJECT_BYTES_MAX - 2 ** 20;
@@ -186,7 +186,7 @@ export class CatalogWriter {
     const names = new Set(stored);
     await forEachBounded(
       parts.filter(({ name }) => !names.has(name)),
-      OBJECTS_AT_ONCE,
+      OBJECT_CONCURRENCY,
       ({ name, content }) => store.put(name, Buffer.from(JSON.stringify(this.#withSecrets(content))), signal),
     );
   }
@@ -213,7 +213,7 @@ export async function readCatalog(
   const names = new Set(root.parts.map((part) => part.name));
   for (const known of cache.keys()) if (!names.has(known)) cache.delete(known);
   const unreadable: Catalog["unreadable"][number][] = [];
-  const contents = await forEachBounded(root.parts, OBJECTS_AT_ONCE, async ({ name: part, ...rest }) => {
+  const contents = await forEachBounded(root.parts, OBJECT_CONCURRENCY, async ({ name: part, ...rest }) => {
     try {
       const content = cache.get(part) ?? (await readDocument(store, part, partSchema, signal));
       cache.set(part, content);

@@ -26,11 +26,11 @@ import { readHead } from "./head.js";
 import { listManifests, readManifest, type Manifest } from "./manifests.js";
 import { checkCertain, type ClockHistory, type Now } from "./uncertain-times.js";
 
-const READS_AT_ONCE = 16;
+const READ_CONCURRENCY = 16;
 /** ListBackups waits no longer than this for the store. */
 const LIST_MS = 3_000;
 /** These errors come from the cluster that has the backup, so no other needs to be asked. */
-const ANSWERS: readonly ErrorCode[] = ["BackupNotFoundException", "InvalidRestoreTimeException"];
+const FINAL_ERRORS: readonly ErrorCode[] = ["BackupNotFoundException", "InvalidRestoreTimeException"];
 
 /** What a cluster looked like when it last wrote to the store. */
 export interface LastState extends ClockHistory {
@@ -90,7 +90,7 @@ export class OtherCluster {
     for (const id of summaries.keys()) if (!ids.has(id)) summaries.delete(id);
     const damaged: string[] = [];
     const unread = [...ids].filter((id) => !summaries.has(id));
-    await forEachBounded(unread, READS_AT_ONCE, async (id) => {
+    await forEachBounded(unread, READ_CONCURRENCY, async (id) => {
       try {
         summaries.set(id, (await readManifest(this.store, id, signal)).summary);
       } catch (error) {
@@ -205,7 +205,7 @@ export class OtherClusters {
     };
     try {
       const ids = (await this.ids(signal).catch(tolerate)) ?? [];
-      await forEachBounded(ids, READS_AT_ONCE, (id) => list(id).catch(tolerate));
+      await forEachBounded(ids, READ_CONCURRENCY, (id) => list(id).catch(tolerate));
     } finally {
       cancel();
     }
@@ -231,7 +231,7 @@ export class OtherClusters {
         const manifest = await cluster.find(arn, this.#options.now(), signal);
         if (manifest !== undefined) return { ...manifest, store: cluster.store, clusterId };
       } catch (error) {
-        if (!(error instanceof CoveyError) || ANSWERS.includes(error.code)) throw error;
+        if (!(error instanceof CoveyError) || FINAL_ERRORS.includes(error.code)) throw error;
         // A folder of a cluster with another secret is as good as absent.
         if (error.code !== "ContinuousBackupsUnavailableException") failure ??= error;
       }

@@ -8,7 +8,7 @@ import { TemporaryDirectory } from "../../support/guard.js";
 import { SyncShim } from "../../support/sync-shim.js";
 import { Gateway } from "../../support/network/gateway.js";
 import { Network } from "../../support/network/network.js";
-import { until } from "../../end-to-end/support/patience.js";
+import { until } from "../../end-to-end/support/waiting.js";
 import { Host } from "./host.js";
 
 const PORTS = { http: 8000, grpc: 7000, admin: 8080, gossip: 7946 };

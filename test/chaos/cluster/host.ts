@@ -84,10 +84,10 @@ export class Host {
     return this.#ended;
   }
 
-  /** Like `ended`, but rejects if the node is still running after `patienceMs`. */
-  async endedWithin(patienceMs: number): Promise<string> {
-    const how = await Promise.race([this.#ended, delay(patienceMs, undefined, { ref: false })]);
-    if (how === undefined) throw new Error(`${this.name} still runs after ${patienceMs} ms`);
+  /** Like `ended`, but rejects if the node is still running after `waitMs`. */
+  async endedWithin(waitMs: number): Promise<string> {
+    const how = await Promise.race([this.#ended, delay(waitMs, undefined, { ref: false })]);
+    if (how === undefined) throw new Error(`${this.name} still runs after ${waitMs} ms`);
     return how;
   }
 

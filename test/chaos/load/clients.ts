@@ -41,18 +41,18 @@ const CONDITION_FAILED = "ConditionalCheckFailedException";
 export class HttpClient implements Client {
   readonly protocol = "HTTP";
   readonly #endpoints: readonly string[];
-  readonly #patienceMs: number;
+  readonly #waitMs: number;
   #next: number;
 
-  /** Failed operations are retried for up to `patienceMs`. */
-  constructor(endpoints: readonly string[], first: number, patienceMs: number = OPERATION_MS) {
+  /** Failed operations are retried for up to `waitMs`. */
+  constructor(endpoints: readonly string[], first: number, waitMs: number = OPERATION_MS) {
     this.#endpoints = endpoints;
     this.#next = first;
-    this.#patienceMs = patienceMs;
+    this.#waitMs = waitMs;
   }
 
   async send(operation: string, input: object, operationId: string = randomUUID()): Promise<RequestOutcome> {
-    const deadlineMs = performance.now() + this.#patienceMs;
+    const deadlineMs = performance.now() + this.#waitMs;
     /** True if an earlier attempt may have taken effect. */
     let isUnknown = false;
     // Start at a different node each time, so that some requests reach a node that has not yet noticed that it is cut

@@ -2,7 +2,7 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import { REPOSITORY } from "../../support/local-nodes.js";
-import { until } from "../../end-to-end/support/patience.js";
+import { until } from "../../end-to-end/support/waiting.js";
 import { CLIENT_HOST, type Cluster } from "../cluster/cluster.js";
 import type { FromLoad, LoadReport, ToLoad } from "./messages.js";
 

@@ -7,7 +7,7 @@ import type { ApiResponse, Client } from "./clients.js";
 export const TABLE = "chaos";
 const INDEX = "byColor";
 const COLORS = 16;
-const PATIENCE_MS = 180_000;
+const WAIT_MS = 180_000;
 const POLL_MS = 100;
 
 export const PROJECTION: ProjectedIndex = {
@@ -70,9 +70,9 @@ export async function scan(
   return items;
 }
 
-/** Retries a request until it succeeds or `PATIENCE_MS` has passed. The request must be read-only or idempotent. */
+/** Retries a request until it succeeds or `WAIT_MS` has passed. The request must be read-only or idempotent. */
 export async function sendUntilOk(client: Client, operation: string, input: object): Promise<ApiResponse> {
-  const deadlineMs = performance.now() + PATIENCE_MS;
+  const deadlineMs = performance.now() + WAIT_MS;
   for (;;) {
     const end = await client.send(operation, input);
     if (end.kind === "ok") return end.response;

@@ -15,7 +15,7 @@ import type { Client } from "./clients.js";
 import type { LoadRecord } from "./record.js";
 import { sendUntilOk, PROJECTION, scan, TABLE, valueOf } from "./table.js";
 
-const PATIENCE_MS = 180_000;
+const WAIT_MS = 180_000;
 const POLL_MS = 500;
 
 /**
@@ -83,7 +83,7 @@ function checkWritten({ written }: LoadRecord, items: ReadonlyMap<string, Item>)
 }
 
 async function checkIndex(client: Client, items: readonly Item[]): Promise<string> {
-  for (const deadlineMs = performance.now() + PATIENCE_MS; ; await delay(POLL_MS)) {
+  for (const deadlineMs = performance.now() + WAIT_MS; ; await delay(POLL_MS)) {
     const rows = await scan(client, { index: true });
     try {
       checkIndexProjection(PROJECTION, items, { rows });
@@ -102,7 +102,7 @@ async function checkIndex(client: Client, items: readonly Item[]): Promise<strin
 async function checkReplicas(clients: readonly Client[], items: readonly Item[]): Promise<string> {
   const expected = textsOf(items);
   for (const [i, client] of clients.entries()) {
-    for (const deadlineMs = performance.now() + PATIENCE_MS; ; await delay(POLL_MS)) {
+    for (const deadlineMs = performance.now() + WAIT_MS; ; await delay(POLL_MS)) {
       const found = textsOf(await scan(client, {}));
       const missing = [...expected].find((text) => !found.has(text));
       if (missing === undefined && found.size === expected.size) break;

@@ -1,5 +1,5 @@
 /** Disk faults: slow, full, failing, frozen and wiped disks, and power cuts. */
-import { PATIENCE_MS } from "../../end-to-end/support/patience.js";
+import { WAIT_MS } from "../../end-to-end/support/waiting.js";
 import type { Cluster } from "../cluster/cluster.js";
 import { assertFaultEffective, type Nemesis } from "./nemesis.js";
 
@@ -118,6 +118,6 @@ async function cutPower(
 }
 
 async function requireEnd(cluster: Cluster, name: string, expected: string): Promise<void> {
-  const how = await cluster.host(name).endedWithin(PATIENCE_MS);
+  const how = await cluster.host(name).endedWithin(WAIT_MS);
   assertFaultEffective(`${name} ended with ${how}`, how === expected);
 }

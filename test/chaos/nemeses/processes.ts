@@ -1,7 +1,7 @@
 /** Process faults: kills, pauses, restarts and clock jumps. */
 import { setTimeout as delay } from "node:timers/promises";
 import { nextInteger } from "../../../core/random.js";
-import { PATIENCE_MS, until } from "../../end-to-end/support/patience.js";
+import { WAIT_MS, until } from "../../end-to-end/support/waiting.js";
 import type { Cluster } from "../cluster/cluster.js";
 import { assertFaultEffective, type Nemesis, type FaultContext } from "./nemesis.js";
 
@@ -52,7 +52,7 @@ export const processes: readonly Nemesis[] = [
     strike: async ({ cluster, nodes }) => {
       for (const name of nodes) {
         cluster.host(name).signal("SIGTERM");
-        const how = await cluster.host(name).endedWithin(PATIENCE_MS);
+        const how = await cluster.host(name).endedWithin(WAIT_MS);
         assertFaultEffective(`${name} stopped with ${how}`, how === "exit code 0");
         await cluster.restart(name);
       }

@@ -2,13 +2,13 @@ import { EventEmitter, once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect, it, onTestFinished } from "vitest";
-import { Fitness } from "../../../cli/cores/calls.js";
+import { Health } from "../../../cli/cores/calls.js";
 import { Dispatcher, type Receiver } from "../../../cli/cores/dispatcher.js";
 
-/** A node that responds with its name, unless its `actual` fitness is below what the dispatcher believes. */
+/** A node that responds with its name, unless its `actual` health is below what the dispatcher believes. */
 class FakeNode implements Receiver {
-  fitness: number = Fitness.ready;
-  actual: number = Fitness.ready;
+  health: number = Health.ready;
+  actual: number = Health.ready;
   offers = 0;
   readonly #name: string;
 
@@ -17,8 +17,8 @@ class FakeNode implements Receiver {
   }
 
   async offer(socket: Socket): Promise<boolean> {
-    const isTaken = this.actual >= this.fitness;
-    this.fitness = this.actual;
+    const isTaken = this.actual >= this.health;
+    this.health = this.actual;
     if (isTaken) await once(socket.end(this.#name), "finish");
     return isTaken;
   }
@@ -37,14 +37,14 @@ it("the dispatcher rotates among the ready nodes, and uses the others only if no
   };
 
   expect(await nextFour()).toBe("abca");
-  b.actual = Fitness.draining;
+  b.actual = Health.draining;
   expect(await nextFour()).toBe("caca");
   c.offers = 1;
   expect(await nextFour()).toBe("aaaa");
-  a.actual = Fitness.unready;
-  c.actual = Fitness.closed;
+  a.actual = Health.unready;
+  c.actual = Health.closed;
   expect(await nextFour()).toBe("bbbb");
-  a.actual = b.actual = Fitness.closed;
+  a.actual = b.actual = Health.closed;
   expect(await nextFour()).toBe("");
 });
 
@@ -56,7 +56,7 @@ it.runIf(process.platform === "linux")(
     const events = new EventEmitter();
     const free = once(events, "free");
     const busy: Receiver = {
-      fitness: Fitness.ready,
+      health: Health.ready,
       offers: 0,
       async offer(socket) {
         events.emit("offer");

@@ -31,7 +31,7 @@ vi.mock("../../../cli/cores/child.js", () => ({
     refresh(): void {}
     finishRequests(): void {}
     stop(): void {
-      this.end({ code: 0, how: "exit code 0", farewell: undefined });
+      this.end({ code: 0, how: "exit code 0", exitReason: undefined });
     }
   },
 }));
@@ -63,7 +63,7 @@ async function startMachine(whenRemoved: "exit" | "wait") {
   return {
     ends(core: number, problem: StartProblem) {
       const code = problem === "removed" ? 0 : 1;
-      children[core - 1]!.end({ code, how: `exit code ${code}`, farewell: { problem, message: problem } });
+      children[core - 1]!.end({ code, how: `exit code ${code}`, exitReason: { problem, message: problem } });
       return settled();
     },
     becomes(core: number, membership: NodeState["membership"]) {

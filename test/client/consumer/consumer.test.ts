@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { StreamConsumer, type ConsumerOptions, type CoveyClient } from "../../../client/index.js";
 import { Sightings, StreamCluster } from "../streams/stream-cluster.js";
 
-const PATIENT = { timeout: 20_000 };
+const LONG_WAIT = { timeout: 20_000 };
 
 describe("StreamConsumer", () => {
   let cluster: StreamCluster;
@@ -40,15 +40,15 @@ describe("StreamConsumer", () => {
   it("shares the shards among workers, and hands them over without repeating records", async () => {
     await cluster.write(20, 0, 3);
     const first = await work(cluster.connect());
-    await expect.poll(() => seen.isComplete(20, 3), PATIENT).toBe(true);
+    await expect.poll(() => seen.isComplete(20, 3), LONG_WAIT).toBe(true);
     expect(shardsOf()).toEqual([4]);
     await work(cluster.connect());
-    await expect.poll(shardsOf, PATIENT).toEqual([2, 2]);
+    await expect.poll(shardsOf, LONG_WAIT).toEqual([2, 2]);
     await cluster.write(20, 3, 6);
-    await expect.poll(() => seen.isComplete(20, 6), PATIENT).toBe(true);
+    await expect.poll(() => seen.isComplete(20, 6), LONG_WAIT).toBe(true);
     await first.stop();
     await cluster.write(20, 6, 8);
-    await expect.poll(() => seen.isComplete(20, 8), PATIENT).toBe(true);
+    await expect.poll(() => seen.isComplete(20, 8), LONG_WAIT).toBe(true);
     expect(shardsOf()).toEqual([0, 4]);
     expect(seen.count).toBe(160);
     expect(workers.reduce((sum, worker) => sum + worker.stats().records, 0)).toBe(160);
@@ -57,7 +57,7 @@ describe("StreamConsumer", () => {
   it("releases its shards when it is disposed", async () => {
     {
       await using worker = await work(cluster.connect());
-      await expect.poll(() => worker.stats().shards, PATIENT).toBe(4);
+      await expect.poll(() => worker.stats().shards, LONG_WAIT).toBe(4);
     }
     expect(shardsOf()).toEqual([0]);
   });
@@ -65,7 +65,7 @@ describe("StreamConsumer", () => {
   it("writes one heartbeat per round while idle, not one per shard", async () => {
     await cluster.write(20, 0, 1);
     await work(cluster.connect());
-    await expect.poll(() => seen.count, PATIENT).toBe(20);
+    await expect.poll(() => seen.count, LONG_WAIT).toBe(20);
     // Wait for the checkpoints to be stored.
     await sleep(1_000);
     const counts = { Scan: 0, PutItem: 0 };
@@ -76,7 +76,7 @@ describe("StreamConsumer", () => {
         return respond(request);
       };
     }
-    await expect.poll(() => counts.Scan, PATIENT).toBeGreaterThan(5);
+    await expect.poll(() => counts.Scan, LONG_WAIT).toBeGreaterThan(5);
     expect(counts.PutItem).toBeGreaterThan(3);
     // Each round does one scan and then one write. Allow one extra write, because counting may have started between the
     // two.
@@ -87,13 +87,13 @@ describe("StreamConsumer", () => {
     const lost = cluster.connect();
     await work(lost);
     await work(cluster.connect());
-    await expect.poll(shardsOf, PATIENT).toEqual([2, 2]);
+    await expect.poll(shardsOf, LONG_WAIT).toEqual([2, 2]);
     await cluster.write(20, 0, 3);
-    await expect.poll(() => seen.isComplete(20, 3), PATIENT).toBe(true);
+    await expect.poll(() => seen.isComplete(20, 3), LONG_WAIT).toBe(true);
     lost.close();
     await cluster.write(20, 3, 6);
-    await expect.poll(() => seen.isComplete(20, 6), PATIENT).toBe(true);
-    await expect.poll(() => workers[1]!.stats().shards, PATIENT).toBe(4);
+    await expect.poll(() => seen.isComplete(20, 6), LONG_WAIT).toBe(true);
+    await expect.poll(() => workers[1]!.stats().shards, LONG_WAIT).toBe(4);
   }, 60_000);
 
   it("keeps its shards while a handler takes longer than a lease lasts", async () => {
@@ -105,23 +105,23 @@ describe("StreamConsumer", () => {
       seen.add(records);
     };
     const slow = await work(cluster.connect(), { handle });
-    await expect.poll(shardsOf, PATIENT).toEqual([4]);
+    await expect.poll(shardsOf, LONG_WAIT).toEqual([4]);
     await work(cluster.connect());
     // Wait longer than a lease lasts. The first worker cannot hand over its shards while its handler is still running.
     await sleep(2_500);
     const early = seen.count;
     goOn();
     expect(early).toBe(0);
-    await expect.poll(shardsOf, PATIENT).toEqual([2, 2]);
+    await expect.poll(shardsOf, LONG_WAIT).toEqual([2, 2]);
     await slow.stop();
-    await expect.poll(() => workers[1]!.stats().shards, PATIENT).toBe(4);
+    await expect.poll(() => workers[1]!.stats().shards, LONG_WAIT).toBe(4);
     expect(seen.isComplete(20, 1)).toBe(true);
     expect(seen.count).toBe(20);
   }, 60_000);
 
   it("stops within seconds when the cluster is gone", async () => {
     const worker = await work(cluster.connect(), { leaseTimeoutMs: 10_000 });
-    await expect.poll(shardsOf, PATIENT).toEqual([4]);
+    await expect.poll(shardsOf, LONG_WAIT).toEqual([4]);
     await Promise.all(cluster.servers.map(({ server }) => server.stop()));
     // Wait until lease renewals are in flight.
     await sleep(3_000);
@@ -142,11 +142,11 @@ describe("StreamConsumer", () => {
     });
     expect(worker.stats().behindMs).toBe(0);
     await cluster.write(1, 0, 3);
-    await expect.poll(() => errors.length, PATIENT).toBeGreaterThan(1);
+    await expect.poll(() => errors.length, LONG_WAIT).toBeGreaterThan(1);
     expect(worker.stats().behindMs).toBeGreaterThan(0);
     isBroken = false;
-    await expect.poll(() => seen.isComplete(1, 3), PATIENT).toBe(true);
-    await expect.poll(() => worker.stats().behindMs, PATIENT).toBe(0);
+    await expect.poll(() => seen.isComplete(1, 3), LONG_WAIT).toBe(true);
+    await expect.poll(() => worker.stats().behindMs, LONG_WAIT).toBe(0);
   }, 60_000);
 
   it("with fromLatest, misses no record after its start, even if another worker takes over", async () => {
@@ -156,13 +156,13 @@ describe("StreamConsumer", () => {
     // A shard only counts as started once it has a checkpoint.
     const begun = async () =>
       (await client.scan({ tableName: "leases" })).items!.filter(({ checkpoint }) => checkpoint !== "");
-    await expect.poll(begun, PATIENT).toHaveLength(4);
+    await expect.poll(begun, LONG_WAIT).toHaveLength(4);
     await cluster.write(5, 2, 3);
-    await expect.poll(() => seen.count, PATIENT).toBe(5);
+    await expect.poll(() => seen.count, LONG_WAIT).toBe(5);
     await first.stop();
     await cluster.write(5, 3, 4);
     await work(cluster.connect(), { fromLatest: true });
-    await expect.poll(() => seen.count, PATIENT).toBe(10);
+    await expect.poll(() => seen.count, LONG_WAIT).toBe(10);
     expect([...seen.byItem.values()]).toEqual(Array.from({ length: 5 }, () => [2, 3]));
   }, 60_000);
 
@@ -171,7 +171,7 @@ describe("StreamConsumer", () => {
     const ends: number[] = [];
     const onEnd = () => ends.push(seen.count);
     await work(cluster.connect(), { onEnd });
-    await expect.poll(() => seen.count, PATIENT).toBe(20);
+    await expect.poll(() => seen.count, LONG_WAIT).toBe(20);
     // Give the workers a few rounds to check all leases.
     await sleep(1_000);
     expect(ends).toEqual([]);
@@ -179,7 +179,7 @@ describe("StreamConsumer", () => {
     const StreamSpecification = { StreamEnabled: false };
     await cluster.node.run("UpdateTable", { TableName: "Things", StreamSpecification });
     await cluster.node.adoptDerivedData("Things");
-    await expect.poll(() => ends, PATIENT).toEqual([40]);
+    await expect.poll(() => ends, LONG_WAIT).toEqual([40]);
     await sleep(1_000);
     expect(ends).toHaveLength(1);
   }, 60_000);
@@ -187,10 +187,10 @@ describe("StreamConsumer", () => {
   it("reports that the table was deleted", async () => {
     let isOver = false;
     await work(cluster.connect(), { onEnd: () => (isOver = true) });
-    await expect.poll(shardsOf, PATIENT).toEqual([4]);
+    await expect.poll(shardsOf, LONG_WAIT).toEqual([4]);
     expect(isOver).toBe(false);
     await cluster.node.run("DeleteTable", { TableName: "Things" });
-    await expect.poll(() => isOver, PATIENT).toBe(true);
+    await expect.poll(() => isOver, LONG_WAIT).toBe(true);
   }, 60_000);
 
   it("removes the lease rows of stopped and lost workers", async () => {
@@ -203,10 +203,10 @@ describe("StreamConsumer", () => {
       return items!.map(({ lease }) => lease as string).filter((lease) => !lease.startsWith("shardId-"));
     };
     const names = ["worker/lost", "worker/staying", "worker/stopping"];
-    await expect.poll(async () => (await present()).sort(), PATIENT).toEqual(names);
+    await expect.poll(async () => (await present()).sort(), LONG_WAIT).toEqual(names);
     await second.stop();
     expect(await present()).not.toContain("worker/stopping");
     lost.close();
-    await expect.poll(present, PATIENT).toEqual(["worker/staying"]);
+    await expect.poll(present, LONG_WAIT).toEqual(["worker/staying"]);
   }, 60_000);
 });

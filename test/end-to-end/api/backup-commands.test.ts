@@ -10,7 +10,7 @@ import { addDataCommands } from "../../../cli/data/commands.js";
 import { SystemClock } from "../../../core/system.js";
 import { ensureSecretFile } from "../../../node/security/secret-file.js";
 import { startDevNode, type DevNode } from "../support/dev-node.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 
 const directory = mkdtempSync(join(tmpdir(), "covey-backup-commands-"));
 const store = join(directory, "buckets");

@@ -15,7 +15,7 @@ import {
 } from "@aws-sdk/client-dynamodb";
 import { beforeAll, describe, expect, it } from "vitest";
 import { createMessageTable, sdkClient } from "../support/message-table.js";
-import { PATIENCE_MS } from "../support/patience.js";
+import { WAIT_MS } from "../support/waiting.js";
 import { useNodes } from "../support/use-nodes.js";
 import { Writer } from "../support/writer.js";
 
@@ -87,7 +87,7 @@ describe("a global index", () => {
       );
       const writtenMs = performance.now();
       while ((await scan(client, "new", INDEX)).length <= i) {
-        if (performance.now() - writtenMs > PATIENCE_MS) throw new Error(`item ${i} does not appear`);
+        if (performance.now() - writtenMs > WAIT_MS) throw new Error(`item ${i} does not appear`);
       }
       lags.push(performance.now() - writtenMs);
     }
@@ -100,7 +100,7 @@ describe("a global index", () => {
 });
 
 async function untilActive(client: DynamoDBClient): Promise<void> {
-  for (const deadlineMs = performance.now() + PATIENCE_MS; ; await delay(100)) {
+  for (const deadlineMs = performance.now() + WAIT_MS; ; await delay(100)) {
     const { Table } = await client.send(new DescribeTableCommand({ TableName: TABLE }));
     const status = Table!.GlobalSecondaryIndexes![0]!.IndexStatus;
     if (status === "ACTIVE") return;
@@ -111,7 +111,7 @@ async function untilActive(client: DynamoDBClient): Promise<void> {
 async function untilSame(client: DynamoDBClient): Promise<void> {
   const items = await scan(client, TABLE);
   expect(items.length).toBeGreaterThan(ITEMS / 4);
-  for (const deadlineMs = performance.now() + PATIENCE_MS; performance.now() < deadlineMs; await delay(100)) {
+  for (const deadlineMs = performance.now() + WAIT_MS; performance.now() < deadlineMs; await delay(100)) {
     if (JSON.stringify(await scan(client, TABLE, INDEX)) === JSON.stringify(items)) return;
   }
   expect(await scan(client, TABLE, INDEX)).toEqual(items);

@@ -14,7 +14,7 @@ import {
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { IS_LONG } from "../../harness/mode.js";
 import { sdkClient } from "../support/message-table.js";
-import { PATIENCE_MS, until } from "../support/patience.js";
+import { WAIT_MS, until } from "../support/waiting.js";
 import { useNodes } from "../support/use-nodes.js";
 import { tableRequest } from "../../support/tables.js";
 
@@ -25,7 +25,7 @@ const PAIRS = IS_LONG ? 500 : 15;
 
 // Admission takes the first scan of a table for a large request, runs those one at a time, and throttles any that has
 // waited for half the request timeout. On a busy machine, the last of a hundred waits longer than the default allows.
-const nodes = useNodes({ environment: { COVEY_REQUEST_TIMEOUT: `${PATIENCE_MS}ms` } });
+const nodes = useNodes({ environment: { COVEY_REQUEST_TIMEOUT: `${WAIT_MS}ms` } });
 let clients: readonly DynamoDBClient[] = [];
 beforeAll(() => {
   clients = nodes().http.map((endpoint) => sdkClient(endpoint, { maxAttempts: 1 }));
@@ -79,7 +79,7 @@ it(
     console.log(`${failures.length} of ${PAIRS} delete-then-create pairs failed`);
     expect(failures).toEqual([]);
   },
-  PATIENCE_MS + PAIRS * 5_000,
+  WAIT_MS + PAIRS * 5_000,
 );
 
 function create(client: DynamoDBClient, TableName: string): Promise<unknown> {

@@ -21,7 +21,7 @@ import { Shell } from "../support/shell.js";
 
 const ITEMS = IS_LONG ? 50_000 : 300;
 const TableName = "orders";
-const PATIENT = { timeout: 1_200_000 };
+const LONG_WAIT = { timeout: 1_200_000 };
 
 async function startCluster() {
   const nodes = IS_LONG ? await LocalNodes.start({ security: "none" }) : undefined;
@@ -104,7 +104,7 @@ it("runs every example in the help of migrate", { timeout: 3_600_000 }, async ()
   await source.api.call("PutItem", { TableName, Item: { ...Key, size: { S: "large" } } });
   const bySize = addIndexChange({}, { name: "by_size", key: [{ name: "size", type: "N" }] });
   await source.api.call("UpdateTable", { TableName, ...bySize });
-  await untilActive(source.api, TableName, { timeoutMs: PATIENT.timeout });
+  await untilActive(source.api, TableName, { timeoutMs: LONG_WAIT.timeout });
   const table = (await source.api.call("DescribeTable", { TableName })).Table!;
   const Tags = [{ Key: "team", Value: "shop" }];
   await source.api.call("TagResource", { ResourceArn: table.TableArn, Tags });
@@ -117,11 +117,11 @@ it("runs every example in the help of migrate", { timeout: 3_600_000 }, async ()
   onTestFinished(stopWriting);
 
   const killed = shell.start(follow!);
-  await expect.poll(killed.stderr, PATIENT).toContain("copying the items");
+  await expect.poll(killed.stderr, LONG_WAIT).toContain("copying the items");
   await Promise.all([source.crash(), target.crash()]);
   await killed.kill("SIGKILL");
   const following = shell.start(follow!);
-  await expect.poll(following.stderr, PATIENT).toContain("the target has caught up");
+  await expect.poll(following.stderr, LONG_WAIT).toContain("the target has caught up");
   await Promise.all([source.crash(), target.crash()]);
 
   const verified = await shell.run(verify!);

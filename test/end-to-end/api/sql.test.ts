@@ -85,7 +85,7 @@ describe("the covey sql prompt", () => {
       httpAddress: db.endpoint,
       endpoint: db.endpoint,
       api,
-      patientApi: () => api,
+      retryingApi: () => api,
       confirm: () => Promise.resolve(false),
       stdin: () => stdin,
       stdout: () => stdout,

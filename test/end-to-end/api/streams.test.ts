@@ -11,7 +11,7 @@ import { useNodes } from "../support/use-nodes.js";
 const TABLE = "counters";
 const COUNTERS = 40;
 const ROUNDS = 30;
-const PATIENT = { timeout: 120_000, interval: 200 };
+const LONG_WAIT = { timeout: 120_000, interval: 200 };
 
 /** Records each counter's values in the order they were first seen. */
 class Seen {
@@ -51,7 +51,7 @@ describe("a stream on three nodes", () => {
       streamSpecification: { streamEnabled: true, streamViewType: "NEW_AND_OLD_IMAGES" },
     });
     const table = async () => (await client.describeTable({ tableName: TABLE })).table;
-    await expect.poll(async () => (await table()).tableStatus, PATIENT).toBe("ACTIVE");
+    await expect.poll(async () => (await table()).tableStatus, LONG_WAIT).toBe("ACTIVE");
     return (await table()).latestStreamArn!;
   };
 
@@ -87,7 +87,7 @@ describe("a stream on three nodes", () => {
     await nodes().restart(2);
     await raise(ROUNDS);
     const total = 3 * ROUNDS * COUNTERS;
-    await expect.poll(() => seen.count, PATIENT).toBe(total);
+    await expect.poll(() => seen.count, LONG_WAIT).toBe(total);
     await Promise.all(workers.map((worker) => worker.stop()));
 
     const ids: string[] = [];

@@ -20,7 +20,7 @@ import type { LocalNodes } from "../../support/local-nodes.js";
 import { tableRequest } from "../../support/tables.js";
 import { sdkClient } from "../support/message-table.js";
 import { metricOf } from "../support/metrics.js";
-import { PATIENCE_MS } from "../support/patience.js";
+import { WAIT_MS } from "../support/waiting.js";
 import { ask } from "../support/topology-admin.js";
 import { useNodes } from "../support/use-nodes.js";
 
@@ -105,8 +105,8 @@ async function connect(
   const request = { Tags: [{ Key: "covey:indexes", Value: "synchronous" }] };
   const input = tableRequest(TABLE, "id:S", { globalIndexes: [`${INDEX} color:S - ALL`], request });
   await clients[0]!.send(new CreateTableCommand(input as CreateTableInput));
-  const patience = { maxWaitTime: PATIENCE_MS / 1_000, minDelay: 0.1, maxDelay: 1 };
-  await waitUntilTableExists({ client: clients[0]!, ...patience }, { TableName: TABLE });
+  const timeout = { maxWaitTime: WAIT_MS / 1_000, minDelay: 0.1, maxDelay: 1 };
+  await waitUntilTableExists({ client: clients[0]!, ...timeout }, { TableName: TABLE });
   return clients;
 }
 

@@ -16,7 +16,7 @@ import { needs } from "../../harness/requirements.js";
 import { LocalNodes, MAIN } from "../../support/local-nodes.js";
 import { S3_ENVIRONMENT, startS3Server } from "../../support/s3-server.js";
 import { tableRequest } from "../../support/tables.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { enableRecovery, untilAvailable, untilRestorable, windowOf, type Item } from "./harness.js";
 
 const ACCOUNT = "arn:aws:iam::000000000000";

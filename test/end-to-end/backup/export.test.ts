@@ -12,7 +12,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { AdminClient } from "../../../cli/admin/admin-client.js";
 import { Connection } from "../../../cli/connection.js";
 import { createTable } from "../support/message-table.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { enableRecovery, useBackupCluster, type Item } from "./harness.js";
 
 const TableName = "orders";

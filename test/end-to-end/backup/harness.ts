@@ -7,7 +7,7 @@ import { afterAll, beforeAll } from "vitest";
 import { IS_LONG } from "../../harness/mode.js";
 import type { LocalNodes, LocalNodesOptions } from "../../support/local-nodes.js";
 import { balancedClient } from "../support/balanced-client.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { useNodes } from "../support/use-nodes.js";
 
 export type Item = Record<string, AttributeValue>;

@@ -9,7 +9,7 @@ import { paginateScan, type ImportTableInput } from "@aws-sdk/client-dynamodb";
 import { expect, it } from "vitest";
 import { IS_LONG } from "../../harness/mode.js";
 import { tableRequest } from "../../support/tables.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { useBackupCluster, type Item } from "./harness.js";
 
 const cluster = useBackupCluster();

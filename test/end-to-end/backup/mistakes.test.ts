@@ -16,7 +16,7 @@ import { LocalNodes, MAIN } from "../../support/local-nodes.js";
 import { S3_CREDENTIALS, S3_ENVIRONMENT, startS3Server, type S3Server } from "../../support/s3-server.js";
 import { tableRequest } from "../../support/tables.js";
 import { balancedClient } from "../support/balanced-client.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { Program } from "../support/program.js";
 import { enableRecovery, itemsAt, itemsOfBackup, untilAvailable, untilRestorable } from "./harness.js";
 

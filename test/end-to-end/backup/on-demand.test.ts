@@ -5,7 +5,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { IS_LONG } from "../../harness/mode.js";
 import { createTable } from "../support/message-table.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { enableRecovery, itemsOfBackup, untilAvailable, useBackupCluster } from "./harness.js";
 import { WriteLog } from "./write-log.js";
 

@@ -13,7 +13,7 @@ import type { z } from "zod";
 import type { backupStatus } from "../../../node/admin/api/backup-status-schemas.js";
 import { IS_LONG } from "../../harness/mode.js";
 import { createTable } from "../support/message-table.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { ask } from "../support/topology-admin.js";
 import { enableRecovery, itemsAt, untilRestorable, useBackupCluster } from "./harness.js";
 import { aroundSecond, WriteLog } from "./write-log.js";

@@ -13,7 +13,7 @@ import { IS_LONG } from "../../harness/mode.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { buildPatched } from "../../support/patched-build.js";
 import { tableRequest } from "../../support/tables.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { Program } from "../support/program.js";
 import {
   enableRecovery,

@@ -8,7 +8,7 @@ import { namesIn } from "../../storage/objects/contract.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { S3_CREDENTIALS, S3_ENVIRONMENT, startS3Server, type S3Server } from "../../support/s3-server.js";
 import { balancedClient } from "../support/balanced-client.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { Program } from "../support/program.js";
 import { useNodes } from "../support/use-nodes.js";
 import { enableRecovery, itemsAt, itemsOfBackup, untilAvailable, untilRestorable } from "./harness.js";

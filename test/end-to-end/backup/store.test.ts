@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readdirSync, renameSync } from "node:fs";
 import { expect, it } from "vitest";
 import { adminPage } from "../../support/admin-page.js";
 import { MAIN } from "../../support/local-nodes.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { Program } from "../support/program.js";
 import { enableRecovery, itemsAt, untilRestorable, useBackupCluster, windowOf } from "./harness.js";
 import { tableRequest } from "../../support/tables.js";

@@ -11,7 +11,7 @@ import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import { nextInteger, SeededRandom } from "../../../core/random.js";
 import { IS_LONG, SEED } from "../../harness/mode.js";
 import { createTable } from "../support/message-table.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { carryOut, untilAtRest } from "../support/topology-admin.js";
 import { enableRecovery, itemsAt, untilRestorable, useBackupCluster, type Item } from "./harness.js";
 import { aroundSecond, expectPoint, type TimedWrite } from "./write-log.js";
@@ -23,7 +23,7 @@ const AMOUNT_MAX = 30;
 const TELLERS = 6;
 const TRANSFERS_PER_STEP = IS_LONG ? 100 : 30;
 /** Each takes two restores, of which a cluster runs at most eight. */
-const SECONDS_AT_ONCE = 3;
+const POINT_CONCURRENCY = 3;
 
 interface Transfer extends TimedWrite {
   readonly from: string;
@@ -141,7 +141,7 @@ it("restores every second of transfers between two tables, while nodes are kille
   const first = Math.max(...(await enabled));
   const last = Math.min(...(await Promise.all(TABLES.map((table) => untilRestorable(db, table)))));
   const seconds = Array.from({ length: last - first + 1 }, (_, i) => first + i);
-  const points = await forEachBounded(seconds, SECONDS_AT_ONCE, async (second) =>
+  const points = await forEachBounded(seconds, POINT_CONCURRENCY, async (second) =>
     audit((await Promise.all(TABLES.map((table) => itemsAt(db, table, second)))).flat(), second),
   );
   console.log({ transfers: ledger.size, restoredSeconds: seconds.length });

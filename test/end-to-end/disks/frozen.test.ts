@@ -8,7 +8,7 @@ import { needs } from "../../harness/requirements.js";
 import { adminPage } from "../../support/admin-page.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { useNodes } from "../support/use-nodes.js";
 import { Writer } from "../support/writer.js";
 import { useLoopDisks } from "./use-disks.js";

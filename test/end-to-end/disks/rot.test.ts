@@ -10,7 +10,7 @@ import { BLOCK_BYTES } from "../../../storage/journal/journal-record.js";
 import { IS_LONG } from "../../harness/mode.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, putBySdk, sdkClient } from "../support/message-table.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { useNodes } from "../support/use-nodes.js";
 import { Writer } from "../support/writer.js";
 

@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import manifest from "../../../package.json" with { type: "json" };
 import { TemporaryDirectory } from "../../support/guard.js";
 import { MAIN, REPOSITORY } from "../../support/local-nodes.js";
-import { PATIENCE_MS } from "../support/patience.js";
+import { WAIT_MS } from "../support/waiting.js";
 import { OWN_MOUNTS } from "../../support/loop-disk.js";
 
 /** The page gets its own ports and mounts, and all its processes end with its shell. */
@@ -26,7 +26,7 @@ export async function follow(script: string): Promise<void> {
     ...{ HOME, STATE, TMPDIR, REPOSITORY },
     PATH: bin + delimiter + process.env["PATH"]!,
     VERSION: manifest.version,
-    PATIENCE_SECONDS: String(PATIENCE_MS / 1000),
+    WAIT_SECONDS: String(WAIT_MS / 1000),
     COVEY_BALLAST_SIZE: "0",
     LANG: "C.UTF-8",
     NO_COLOR: "1",

@@ -7,7 +7,7 @@ import { describe, expect, it } from "vitest";
 import { recoveriesOf } from "../../chaos/report/recovery.js";
 import { CHAOS_REQUIREMENTS, run } from "../../chaos/run.js";
 import { needs } from "../../harness/requirements.js";
-import { PATIENCE_MS } from "../support/patience.js";
+import { WAIT_MS } from "../support/waiting.js";
 
 const FAULTS = ["node not heard", "halves share a node", "clocks jump", "power cut everywhere"];
 const HOLD_MS = 5_000;
@@ -25,6 +25,6 @@ describe("a cluster on a network of its own", needs(...CHAOS_REQUIREMENTS), () =
     expect(result.faults.map(({ nemesis }) => nemesis)).toEqual(FAULTS);
     const succeeded = result.load.seconds.reduce((sum, { ok }) => sum + ok, 0);
     expect(succeeded).toBeGreaterThan(500);
-    for (const { waitedMs } of recoveriesOf(result)) expect(waitedMs).toBeLessThan(PATIENCE_MS);
+    for (const { waitedMs } of recoveriesOf(result)) expect(waitedMs).toBeLessThan(WAIT_MS);
   });
 });

@@ -14,7 +14,7 @@ import type { LocalNodes } from "../../support/local-nodes.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, missing, sdkClient } from "../support/message-table.js";
 import { metricOf, untilMetric } from "../support/metrics.js";
-import { PATIENCE_MS } from "../support/patience.js";
+import { WAIT_MS } from "../support/waiting.js";
 import { useNodes } from "../support/use-nodes.js";
 import { Writer } from "../support/writer.js";
 
@@ -133,7 +133,7 @@ const seconds = (sinceMs: number): string => ((performance.now() - sinceMs) / 1_
 async function writeCountWithoutIt(nodes: LocalNodes, count: number): Promise<string[]> {
   await nodes.kill(AWAY);
   const endpoints = OTHERS.map((i) => nodes.grpc[i]!);
-  const client = new CoveyClient({ endpoints, requestTimeoutMs: PATIENCE_MS });
+  const client = new CoveyClient({ endpoints, requestTimeoutMs: WAIT_MS });
   const ids = Array.from({ length: count }, (_, i) => `counted-${i}`);
   const left = [...ids];
   const lane = async (): Promise<void> => {

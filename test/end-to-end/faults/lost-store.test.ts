@@ -16,7 +16,7 @@ import { adminPage } from "../../support/admin-page.js";
 import type { LocalNodes } from "../../support/local-nodes.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { useNodes } from "../support/use-nodes.js";
 
 const TABLE = "messages";

@@ -9,7 +9,7 @@ import { needs } from "../../harness/requirements.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
 import { Gateway } from "../../support/network/gateway.js";
 import { Network } from "../../support/network/network.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 
 const HOSTS = ["a", "b", "c"];
 

@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import { tableRequest } from "../../support/tables.js";
 import { attempt, type RequestOutcome } from "../support/one-attempt.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { useNodes } from "../support/use-nodes.js";
 
 const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8" } });

@@ -14,7 +14,7 @@ import { TemporaryDirectory } from "../../support/guard.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
 import { Machine } from "../../support/network/machine.js";
 import { Network } from "../../support/network/network.js";
-import { PATIENCE_MS } from "../support/patience.js";
+import { WAIT_MS } from "../support/waiting.js";
 
 export const NODES = ["db1", "db2", "db3"] as const;
 export const BALANCER = "balancer";
@@ -108,7 +108,7 @@ export class GuideReader {
         : [this.#machines.get(host)!.command, MACHINE_STAND_INS];
     const [program, ...args] = [...prefix, "bash", "-ec", standIns + script];
     const { path: HOME } = this.#home;
-    const options = { cwd: HOME, env: { HOME, PATH: process.env["PATH"] }, timeout: PATIENCE_MS };
+    const options = { cwd: HOME, env: { HOME, PATH: process.env["PATH"] }, timeout: WAIT_MS };
     return new Promise((resolve, reject) => {
       execFile(program!, args, options, (error, stdout, stderr) => {
         if (error === null) resolve(stdout);

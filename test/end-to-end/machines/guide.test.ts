@@ -10,7 +10,7 @@ import { IS_LONG } from "../../harness/mode.js";
 import { needs } from "../../harness/requirements.js";
 import { Gateway } from "../../support/network/gateway.js";
 import { missing } from "../support/message-table.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { BALANCER, BALANCER_NAME, COMPUTER, GuideReader, NODES } from "./guide-reader.js";
 
 type Node = (typeof NODES)[number];

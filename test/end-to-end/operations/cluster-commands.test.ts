@@ -8,7 +8,7 @@ import { examplesOf } from "../../support/help-examples.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
 import { metricOf } from "../support/metrics.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { Program } from "../support/program.js";
 import { useNodes } from "../support/use-nodes.js";
 import { Writer } from "../support/writer.js";

@@ -14,7 +14,7 @@ import { TemporaryDirectory } from "../../support/guard.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { CoresMachine } from "../support/cores-machine.js";
 import { createTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 
 const TABLE = "messages";
 const IDS = Array.from({ length: 40 }, (_, i) => `id-${i}`);

@@ -29,7 +29,7 @@ import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { needs } from "../../harness/requirements.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { policy } from "../../support/policies.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { Program } from "../support/program.js";
 import { useNodes } from "../support/use-nodes.js";
 import { tableRequest } from "../../support/tables.js";

@@ -18,7 +18,7 @@ import { adminPage } from "../../support/admin-page.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
 import { createMessageTable, sdkClient } from "../support/message-table.js";
 import { withMetrics } from "./metrics-reference.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { MONITORING, Prometheus } from "../support/prometheus.js";
 import { useNodes } from "../support/use-nodes.js";
 

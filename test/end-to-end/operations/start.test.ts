@@ -17,7 +17,7 @@ import { freePlacement } from "../../support/free-placement.js";
 import { tableRequest } from "../../support/tables.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
 import { metricOf } from "../support/metrics.js";
-import { PATIENCE_MS } from "../support/patience.js";
+import { WAIT_MS } from "../support/waiting.js";
 import { Program } from "../support/program.js";
 
 const HOST = "127.0.0.1";
@@ -180,7 +180,7 @@ describe("npm start", needs("ps"), () => {
     await program.shown(/^covey ready/);
     expect(nodePids()).toHaveLength(3);
     program.signal("SIGKILL");
-    await expect.poll(nodePids, { timeout: PATIENCE_MS }).toEqual([]);
+    await expect.poll(nodePids, { timeout: WAIT_MS }).toEqual([]);
   });
 
   it("says which port is in use, and which flag chooses another", async () => {

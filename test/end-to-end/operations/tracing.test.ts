@@ -8,7 +8,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { LocalNodes, REPOSITORY } from "../../support/local-nodes.js";
 import { Receiver } from "../../support/receiver.js";
 import { createMessageTable, sdkClient } from "../support/message-table.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 
 const TABLE = "messages";
 /** Spans of a forwarded write on three nodes. */

@@ -12,7 +12,7 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { MAIN } from "../../support/local-nodes.js";
 import { tableRequest } from "../../support/tables.js";
-import { PATIENCE_MS, until } from "../support/patience.js";
+import { WAIT_MS, until } from "../support/waiting.js";
 import { useNodes } from "../support/use-nodes.js";
 
 const TableName = "secrets";
@@ -55,7 +55,7 @@ beforeAll(async () => {
   });
   await client.createTable(request as CreateTableInput);
   await waitUntilTableExists(
-    { client, maxWaitTime: PATIENCE_MS / 1_000, minDelay: 1, maxDelay: 1 },
+    { client, maxWaitTime: WAIT_MS / 1_000, minDelay: 1, maxDelay: 1 },
     { TableName },
   );
   for (let i = 0; i < ITEMS; i++) await client.putItem({ TableName, Item: itemOf(i) });
@@ -104,7 +104,7 @@ it("rotates keys and reseals data under load, without a failed request, a lost w
   };
   const [, ...writes] = await Promise.all([rotate().finally(() => (isOver = true)), ...clients.map(load)]);
   const changes = writes.reduce((sum, one) => sum + one, ITEMS);
-  await expect.poll(streamedTexts, { timeout: PATIENCE_MS }).toEqual(new Array(changes).fill(HIDDEN));
+  await expect.poll(streamedTexts, { timeout: WAIT_MS }).toEqual(new Array(changes).fill(HIDDEN));
 });
 
 it("encryption at rest leaves nothing but sort keys readable in any file", async () => {

@@ -4,7 +4,7 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { vi } from "vitest";
-import { PATIENCE_MS } from "../support/patience.js";
+import { WAIT_MS } from "../support/waiting.js";
 
 /**
  * Returns all packets to and from `ports` while `action` runs. As a control, it then sends a plaintext marker to each
@@ -24,7 +24,7 @@ export async function capture(ports: readonly number[], action: () => Promise<vo
         if (tcpdump.exitCode !== null) throw new Error(`tcpdump has ended: ${report}`);
         return isDone();
       },
-      { timeout: PATIENCE_MS },
+      { timeout: WAIT_MS },
     );
   try {
     await until(() => report.includes("listening on"));

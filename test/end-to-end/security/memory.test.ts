@@ -10,7 +10,7 @@ import { fillLarge, LARGE_TABLE } from "../../../bench/attacks/large-items.js";
 import { needs } from "../../harness/requirements.js";
 import { sdkClient } from "../support/message-table.js";
 import { metricOf, untilMetric } from "../support/metrics.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { Program } from "../support/program.js";
 import { useNodes } from "../support/use-nodes.js";
 

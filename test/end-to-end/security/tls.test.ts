@@ -19,7 +19,7 @@ import { CoveyClient } from "../../../client/index.js";
 import { needs } from "../../harness/requirements.js";
 import { LocalNodes, MAIN } from "../../support/local-nodes.js";
 import { createTable } from "../support/message-table.js";
-import { PATIENCE_MS } from "../support/patience.js";
+import { WAIT_MS } from "../support/waiting.js";
 import { capture } from "./capture.js";
 
 const ALL = [0, 1, 2];
@@ -80,7 +80,7 @@ async function covey(args: readonly string[], env: NodeJS.ProcessEnv = {}): Prom
 it("no marker value can be read in the traffic between nodes or to clients", needs("tcpdump"), async () => {
   const marker = randomUUID();
   const packets = await capture([...tlsPorts(), ...ALL.map((i) => nodes.gossipPort(i))], async () => {
-    await using client = new CoveyClient({ ...nodes.clientOptions(), requestTimeoutMs: PATIENCE_MS });
+    await using client = new CoveyClient({ ...nodes.clientOptions(), requestTimeoutMs: WAIT_MS });
     for (const i of ALL) {
       // Sort keys are not sealed (E4), so only TLS protects them between nodes.
       const Key = { id: { S: `${marker}-${i}` }, sort: { S: marker } };
@@ -111,7 +111,7 @@ it("serves a replaced certificate on every port without failing a request", asyn
   });
   installCertificate("second");
   const replaced = vi.waitFor(async () => expect(await servedNames()).toEqual(new Set(["second"])), {
-    timeout: PATIENCE_MS,
+    timeout: WAIT_MS,
     interval: 500,
   });
   await Promise.all([...writers, replaced.finally(() => done.abort())]);

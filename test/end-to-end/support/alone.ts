@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { LocalNodes } from "../../support/local-nodes.js";
 import { missing, sdkClient } from "./message-table.js";
 import { metricOf } from "./metrics.js";
-import { PATIENCE_MS } from "./patience.js";
+import { WAIT_MS } from "./waiting.js";
 
 const POLL_MS = 100;
 
@@ -41,7 +41,7 @@ export async function untilFoundAlone(
     }
   };
   try {
-    const deadlineMs = performance.now() + PATIENCE_MS;
+    const deadlineMs = performance.now() + WAIT_MS;
     for (;;) {
       // Treat errors as "not yet" and retry. A read can fail while waiting on a frozen peer if the node has only just
       // found that it needs a copy, and the node may also exit.

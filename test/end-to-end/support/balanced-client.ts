@@ -6,7 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { DynamoDB } from "@aws-sdk/client-dynamodb";
 import { nextInteger, SeededRandom } from "../../../core/random.js";
 import { SEED } from "../../harness/mode.js";
-import { PATIENCE_MS } from "./patience.js";
+import { WAIT_MS } from "./waiting.js";
 
 const RETRY_MS = 50;
 const SOCKETS_MAX = 128;
@@ -18,12 +18,12 @@ export function balancedClient(endpoints: readonly string[]): DynamoDB {
     region: "local",
     credentials: { accessKeyId: "any", secretAccessKey: "any" },
     requestHandler: { httpAgent: { maxSockets: SOCKETS_MAX } },
-    maxAttempts: PATIENCE_MS / RETRY_MS,
+    maxAttempts: WAIT_MS / RETRY_MS,
     // Use a custom strategy, because the SDK's default has a retry budget that a dead node would exhaust.
     retryStrategy: {
       acquireInitialRetryToken: async () => retryToken(0),
       refreshRetryTokenForRetry: async (token, { errorType }) => {
-        if (errorType === "CLIENT_ERROR" || token.getRetryCount() * RETRY_MS > PATIENCE_MS)
+        if (errorType === "CLIENT_ERROR" || token.getRetryCount() * RETRY_MS > WAIT_MS)
           throw new Error("no retry");
         await delay(RETRY_MS);
         return retryToken(token.getRetryCount() + 1);

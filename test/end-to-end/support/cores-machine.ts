@@ -8,7 +8,7 @@ import { isAtRest } from "../../../cli/cluster/member-change.js";
 import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import { freePlacement } from "../../support/free-placement.js";
 import { MAIN } from "../../support/local-nodes.js";
-import { until } from "./patience.js";
+import { until } from "./waiting.js";
 import { Program } from "./program.js";
 
 const CORES_MAX = 3;

@@ -12,7 +12,7 @@ import {
   waitUntilTableExists,
 } from "@aws-sdk/client-dynamodb";
 import { CoveyClient } from "../../../client/index.js";
-import { PATIENCE_MS } from "./patience.js";
+import { WAIT_MS } from "./waiting.js";
 import type { Put } from "./writer.js";
 
 const BATCH_READ_MAX = 100;
@@ -58,8 +58,8 @@ export async function createTable(
       BillingMode: "PAY_PER_REQUEST",
     }),
   );
-  const patience = { maxWaitTime: PATIENCE_MS / 1_000, minDelay: 1, maxDelay: 1 };
-  await waitUntilTableExists({ client, ...patience }, { TableName: tableName });
+  const timeout = { maxWaitTime: WAIT_MS / 1_000, minDelay: 1, maxDelay: 1 };
+  await waitUntilTableExists({ client, ...timeout }, { TableName: tableName });
 }
 
 export function putBySdk(client: DynamoDBClient, tableName: string): Put {
@@ -108,7 +108,7 @@ export async function untilFound(
   tableName: string,
   ids: readonly string[],
 ): Promise<void> {
-  const deadlineMs = performance.now() + PATIENCE_MS;
+  const deadlineMs = performance.now() + WAIT_MS;
   let left = ids;
   for (;;) {
     left = await missing(client, tableName, left, { consistent: false });

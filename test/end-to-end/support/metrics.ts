@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { adminPage } from "../../support/admin-page.js";
-import { PATIENCE_MS } from "./patience.js";
+import { WAIT_MS } from "./waiting.js";
 
 const POLL_MS = 100;
 
@@ -21,11 +21,11 @@ export async function untilMetric(
   read: () => Promise<number>,
   isDone: (value: number) => boolean,
 ): Promise<void> {
-  const deadlineMs = performance.now() + PATIENCE_MS;
+  const deadlineMs = performance.now() + WAIT_MS;
   for (;;) {
     const value = await read();
     if (isDone(value)) return;
-    if (performance.now() > deadlineMs) throw new Error(`${what} is ${value} after ${PATIENCE_MS} ms`);
+    if (performance.now() > deadlineMs) throw new Error(`${what} is ${value} after ${WAIT_MS} ms`);
     await delay(POLL_MS);
   }
 }

@@ -3,7 +3,7 @@ import { deepStrictEqual } from "node:assert";
 import { setTimeout as delay } from "node:timers/promises";
 import { ADMIN_ROUTES } from "../../../node/admin/api/routes.js";
 import { adminPage } from "../../support/admin-page.js";
-import { PATIENCE_MS } from "./patience.js";
+import { WAIT_MS } from "./waiting.js";
 
 export interface TopologyView {
   readonly epoch: number;
@@ -94,7 +94,7 @@ export async function cancelMoves(admin: string): Promise<void> {
 
 /** Retries `task` on transient errors and stale topologies until the deadline. */
 async function untilDecided(task: () => Promise<unknown>): Promise<void> {
-  const deadlineMs = performance.now() + PATIENCE_MS;
+  const deadlineMs = performance.now() + WAIT_MS;
   for (;;) {
     try {
       await task();
@@ -118,14 +118,14 @@ function isTransient(error: unknown): boolean {
 export async function untilAtRest(
   admins: readonly string[],
   members: readonly string[],
-  patienceMs: number = PATIENCE_MS,
+  waitMs: number = WAIT_MS,
 ): Promise<void> {
-  const deadlineMs = performance.now() + patienceMs;
+  const deadlineMs = performance.now() + waitMs;
   for (;;) {
     const views = await Promise.all(admins.map(viewOf));
     if (views.every((view) => typeof view !== "string" && isAtRest(view, members))) return;
     if (performance.now() > deadlineMs)
-      throw new Error(`not at rest after ${patienceMs} ms: ${JSON.stringify(views.map(summary))}`);
+      throw new Error(`not at rest after ${waitMs} ms: ${JSON.stringify(views.map(summary))}`);
     await delay(POLL_MS);
   }
 }

@@ -4,7 +4,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { PATIENCE_MS } from "./patience.js";
+import { WAIT_MS } from "./waiting.js";
 
 /** Writes the item with this id. Rejects unless the write is acknowledged. */
 export type Put = (id: string) => Promise<unknown>;
@@ -69,7 +69,7 @@ export class Writer {
         await put(id);
         return;
       } catch (error) {
-        if (performance.now() - startedMs > PATIENCE_MS) throw error;
+        if (performance.now() - startedMs > WAIT_MS) throw error;
         await delay(RETRY_MS);
       }
     }

@@ -9,7 +9,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { SeededRandom, shuffle } from "../../../core/random.js";
 import { SEED } from "../../harness/mode.js";
 import { LocalNodes, type LocalNodesOptions } from "../../support/local-nodes.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { untilAtRest } from "../support/topology-admin.js";
 
 const random = new SeededRandom(SEED);

@@ -8,7 +8,7 @@ import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { TABLE } from "../../chaos/load/table.js";
 import { attempt } from "../support/one-attempt.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { MemberLoad } from "./member-load.js";
 import { ask, cancelMoves, carryOut, refusalOf, untilAtRest } from "../support/topology-admin.js";
 import { TopologyWatch, type NodeView } from "../support/topology-watch.js";

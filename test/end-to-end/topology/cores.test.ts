@@ -15,7 +15,7 @@ import { TemporaryDirectory } from "../../support/guard.js";
 import { MAIN } from "../../support/local-nodes.js";
 import { CoresMachine } from "../support/cores-machine.js";
 import { createTable, missing, putBySdk } from "../support/message-table.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { Program } from "../support/program.js";
 import { Writer } from "../support/writer.js";
 

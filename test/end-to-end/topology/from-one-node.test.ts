@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { MAIN } from "../../support/local-nodes.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
 import { metricOf } from "../support/metrics.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { Program } from "../support/program.js";
 import { untilAtRest } from "../support/topology-admin.js";
 import { useNodes } from "../support/use-nodes.js";

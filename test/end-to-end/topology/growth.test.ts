@@ -11,7 +11,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { IS_LONG } from "../../harness/mode.js";
 import { MemberLoad, type MemberLoadOptions } from "./member-load.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { carryOut, untilAtRest } from "../support/topology-admin.js";
 import { useNodes } from "../support/use-nodes.js";
 

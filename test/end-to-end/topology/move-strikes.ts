@@ -7,7 +7,7 @@ import { rmSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import type { LocalNodes } from "../../support/local-nodes.js";
 import { isStillAt, momentsOf, type Moment, type Role, type Step } from "./move-moment.js";
-import { PATIENCE_MS } from "../support/patience.js";
+import { WAIT_MS } from "../support/waiting.js";
 import { cancelMoves, carryOut } from "../support/topology-admin.js";
 import type { Sweep, TopologyWatch } from "../support/topology-watch.js";
 
@@ -96,7 +96,7 @@ export class MoveStrikes {
 
   /** Waits for the strike's step and kills the victim. Returns undefined if the change ends first. */
   async #strike({ step, role }: Strike, after: readonly number[]): Promise<Moment | undefined> {
-    const deadlineMs = performance.now() + PATIENCE_MS;
+    const deadlineMs = performance.now() + WAIT_MS;
     for (let quiet = 0; quiet < QUIET_SWEEPS;) {
       const sweep = await this.#watch.next();
       const moments = momentsOf(this.#watch, sweep, step, role);
@@ -133,7 +133,7 @@ export class MoveStrikes {
    * expected members, if known.
    */
   async #untilRest(running: readonly number[], names?: readonly number[]): Promise<void> {
-    const deadlineMs = performance.now() + PATIENCE_MS;
+    const deadlineMs = performance.now() + WAIT_MS;
     for (;;) {
       const sweep = await this.#watch.next();
       if (this.#isAtRest(sweep, running, names)) return;
@@ -166,7 +166,7 @@ export class MoveStrikes {
 }
 
 function notAtRest(sweep: Sweep): Error {
-  return new Error(`not at rest after ${PATIENCE_MS} ms: ${JSON.stringify(sweep.map(summary))}`);
+  return new Error(`not at rest after ${WAIT_MS} ms: ${JSON.stringify(sweep.map(summary))}`);
 }
 
 function summary(view: Sweep[number]): object | undefined {

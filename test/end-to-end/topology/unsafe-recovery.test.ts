@@ -10,7 +10,7 @@ import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import type { LocalNodes } from "../../support/local-nodes.js";
 import { adminPage } from "../../support/admin-page.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { ask, Refusal, refusalOf, untilAtRest } from "../support/topology-admin.js";
 import { useNodes } from "../support/use-nodes.js";
 

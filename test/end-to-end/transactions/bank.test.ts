@@ -10,7 +10,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { nextInteger, SeededRandom } from "../../../core/random.js";
 import { IS_LONG, SEED } from "../../harness/mode.js";
-import { until } from "../support/patience.js";
+import { until } from "../support/waiting.js";
 import { useNodes } from "../support/use-nodes.js";
 import { Bank } from "./bank.js";
 

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { build } from "rolldown";
 import type { Outcome } from "./application-main.js";
-import { PATIENCE_S, setting, until, type Namespace } from "./cluster.js";
+import { WAIT_S, setting, until, type Namespace } from "./cluster.js";
 
 export const TABLE = "messages";
 const WRITERS = ["sdk", "client"] as const;
@@ -62,13 +62,7 @@ export class Application {
       },
     }));
     await this.#namespace.add(files, ...pods);
-    await this.#namespace.kubectl(
-      "wait",
-      "pod",
-      ...WRITERS,
-      "--for=condition=Ready",
-      `--timeout=${PATIENCE_S}s`,
-    );
+    await this.#namespace.kubectl("wait", "pod", ...WRITERS, "--for=condition=Ready", `--timeout=${WAIT_S}s`);
   }
 
   /**

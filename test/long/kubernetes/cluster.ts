@@ -9,9 +9,9 @@ import { onTestFinished } from "vitest";
 import { REPOSITORY } from "../../support/local-nodes.js";
 
 /** How long to wait for anything. Kubernetes alone takes a minute to notice a dead machine. */
-export const PATIENCE_S = 600;
+export const WAIT_S = 600;
 /** Options for a test that waits several times. */
-export const LONG_STEP = { timeout: 4 * PATIENCE_S * 1_000 };
+export const LONG_STEP = { timeout: 4 * WAIT_S * 1_000 };
 const POLL_MS = 1_000;
 const LOG_LINES = 40;
 
@@ -68,9 +68,9 @@ export async function power(
 
 /** Polls until `isSo` returns true. Rejects on timeout, naming `what`, or if `isSo` rejects. */
 export async function until(what: string, isSo: () => Promise<boolean>): Promise<void> {
-  const deadlineMs = performance.now() + PATIENCE_S * 1_000;
+  const deadlineMs = performance.now() + WAIT_S * 1_000;
   while (!(await isSo())) {
-    if (performance.now() > deadlineMs) throw new Error(`not so after ${PATIENCE_S} s: ${what}`);
+    if (performance.now() > deadlineMs) throw new Error(`not so after ${WAIT_S} s: ${what}`);
     await delay(POLL_MS);
   }
 }
@@ -123,7 +123,7 @@ export class Namespace {
   }
 
   async remove(): Promise<void> {
-    await this.kubectl("delete", "namespace", this.name, "--ignore-not-found", `--timeout=${PATIENCE_S}s`);
+    await this.kubectl("delete", "namespace", this.name, "--ignore-not-found", `--timeout=${WAIT_S}s`);
   }
 }
 

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { blocksOf } from "../../support/code-blocks.js";
-import { copyOfDeploy, LONG_STEP, machines, PATIENCE_S, run, useNamespace } from "./cluster.js";
+import { copyOfDeploy, LONG_STEP, machines, WAIT_S, run, useNamespace } from "./cluster.js";
 import { image } from "./release.js";
 
 const BLOCKS = blocksOf("docs/kubernetes.md").filter(({ options }) => options.by?.endsWith("/guide.test.ts"));
@@ -26,7 +26,7 @@ it("the commands of the guide work", LONG_STEP, async () => {
     const script = text
       .replaceAll("-n covey", `-n ${covey.name}`)
       .replaceAll("namespace shop", `namespace ${shop.name}`)
-      .replaceAll("--timeout 1h", `--timeout ${PATIENCE_S}s`);
+      .replaceAll("--timeout 1h", `--timeout ${WAIT_S}s`);
     console.log(`line ${line}: ${text.split("\n")[0]}`);
     await run("bash", ["-euo", "pipefail", "-c", `cd "$0"\n${script}`, folder]);
     if (line !== BLOCKS[0]!.line) continue;

@@ -7,17 +7,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { S3_ENVIRONMENT } from "../../support/s3-server.js";
 import { acknowledged, Application, summary, TABLE } from "./application.js";
-import {
-  isReady,
-  LONG_STEP,
-  machines,
-  Namespace,
-  PATIENCE_S,
-  power,
-  run,
-  setting,
-  until,
-} from "./cluster.js";
+import { isReady, LONG_STEP, machines, Namespace, WAIT_S, power, run, setting, until } from "./cluster.js";
 import { startObjectStore } from "./object-store.js";
 import { image, Release } from "./release.js";
 
@@ -140,7 +130,7 @@ step("replaces the pod of a dead machine", { mayFail: true }, async () => {
   } finally {
     await power("TEST_START_MACHINE", machine);
   }
-  await run("kubectl", ["wait", `node/${machine}`, "--for=condition=Ready", `--timeout=${PATIENCE_S}s`]);
+  await run("kubectl", ["wait", `node/${machine}`, "--for=condition=Ready", `--timeout=${WAIT_S}s`]);
   await release.helm("upgrade", { controller: { replaceAfter: "" } });
 });
 
@@ -167,7 +157,7 @@ step("autoscales to 4 pods under load, and back to a lowered maximum", async () 
     autoscaling: { enabled: true, maxPods: 4, targetCpu: 1, targetDisk: 100, upAfter: "10s" },
   });
   await until("there is a fourth pod", async () => (await release.pods()).filter(isReady).length === 4);
-  // This must not wait for `downAfter`, which is longer than the test's patience.
+  // This must not wait for `downAfter`, which is longer than the test waits.
   await release.helm("upgrade", { autoscaling: { maxPods: 3 } });
   await release.expectPods(3, NODES_PER_POD);
   await release.helm("upgrade", { autoscaling: { enabled: false } });

@@ -5,7 +5,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { copyOfDeploy, LONG_STEP, PATIENCE_S, until, useNamespace } from "./cluster.js";
+import { copyOfDeploy, LONG_STEP, WAIT_S, until, useNamespace } from "./cluster.js";
 import { image, Release } from "./release.js";
 
 it("kubectl apply -k starts a cluster, and leaves it alone the second time", LONG_STEP, async () => {
@@ -21,7 +21,7 @@ it("kubectl apply -k starts a cluster, and leaves it alone the second time", LON
   const release = new Release(namespace, "covey");
   const apply = async (): Promise<unknown> => {
     await namespace.kubectl("apply", "-k", folder);
-    await namespace.kubectl("rollout", "status", "deployment/covey-controller", `--timeout=${PATIENCE_S}s`);
+    await namespace.kubectl("rollout", "status", "deployment/covey-controller", `--timeout=${WAIT_S}s`);
     await until(
       "the Job has finished",
       async () => (await namespace.kubectl("get", "jobs", "-o", "name")) === "",

@@ -1,6 +1,6 @@
 /** Runs SeaweedFS, a real S3 server, in a pod. */
 import { S3_ENVIRONMENT } from "../../support/s3-server.js";
-import { PATIENCE_S, type Namespace } from "./cluster.js";
+import { WAIT_S, type Namespace } from "./cluster.js";
 
 const IMAGE = "chrislusf/seaweedfs:4.18";
 const PORT = 8333;
@@ -44,7 +44,7 @@ export async function startObjectStore(
       spec: { selector: metadata.labels, ports: [{ port: PORT }] },
     },
   );
-  await namespace.kubectl("wait", "pod/s3", "--for=condition=Ready", `--timeout=${PATIENCE_S}s`);
+  await namespace.kubectl("wait", "pod/s3", "--for=condition=Ready", `--timeout=${WAIT_S}s`);
   await namespace.kubectl(
     "exec",
     "s3",

@@ -1,7 +1,7 @@
 /** One installation of Covey, as an operator sees it through helm and kubectl. */
 import { expect } from "vitest";
 import { isAtRest, type TopologyView } from "../../end-to-end/support/topology-admin.js";
-import { isReady, PATIENCE_S, run, setting, type Namespace, type Pod } from "./cluster.js";
+import { isReady, WAIT_S, run, setting, type Namespace, type Pod } from "./cluster.js";
 
 /** Returns the parts of TEST_IMAGE. */
 export function image(): { repository: string; tag: string } {
@@ -28,7 +28,7 @@ export class Release {
   async helm(command: "install" | "upgrade", values: object): Promise<void> {
     const args = [command, this.name, "deploy/chart", "--namespace", this.namespace.name, "--values", "-"];
     const reuse = command === "upgrade" ? ["--reset-then-reuse-values"] : [];
-    await run("helm", [...args, ...reuse, "--wait", `--timeout=${PATIENCE_S}s`], JSON.stringify(values));
+    await run("helm", [...args, ...reuse, "--wait", `--timeout=${WAIT_S}s`], JSON.stringify(values));
   }
 
   /** Runs a `covey` command in the first pod. */

@@ -9,7 +9,7 @@ import { SteppedClock } from "../http/stepped-clock.js";
 import { getItem } from "../security/gate/signed-clients.js";
 import { TestGate } from "../security/gate/test-gate.js";
 
-const PATIENT = { timeout: 10_000, interval: 5 };
+const LONG_WAIT = { timeout: 10_000, interval: 5 };
 const WAITING = 64;
 /** Costs more than the whole bound. */
 const LARGE = JSON.stringify({ TableName: "hot", Key: "x".repeat(1_100_000) });
@@ -38,9 +38,9 @@ async function overloaded() {
     return client;
   };
   await send(getItem(world, hog, LARGE));
-  await expect.poll(() => endpoint.database.calls.length, PATIENT).toBe(1);
+  await expect.poll(() => endpoint.database.calls.length, LONG_WAIT).toBe(1);
   const waiting = await Promise.all(Array.from({ length: WAITING }, () => send(request(hog))));
-  await expect.poll(() => admission.stats.waiting, PATIENT).toBe(WAITING);
+  await expect.poll(() => admission.stats.waiting, LONG_WAIT).toBe(WAITING);
   clock.advance(500);
   return { world, hog, endpoint, admission, waiting, request, send, release };
 }
@@ -86,10 +86,10 @@ it("keeps reporting a write as throttled while an SDK retries it, because no att
 it("runs no waiting request whose client has disconnected", async () => {
   const { endpoint, admission, waiting, release } = await overloaded();
   for (const client of waiting.slice(1)) client.socket.destroy();
-  await expect.poll(() => endpoint.stat("covey_http_connections"), PATIENT).toBe(2);
+  await expect.poll(() => endpoint.stat("covey_http_connections"), LONG_WAIT).toBe(2);
   release();
   expect((await waiting[0]!.respond()).status).toBe(200);
-  await expect.poll(() => admission.stats.abandoned, PATIENT).toBe(WAITING - 1);
+  await expect.poll(() => admission.stats.abandoned, LONG_WAIT).toBe(WAITING - 1);
   expect(endpoint.database.calls).toHaveLength(2);
 });
 
@@ -116,7 +116,7 @@ it("parses large bodies that arrive together in different turns", async () => {
   const request = getItem(world, world.alice, "{}".padEnd(70_000));
   const clients = await Promise.all([1, 2, 3, 4].map(() => RawClient.connect(endpoint.port)));
   for (const client of clients) client.write(request.subarray(0, -1));
-  await expect.poll(() => endpoint.memory.requests.bytes, PATIENT).toBe(4 * 69_999);
+  await expect.poll(() => endpoint.memory.requests.bytes, LONG_WAIT).toBe(4 * 69_999);
   for (const client of clients) client.write(request.subarray(-1));
   for (const client of clients) expect((await client.respond()).status).toBe(200);
   expect(most).toBe(1);
@@ -126,7 +126,7 @@ it("lets a backlog of large bodies wait without parsing them", async () => {
   const { hog, world, admission, send, release } = await overloaded();
   const before = admission.stats.waiting;
   const client = await send(getItem(world, hog, "not JSON".padEnd(70_000)));
-  await expect.poll(() => admission.stats.waiting, PATIENT).toBe(before + 1);
+  await expect.poll(() => admission.stats.waiting, LONG_WAIT).toBe(before + 1);
   release();
   expect((await client.respond()).text).toContain("SerializationException");
 });

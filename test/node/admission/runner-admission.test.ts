@@ -93,7 +93,7 @@ describe("the runner tells admission", () => {
 });
 
 describe("the CPU budget", () => {
-  /** The first request fills the window, and the others wait. */
+  /** The first request fills the queue, and the others wait. */
   const bytesOf = (i: number): number => (i === 0 ? 2_000_000 : 100_000);
 
   it("is not used up by parsing the backlog of a principal whose requests are allowed", () => {

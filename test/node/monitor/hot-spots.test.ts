@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { refusalOf } from "../../../access/policies/authorizer.js";
-import { hotAnswerOf, hotSpotsOf } from "../../../node/monitor/hot-spots.js";
+import { hotReplyOf, hotSpotsOf } from "../../../node/monitor/hot-spots.js";
 import { alice, allow, deny } from "../../support/policies.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
@@ -25,7 +25,7 @@ async function start() {
   const { inspector } = node.database;
   const hot = (statements: object[], nodes = 1) =>
     hotSpotsOf(
-      Array.from({ length: nodes }, () => hotAnswerOf(inspector.traffic.report())),
+      Array.from({ length: nodes }, () => hotReplyOf(inspector.traffic.report())),
       inspector,
       (permission) => refusalOf(alice(statements), permission, 0) === undefined,
     );

@@ -255,7 +255,7 @@ describe("peer frames", () => {
 const CONTRACT_NAMES: Readonly<Record<string, string>> = {
   matchedEverywhere: "matchIndex",
   command: "payload",
-  question: "round",
+  requestNumber: "round",
 };
 
 /** Returns a schema's field numbers. */

@@ -108,13 +108,13 @@ export const messagesByKind = {
   commitRequest: fc.record({
     kind: fc.constant("commitRequest" as const),
     ...replica,
-    question: count,
+    requestNumber: count,
   }),
   commitReply: fc.record({
     kind: fc.constant("commitReply" as const),
     ...replica,
     ballot: ballots,
-    question: count,
+    requestNumber: count,
     commitIndex: count,
   }),
   confirmed: fc.record({

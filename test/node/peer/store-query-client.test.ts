@@ -10,13 +10,13 @@ it("the store query client replaces a connection that has gone silent", async ()
   const node = await startFixture({ services, shutdownGraceMs: 50 });
   const proxy = await CutProxy.start(node.address);
   const clock = new SystemClock();
-  const questions = new StoreQueryClient("store-a", clock);
+  const queries = new StoreQueryClient("store-a", clock);
   onTestFinished(async () => {
-    questions.close();
+    queries.close();
     await proxy.stop();
     await node.stop();
   });
-  const ask = () => questions.ask({ nodeId: "b", storeId: "store-b", address: proxy.address });
+  const ask = () => queries.ask({ nodeId: "b", storeId: "store-b", address: proxy.address });
   await expect.poll(ask, { timeout: 5_000 }).toMatchObject({ own });
 
   proxy.hang();

@@ -167,9 +167,9 @@ describe("store requests between nodes", () => {
   }
 
   function asker(address: string, certificates: NodeCertificates): () => Promise<unknown> {
-    const questions = new StoreQueryClient("store-of-a", clock, certificates);
-    onTestFinished(() => questions.close());
-    return () => questions.ask({ nodeId: "b", storeId: "store-of-b", address });
+    const queries = new StoreQueryClient("store-of-a", clock, certificates);
+    onTestFinished(() => queries.close());
+    return () => queries.ask({ nodeId: "b", storeId: "store-of-b", address });
   }
 
   it("get a reply only while the requester's certificate authority is trusted", async () => {

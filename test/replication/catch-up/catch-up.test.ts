@@ -484,13 +484,13 @@ describe("a replica without a vote whose own promise is higher than its peers' b
     const { network } = scene.cluster;
     loseVote(scene.away, 1_000);
     let asks = false;
-    const question: Ballot = {
+    const query: Ballot = {
       round: 0,
       nodeId: scene.away.nodeId,
       boot: bootIdOf(scene.away.identity.startId),
     };
     network.tap = (_from, _to, message): void => {
-      asks ||= message.kind === "prepare" && sameBallot(message.ballot, question);
+      asks ||= message.kind === "prepare" && sameBallot(message.ballot, query);
     };
     await scene.world.run(scene.world.nowMs + 20_000, () => asks);
     expect(asks).toBe(true);
@@ -498,7 +498,7 @@ describe("a replica without a vote whose own promise is higher than its peers' b
     /**
      * Returns the nodes that are asked to take over after `from` reports that it has promised a ballot to `promisedTo`.
      */
-    const asked = async (from: string, promisedTo: string, ballot = question): Promise<string[]> => {
+    const asked = async (from: string, promisedTo: string, ballot = query): Promise<string[]> => {
       const promised: Ballot = { round: 77, nodeId: promisedTo, boot: 1 };
       const askedNodes: string[] = [];
       network.tap = (_from, to, message): void => {
@@ -522,7 +522,7 @@ describe("a replica without a vote whose own promise is higher than its peers' b
     expect(await asked("n2", "n2")).toEqual(["n1"]);
     expect(await asked("n2", "n1")).toEqual(["n2"]);
     expect(await asked("n1", "n2")).toEqual(["n1"]);
-    expect(await asked("n1", "n1", { ...question, boot: 0 })).toEqual([]);
+    expect(await asked("n1", "n1", { ...query, boot: 0 })).toEqual([]);
     network.cut("n2", "n3", true);
     network.breakLink("n2", "n3");
     expect(await asked("n1", "n1")).toEqual(["n1"]);

@@ -133,7 +133,7 @@ class Forgetful {
   readonly sent: { readonly to: string; readonly message: PeerMessage }[] = [];
   voters: readonly string[] = ["a", "b", "c"];
   readonly #memory: VoterStateQuery;
-  readonly #question: Ballot;
+  readonly #queryBallot: Ballot;
 
   constructor(boot: number) {
     const transport = {
@@ -152,7 +152,7 @@ class Forgetful {
         },
       },
     );
-    this.#question = { round: 0, nodeId: "a", boot };
+    this.#queryBallot = { round: 0, nodeId: "a", boot };
   }
 
   recovered(voters = this.voters): VoterState | undefined {
@@ -160,9 +160,9 @@ class Forgetful {
     return this.#memory.recover();
   }
 
-  /** Delivers a voter's reply to `question`, which defaults to the query that this replica sent. */
-  hear(from: string, promised: Ballot, end: Applied, question = this.#question): void {
-    const about = { kind: "promised", partition: 0, epoch: 1, ballot: question, granted: false } as const;
+  /** Delivers a voter's reply to `query`, which defaults to the query that this replica sent. */
+  hear(from: string, promised: Ballot, end: Applied, query = this.#queryBallot): void {
+    const about = { kind: "promised", partition: 0, epoch: 1, ballot: query, granted: false } as const;
     const log = { lastBallot: end.ballot, lastIndex: end.index, commitIndex: 0 };
     this.#memory.heard(from, { ...about, promised, ...log });
   }
@@ -174,7 +174,7 @@ class Forgetful {
       partition: 0,
       epoch: 1,
       ...EMPTY_LOG,
-      ballot: this.#question,
+      ballot: this.#queryBallot,
     });
     const { message } = this.sent.at(-1)!;
     if (message.kind !== "promised") throw new Error("expected a promise");
@@ -188,13 +188,13 @@ describe("recovering a forgotten promise from the other replicas", () => {
   test("takes the highest promise and the most advanced log end, once all of them have replied", () => {
     const replica = new Forgetful(7);
     expect(replica.recovered()).toBeUndefined();
-    const question = { round: 0, nodeId: "a", boot: 7 };
-    const prepare = { kind: "prepare", partition: 0, epoch: 1, ...EMPTY_LOG, ballot: question };
+    const query = { round: 0, nodeId: "a", boot: 7 };
+    const prepare = { kind: "prepare", partition: 0, epoch: 1, ...EMPTY_LOG, ballot: query };
     expect(replica.sent).toEqual(["b", "c"].map((to) => ({ to, message: prepare })));
     replica.hear("b", ballot(5), { index: 9, ballot: ballot(3) });
     expect(replica.recovered()).toBeUndefined();
     replica.hear("c", ballot(9), { index: 90, ballot: ballot(9) }, ballot(9));
-    replica.hear("c", ballot(8), { index: 80, ballot: ballot(8) }, { ...question, boot: 6 });
+    replica.hear("c", ballot(8), { index: 80, ballot: ballot(8) }, { ...query, boot: 6 });
     expect(replica.recovered()).toBeUndefined();
     replica.hear("c", ballot(4), { index: 11, ballot: ballot(2) });
     expect(replica.recovered()).toEqual({ promised: ballot(5), accepted: { index: 9, ballot: ballot(3) } });

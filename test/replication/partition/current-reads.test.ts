@@ -46,7 +46,7 @@ describe("an eventual read (R37)", () => {
     return { value: value!, tookMs: world.nowMs - startMs };
   }
 
-  const questions = (): number => sent.filter((kind) => kind === "commitRequest").length;
+  const requests = (): number => sent.filter((kind) => kind === "commitRequest").length;
 
   it.each([0, 1, 2, 3])("at node %i shows the write that the node has just acknowledged", async (node) => {
     for (let value = 1; value <= 50; value++) {
@@ -62,7 +62,7 @@ describe("an eventual read (R37)", () => {
     await world.run(world.nowMs + 5);
     const found = await Promise.all(Array.from({ length: 20 }, () => read(1)));
     expect(new Set(found.map(({ value }) => value))).toEqual(new Set([1]));
-    expect(questions()).toBe(1);
+    expect(requests()).toBe(1);
   });
 
   it("does not share a commit index request that was already sent before the turn ended", async () => {
@@ -85,7 +85,7 @@ describe("an eventual read (R37)", () => {
   it("at the coordinator needs no other node, because the commit notice came with the write's reply", async () => {
     await put(1, 1);
     expect((await read(1)).value).toBe(1);
-    expect(questions()).toBe(0);
+    expect(requests()).toBe(0);
     // One Accept per follower, plus one commit notice.
     expect(sent.filter((kind) => kind === "accept")).toHaveLength(3);
   });

@@ -12,7 +12,7 @@ const WRONG_MS_MAX = 40 * 86_400_000;
 const LATE_CATALOG_MS = 2_500;
 /** Long enough for quick gossip to declare a node dead, and for a stand-in to fetch its hints. */
 const DEAD_MS = 4_500;
-const PATIENCE_MS = 20_000;
+const WAIT_MS = 20_000;
 
 export class NodeNemesis extends Nemesis<SimulatedNode> {
   readonly unsafeRecovery: UnsafeRecovery;
@@ -42,7 +42,7 @@ export class NodeNemesis extends Nemesis<SimulatedNode> {
     super.heal();
     this.#cluster.objects.heal();
     this.#cluster.diskBytes = 2 ** 40;
-    this.#cluster.world.after(PATIENCE_MS, () => this.#acceptLosses());
+    this.#cluster.world.after(WAIT_MS, () => this.#acceptLosses());
   }
 
   async untilIdle(): Promise<void> {
@@ -104,7 +104,7 @@ export class NodeNemesis extends Nemesis<SimulatedNode> {
     )) {
       this.#acceptLoss(node);
     }
-    world.after(PATIENCE_MS, () => this.#acceptLosses());
+    world.after(WAIT_MS, () => this.#acceptLosses());
   }
 
   #acceptLoss(node: SimulatedNode): true {

@@ -8,7 +8,7 @@ import type { Partitions } from "../../../replication/partitions.js";
 import type { ReplicaNode } from "./replica-node.js";
 import type { World } from "../world/world.js";
 
-const PATIENCE_MS = 500;
+const WAIT_MS = 500;
 
 export type RequestOutcome =
   | { readonly kind: "ok"; readonly result: Uint8Array }
@@ -37,7 +37,7 @@ export function request(
   });
   const timedOut = new Promise<RequestOutcome>((resolve) => {
     const giveUp = (): void => resolve({ kind: "unknown" });
-    const cancel = world.after(settings.requestTimeoutMs + PATIENCE_MS, giveUp);
+    const cancel = world.after(settings.requestTimeoutMs + WAIT_MS, giveUp);
     void clock.ended.then(giveUp);
     void replied.then(cancel);
   });

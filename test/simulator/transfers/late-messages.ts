@@ -135,7 +135,7 @@ function routeOf(from: string, to: string, kind: Kind): string {
  */
 function idOf(message: PeerMessage): number | undefined {
   if ("transferId" in message) return message.transferId;
-  if ("question" in message) return message.question;
+  if ("requestNumber" in message) return message.requestNumber;
   if ("requestId" in message) return message.requestId;
   return "ballot" in message ? message.ballot.round : undefined;
 }

@@ -20,7 +20,7 @@ const TABLE = "Transactions";
 const CLIENTS = 6;
 const UNKNOWN: Reply = { end: "unknown" };
 /** Fraction of calls for which the client retries while the first attempt is still running (T12). */
-const IMPATIENT_SHARE = 0.15;
+const SHORT_TIMEOUT_SHARE = 0.15;
 const FORGET_MS = 250;
 /** Deadline for releasing all locks after the last client has finished. */
 const FREE_MS = 10_000;
@@ -131,8 +131,8 @@ class Transactions implements Workload {
     const { cluster, world } = this.#run;
     const node = cluster.anyNode(random);
     if (node === undefined) return UNKNOWN;
-    const isImpatient = call.operationId !== undefined && random.next() < IMPATIENT_SHARE;
-    const timeoutMs = isImpatient
+    const hasShortTimeout = call.operationId !== undefined && random.next() < SHORT_TIMEOUT_SHARE;
+    const timeoutMs = hasShortTimeout
       ? nextBetween(random, 0, 20)
       : nextBetween(random, 300, node.settings.requestTimeoutMs);
     const reply = await Promise.race([this.#sendTo(node, call), world.sleep(timeoutMs).then(() => UNKNOWN)]);

@@ -35,8 +35,8 @@ describe("CreateTable with global indexes", () => {
     expect(TableDescription.TableStatus).toBe("CREATING");
     expect(TableDescription.GlobalSecondaryIndexes[0].IndexStatus).toBe("CREATING");
     expect(TableDescription.GlobalSecondaryIndexes[0]).not.toHaveProperty("Backfilling");
-    const patience = { maxWaitTime: 10, minDelay: 1, maxDelay: 1 };
-    await waitUntilTableExists({ client: sdk.client, ...patience }, { TableName });
+    const timeout = { maxWaitTime: 10, minDelay: 1, maxDelay: 1 };
+    await waitUntilTableExists({ client: sdk.client, ...timeout }, { TableName });
     expect((await described())[0].IndexStatus).toBe("ACTIVE");
   });
 

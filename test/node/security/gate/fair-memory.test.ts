@@ -9,7 +9,7 @@ import { TestGate } from "./test-gate.js";
 
 const world = new TestGate();
 const hog = world.user("hog", "*");
-const PATIENT = { timeout: 10_000, interval: 5 };
+const LONG_WAIT = { timeout: 10_000, interval: 5 };
 const { path, requestSerialize } = databaseService.GetItem;
 
 it.each([30_000, 100_000])(
@@ -40,7 +40,7 @@ it.each([30_000, 100_000])(
     await endpoint.stop();
     const { requests } = endpoint.memory;
     await expect
-      .poll(() => [requests.bytes, requests.of("arn:aws:iam::000000000000:user/hog").bytes], PATIENT)
+      .poll(() => [requests.bytes, requests.of("arn:aws:iam::000000000000:user/hog").bytes], LONG_WAIT)
       .toEqual([0, 0]);
   },
 );
@@ -58,9 +58,9 @@ it("a small response counts against memory until it is sent", async () => {
   await client.respond();
   client.write(Buffer.concat([getItem(world, hog), getItem(world, hog)]));
   const { responses } = endpoint.memory;
-  await expect.poll(() => responses.bytes, PATIENT).toBe("{}".length);
+  await expect.poll(() => responses.bytes, LONG_WAIT).toBe("{}".length);
   finishFirst();
-  await expect.poll(() => responses.bytes, PATIENT).toBe(0);
+  await expect.poll(() => responses.bytes, LONG_WAIT).toBe(0);
 });
 
 async function startGrpc(): Promise<GrpcPort> {
@@ -74,7 +74,7 @@ it("one principal's unfinished gRPC messages leave memory for others", async () 
   const message = framed(requestSerialize({ tableName: "x".repeat(10_000) }));
   const session = port.connect();
   for (let i = 0; i < 12; i++) port.open(session, path, hog).write(message.subarray(0, -1));
-  await expect.poll(() => port.fixture.memory.messages.refused, PATIENT).toBeGreaterThan(2);
+  await expect.poll(() => port.fixture.memory.messages.refused, LONG_WAIT).toBeGreaterThan(2);
   expect(await statusOf(port.open(port.connect(), path, world.alice).end(message))).toBe("0");
 });
 
@@ -101,10 +101,10 @@ it.each([
     if (hogsPath === pipelineMethod.path) call.write(message);
     else call.end(message);
   }
-  await expect.poll(() => memory.responses.refused, PATIENT).toBeGreaterThan(0);
+  await expect.poll(() => memory.responses.refused, LONG_WAIT).toBeGreaterThan(0);
   expect(await statusOf(port.open(port.connect(), path, world.alice).end(framed()))).toBe("0");
   session.destroy();
-  await expect.poll(() => memory.responses.bytes, PATIENT).toBe(0);
+  await expect.poll(() => memory.responses.bytes, LONG_WAIT).toBe(0);
 });
 
 it("a pipeline whose responses are not read retains no frames that are not counted against memory", async () => {

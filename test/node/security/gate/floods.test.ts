@@ -24,7 +24,7 @@ const host = "127.0.0.1";
 const world = new TestGate();
 const secrets = new ClusterSecrets([new ClusterSecret()]);
 const tls = tlsOf(secrets);
-const PATIENT = { timeout: 10_000 };
+const LONG_WAIT = { timeout: 10_000 };
 
 /** Connects, using TLS if `options` is given. */
 async function open(port: number, options?: ConnectionOptions): Promise<Socket> {
@@ -98,7 +98,7 @@ it.each([30_000, 100_000])("unfinished bodies of %i bytes leave memory for clien
   await ask(client, request);
   client.write(request.subarray(0, -1));
   for (let i = 0; i < 8; i++) (await open(port, {})).write(request.subarray(0, -1));
-  await expect.poll(() => memory.requests.bytes, PATIENT).toBe(4 * (bytes - 1));
+  await expect.poll(() => memory.requests.bytes, LONG_WAIT).toBe(4 * (bytes - 1));
   expect(await ask(await open(port, {}), request)).toBe("200");
   expect(await ask(client, " ")).toBe("200");
 });
@@ -148,7 +148,7 @@ it("the gRPC port keeps idle clients and nodes, but not an unauthenticated conne
   expect((await once(call.end(Buffer.alloc(5)).resume(), "trailers"))[0]["grpc-status"]).toBe("0");
   const first = await session();
   for (let i = 0; i < 10; i++) await session({ session: ticket });
-  await expect.poll(() => first.destroyed, PATIENT).toBe(true);
+  await expect.poll(() => first.destroyed, LONG_WAIT).toBe(true);
   expect([node.destroyed, client.destroyed]).toEqual([false, false]);
 });
 
@@ -170,7 +170,7 @@ it.each(["", "Expect: nothing\r\n"])(
       const request = `GET /livez HTTP/1.1\r\nHost: a\r\n${header}\r\n`;
       for (const total of [32, 64]) {
         client.write(request.repeat(32));
-        await expect.poll(() => client.unread().match(/HTTP\/1/g)?.length, PATIENT).toBe(total);
+        await expect.poll(() => client.unread().match(/HTTP\/1/g)?.length, LONG_WAIT).toBe(total);
       }
       client.write(request.repeat(100));
       await client.closed;

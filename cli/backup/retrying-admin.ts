@@ -16,7 +16,7 @@ export interface AdminOptions extends JobOptions {
   readonly admin: string;
 }
 
-export class PatientAdmin {
+export class RetryingAdmin {
   readonly #client: AdminClient;
   readonly #context: Pick<DataContext, "clock" | "note">;
   readonly #timeoutMs: number;

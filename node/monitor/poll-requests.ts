@@ -1,4 +1,4 @@
-/** What one node can ask another for the routes under `/cluster`, and the schema of each answer. */
+/** What one node can ask another for the routes under `/cluster`, and the schema of each reply. */
 import { z } from "zod";
 import { backupNode } from "../admin/api/backup-status-schemas.js";
 import * as api from "../admin/api/cluster-schemas.js";
@@ -32,7 +32,7 @@ const reading = z.object({
 const usageRows = z.array(z.tuple([z.string(), count, count, count, count]));
 const usage = z.object({ run: z.string(), uptimeMs: count, tables: usageRows });
 
-export const ANSWERS = {
+export const REPLIES = {
   reading,
   /** Totals since the node started. */
   usage,
@@ -50,9 +50,9 @@ export const ANSWERS = {
       traffic.extend({ tableId: count, indexId: count, partition: count, values: z.array(z.string()) }),
     ),
   }),
-  /** The question can name the id of a store that the cluster has not recorded yet (B18). */
+  /** The request can name the id of a store that the cluster has not recorded yet (B18). */
   backup: backupNode,
-  /** These two change the node. They answer whether it is draining now. */
+  /** These two change the node. They reply whether it is draining now. */
   drain: z.boolean(),
   undrain: z.boolean(),
   /** The node's history of the cluster, for a node that has just started. */
@@ -68,8 +68,8 @@ export const ANSWERS = {
   }),
 };
 
-export type Question = keyof typeof ANSWERS;
-export type Answer<Name extends Question> = DeepReadonly<z.output<(typeof ANSWERS)[Name]>>;
-export type Reading = Answer<"reading">;
+export type PollRequest = keyof typeof REPLIES;
+export type PollReply<Name extends PollRequest> = DeepReadonly<z.output<(typeof REPLIES)[Name]>>;
+export type Reading = PollReply<"reading">;
 
 type DeepReadonly<T> = { readonly [Key in keyof T]: DeepReadonly<T[Key]> };

@@ -5,14 +5,14 @@
 import { setTimeout as delay } from "node:timers/promises";
 
 /** Far longer than any step takes, even on a machine that is running ten times slower than usual. */
-export const PATIENCE_MS = 180_000;
+export const WAIT_MS = 180_000;
 const POLL_MS = 50;
 
 /** Polls until `isSo` returns true. Rejects on timeout, naming `what`, or if `isSo` rejects. */
 export async function until(what: string, isSo: () => boolean | Promise<boolean>): Promise<void> {
-  const deadlineMs = performance.now() + PATIENCE_MS;
+  const deadlineMs = performance.now() + WAIT_MS;
   while (!(await isSo())) {
-    if (performance.now() > deadlineMs) throw new Error(`not so after ${PATIENCE_MS} ms: ${what}`);
+    if (performance.now() > deadlineMs) throw new Error(`not so after ${WAIT_MS} ms: ${what}`);
     await delay(POLL_MS);
   }
 }

@@ -34,21 +34,21 @@ export interface Waiter {
   readonly isClientGone: () => boolean;
 }
 
-/** The part of a window that one request occupies. */
+/** The part of a queue that one request occupies. */
 export interface Slot {
   readonly cost: number;
   readonly generation: number;
   readonly startedMs: number;
 }
 
-/** The cost that a window may have in flight now, and at most. */
+/** The cost that a queue may have in flight now, and at most. */
 interface Limit {
   readonly bound: number;
   readonly costMax: number;
 }
 
-/** Totals over all windows of a node. */
-export interface WindowStats {
+/** Totals over all queues of a node. */
+export interface QueueStats {
   /** Requests that are waiting now. */
   waiting: number;
   /** Requests that started after a wait, and the sum of their waits. */
@@ -77,10 +77,10 @@ interface Queue {
   started: number;
 }
 
-export class Window {
+export class FairQueue {
   readonly #clock: Clock;
   readonly #limit: Limit;
-  readonly #stats: WindowStats;
+  readonly #stats: QueueStats;
   /** By table. The first has the next turn. Invariant: no queue is empty. */
   readonly #queues = new Map<string, Queue>();
   readonly #refusals = new Refusals();
@@ -95,7 +95,7 @@ export class Window {
   #progressMs = 0;
   #lastCost = 0;
 
-  constructor(clock: Clock, limit: Limit, stats: WindowStats) {
+  constructor(clock: Clock, limit: Limit, stats: QueueStats) {
     this.#clock = clock;
     this.#limit = limit;
     this.#stats = stats;

@@ -1,7 +1,7 @@
 /** Limits work that many independent callers start, such as that for each of hundreds of tables. */
 
 /** Runs at most `max` calls at a time. The others wait in the order of their arrival. */
-export class Turns {
+export class Semaphore {
   readonly #waiting: (() => void)[] = [];
   #free: number;
 
