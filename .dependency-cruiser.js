@@ -17,7 +17,7 @@ const below = {
   sinks: ["core", "client"],
   cli: ["core", "proto", "storage", "access", "node", "client", "sinks"],
   // Only their browser code, as listed below.
-  console: ["node", "cli"],
+  console: ["core", "node", "cli"],
 };
 
 /**
