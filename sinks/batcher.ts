@@ -6,6 +6,7 @@
  * handle blocks only its own shard. Only a few of these retries run concurrently, because the receiver may be
  * overloaded.
  */
+import { Semaphore } from "../core/async/semaphore.js";
 import type { Clock } from "../core/clock.js";
 import type { StreamRecord } from "../client/index.js";
 
@@ -31,9 +32,7 @@ export class Batcher {
   #recordCount = 0;
   /** Shards whose last delivery failed. */
   readonly #failed = new Set<string>();
-  /** Number of single-shard deliveries in flight. Further ones wait in the queue below. */
-  #aloneCount = 0;
-  readonly #turns: (() => void)[] = [];
+  readonly #isolated = new Semaphore(ISOLATED_DELIVERIES_MAX);
   #isDelivering = false;
   #isBatchingStopped = false;
   #cancelWait: (() => void) | undefined;
@@ -45,7 +44,7 @@ export class Batcher {
   /** Resolves once the records are delivered. Rejects if the delivery fails. */
   async add(records: readonly StreamRecord[], shardId: string): Promise<void> {
     if (this.#failed.has(shardId)) {
-      await this.#deliverAlone(records);
+      await this.#isolated.take(() => this.#options.deliver(records));
       this.#failed.delete(shardId);
       return;
     }
@@ -67,18 +66,6 @@ export class Batcher {
     const { clock, recordsMin, waitMs } = this.#options;
     if (this.#isBatchingStopped || this.#recordCount >= recordsMin) void this.#deliver();
     else this.#cancelWait ??= clock.after(waitMs, () => void this.#deliver());
-  }
-
-  async #deliverAlone(records: readonly StreamRecord[]): Promise<void> {
-    if (this.#aloneCount < ISOLATED_DELIVERIES_MAX) this.#aloneCount++;
-    else await new Promise<void>((resolve) => this.#turns.push(resolve));
-    try {
-      await this.#options.deliver(records);
-    } finally {
-      const next = this.#turns.shift();
-      if (next === undefined) this.#aloneCount--;
-      else next();
-    }
   }
 
   async #deliver(): Promise<void> {
