@@ -7,14 +7,13 @@ import { addressOfKey } from "../../tables/table-key.js";
 import * as members from "../../validation/members.js";
 import { refusePathsIntoKeys } from "../../validation/path-check.js";
 import { structure } from "../../validation/shape.js";
-import { withViolationPrefix } from "../../validation/violations.js";
 import { itemPermission, writing } from "../permissions/item-permissions.js";
 import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import {
   checkedWrite,
   CONDITION_PARAMETERS,
-  runWrite,
+  writeOperation,
   type CheckedWrite,
   type PlacedWrite,
   type WriteRequest,
@@ -54,18 +53,7 @@ export const deleteItem: Operation<DeleteItemRequest> = {
     return [itemPermission("dynamodb:DeleteItem", target, writing(request, [request.Key]), envelope)];
   },
 
-  run: (request, context, services) =>
-    runWrite(
-      request,
-      placeDelete(
-        request,
-        withViolationPrefix(() => checkedDelete(request)),
-        context,
-        services,
-      ),
-      context,
-      services,
-    ),
+  run: writeOperation(checkedDelete, placeDelete),
 };
 
 /** Runs the checks that do not depend on the table. Throws CoveyError. */

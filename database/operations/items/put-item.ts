@@ -8,14 +8,13 @@ import { addressOfItem } from "../../tables/table-key.js";
 import * as members from "../../validation/members.js";
 import { refusePathsIntoKeys } from "../../validation/path-check.js";
 import { structure } from "../../validation/shape.js";
-import { withViolationPrefix } from "../../validation/violations.js";
 import { itemPermission, writing } from "../permissions/item-permissions.js";
 import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import {
   checkedWrite,
   CONDITION_PARAMETERS,
-  runWrite,
+  writeOperation,
   type CheckedWrite,
   type PlacedWrite,
   type WriteRequest,
@@ -55,18 +54,7 @@ export const putItem: Operation<PutItemRequest> = {
     return [itemPermission("dynamodb:PutItem", target, writing(request, [request.Item]), envelope)];
   },
 
-  run: (request, context, services) =>
-    runWrite(
-      request,
-      placePut(
-        request,
-        withViolationPrefix(() => checkedPut(request)),
-        context,
-        services,
-      ),
-      context,
-      services,
-    ),
+  run: writeOperation(checkedPut, placePut),
 };
 
 /** Runs the checks that do not depend on the table. Throws CoveyError. */

@@ -9,13 +9,12 @@ import { checkGivenIndexKeys, refuseKeyUpdates, refusePathsIntoKeys } from "../.
 import type { ExpressionParameters } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
 import { checkStatementSize } from "../../validation/statement-size.js";
-import { withViolationPrefix } from "../../validation/violations.js";
 import { itemPermission, writing } from "../permissions/item-permissions.js";
 import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import {
   checkedWrite,
-  runWrite,
+  writeOperation,
   type CheckedWrite,
   type PlacedWrite,
   type WriteRequest,
@@ -62,18 +61,7 @@ export const updateItem: Operation<UpdateItemRequest> = {
     return [itemPermission("dynamodb:UpdateItem", target, writing(request, [request.Key]), envelope)];
   },
 
-  run: (request, context, services) =>
-    runWrite(
-      request,
-      placeUpdate(
-        request,
-        withViolationPrefix(() => checkedUpdate(request)),
-        context,
-        services,
-      ),
-      context,
-      services,
-    ),
+  run: writeOperation(checkedUpdate, placeUpdate),
 };
 
 /** Runs the checks that do not depend on the table. Throws CoveyError. */

@@ -27,7 +27,8 @@ import {
   type ExpressionParameters,
   type RequestClauses,
 } from "../../validation/request-clauses.js";
-import type { Services } from "../operation.js";
+import { withViolationPrefix } from "../../validation/violations.js";
+import type { Operation, Services } from "../operation.js";
 
 export interface WriteRequest extends ExpressionMembers, WriteResponseMembers {
   readonly TableName: string;
@@ -77,8 +78,18 @@ export interface PlacedWrite {
   readonly command: ItemWriteCommand;
 }
 
-/** Runs a standalone write and builds its response. */
-export async function runWrite(
+/** Returns the `run` of an operation that writes one item. `check` needs no table, and `place` does. */
+export function writeOperation<Request extends WriteRequest, Checked>(
+  check: (request: Request) => Checked,
+  place: (request: Request, checked: Checked, context: RequestContext, services: Services) => PlacedWrite,
+): Operation<Request>["run"] {
+  return (request, context, services) => {
+    const checked = withViolationPrefix(() => check(request));
+    return runWrite(request, place(request, checked, context, services), context, services);
+  };
+}
+
+async function runWrite(
   request: WriteRequest,
   { table, address, item, command }: PlacedWrite,
   context: RequestContext,
