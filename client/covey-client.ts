@@ -1,3 +1,4 @@
+import { asBuffer } from "../core/bytes.js";
 import type { Clock } from "../core/clock.js";
 import type { Random } from "../core/random.js";
 import { newId, SystemClock, systemRandom } from "../core/system.js";
@@ -1062,7 +1063,7 @@ export class CoveyClient {
       timeoutMs: options.timeoutMs ?? this.#requestTimeoutMs,
       signal: options.signal,
     });
-    return JSON.parse(Buffer.from(body.buffer, body.byteOffset, body.byteLength).toString("utf8")) as Json;
+    return JSON.parse(asBuffer(body).toString("utf8")) as Json;
   }
 
   #newOperationId(): string {

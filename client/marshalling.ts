@@ -4,6 +4,7 @@
  * A number is returned as a JavaScript number if that is lossless, otherwise as a bigint if it is an integer, and
  * otherwise as a `DecimalNumber`. A value that cannot be stored unchanged causes a TypeError that includes its path.
  */
+import { asBuffer } from "../core/bytes.js";
 import {
   setAttribute,
   type AttributeValue,
@@ -129,7 +130,7 @@ function significantDigits(text: string): string {
 }
 
 function base64(value: Uint8Array): string {
-  return Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString("base64");
+  return asBuffer(value).toString("base64");
 }
 
 function bytes(text: string): Uint8Array {

@@ -3,6 +3,7 @@
  * length-prefixed byte strings. The writer uses a single buffer that doubles when full, so a record typically costs one
  * allocation and one copy.
  */
+import { asBuffer } from "./bytes.js";
 
 /** Strings up to this length are written in a loop, which is cheaper than calling the native encoder. */
 const SHORT_STRING = 64;
@@ -182,9 +183,7 @@ export class ByteReader {
   #position: number;
 
   constructor(bytes: Uint8Array, position = 0) {
-    this.#buffer = Buffer.isBuffer(bytes)
-      ? bytes
-      : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+    this.#buffer = asBuffer(bytes);
     this.#position = position;
   }
 

@@ -3,6 +3,7 @@
  * global index updates. No two changes share a position: log indexes can repeat after an unsafe recovery, but each
  * recovery starts a new recovery epoch.
  */
+import { asBuffer } from "./bytes.js";
 import type { Epoch, LogIndex } from "./ids.js";
 
 export interface Position {
@@ -26,7 +27,7 @@ export function encodePosition({ recoveryEpoch, index }: Position): Uint8Array {
 
 /** Decodes the position at the start of `bytes`. Throws RangeError if `bytes` is too short. */
 export function decodePosition(bytes: Uint8Array): Position {
-  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  const buffer = asBuffer(bytes);
   return { recoveryEpoch: buffer.readUInt32BE(0), index: buffer.readUIntBE(4, 6) };
 }
 

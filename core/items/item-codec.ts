@@ -7,6 +7,7 @@
  * canonical, so nothing is copied. The bytes come from one native `JSON.stringify` at the end, which benchmarked faster
  * than building them during the pass.
  */
+import { asBuffer } from "../bytes.js";
 import type { AttributeValue, Item } from "./attribute-value.js";
 import {
   checkItemShape,
@@ -79,7 +80,7 @@ export function encodeItem(item: Item): Buffer {
 
 /** Decodes a stored item. The bytes are trusted and not validated. */
 export function decodeItem(json: Uint8Array): Item {
-  return JSON.parse(Buffer.from(json.buffer, json.byteOffset, json.byteLength).toString("utf8")) as Item;
+  return JSON.parse(asBuffer(json).toString("utf8")) as Item;
 }
 
 /**

@@ -9,6 +9,7 @@
  *
  * Source for the numbers: the key encoding of SQLite4 ("Numeric values"), reduced to a single exponent format.
  */
+import { asBuffer } from "../bytes.js";
 import type { AttributeValue, KeyType } from "./attribute-value.js";
 import { EXPONENT_MIN, formatDecimal, parseDecimal } from "./decimal.js";
 
@@ -38,9 +39,9 @@ export function encodeKeyValue(type: KeyType, value: string): Uint8Array {
 export function decodeKeyValue(type: KeyType, bytes: Uint8Array): AttributeValue {
   switch (type) {
     case "S":
-      return { S: bufferOf(bytes).toString("utf8") };
+      return { S: asBuffer(bytes).toString("utf8") };
     case "B":
-      return { B: bufferOf(bytes).toString("base64") };
+      return { B: asBuffer(bytes).toString("base64") };
     case "N":
       return { N: decodeNumber(bytes) };
   }
@@ -80,8 +81,4 @@ function decodeNumber(bytes: Uint8Array): string {
     digits,
     exponent: (bytes[1]! ^ invert) + EXPONENT_MIN,
   });
-}
-
-function bufferOf(bytes: Uint8Array): Buffer {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

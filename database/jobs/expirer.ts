@@ -7,6 +7,7 @@
  * that accepts no commands, for example because it has no majority, is skipped until the next poll. A table is skipped
  * likewise if the partition rejects its deletions, for example because its indexes are lagging.
  */
+import { keyAfter } from "../../core/bytes.js";
 import { CoveyError, type ErrorCode } from "../../core/errors.js";
 import { forEachBounded } from "../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../core/ids.js";
@@ -14,7 +15,7 @@ import type { LocalPartition } from "../../replication/local-partitions.js";
 import { encodeExpire } from "../commands/expire-command.js";
 import { decodeWriteResult } from "../commands/write-result.js";
 import { addressOfExpiryKey, rangeOfExpiries } from "../records/derived-key.js";
-import { keyAfter, type KeyRange } from "../records/record-key.js";
+import { type KeyRange } from "../records/record-key.js";
 import { partitionTask, type Attempt, type Job, type JobContext, type Task } from "./runner/job.js";
 
 /** Maximum commands in flight across all partitions. Each partition is always allowed at least one. */

@@ -4,11 +4,12 @@
  */
 import { batchesOf } from "../../core/batches.js";
 import { forEachBounded } from "../../core/async/for-each-bounded.js";
+import { keyAfter } from "../../core/bytes.js";
 import type { PartitionId } from "../../core/ids.js";
 import type { LocalPartition } from "../../replication/local-partitions.js";
 import { BATCH_BYTES_MAX } from "../../replication/message-limits.js";
 import type { TransactionRow } from "../commands/transaction-command.js";
-import { keyAfter, type KeyRange } from "../records/record-key.js";
+import { type KeyRange } from "../records/record-key.js";
 import {
   decodeDated,
   decodeRecord,

@@ -6,13 +6,13 @@
  * merges them, and a non-key condition selects everything. As in DynamoDB, overlapping branches are rejected.
  */
 import type { AttributeValue } from "../../core/items/attribute-value.js";
-import { compareBytes } from "../../core/bytes.js";
+import { compareBytes, keyAfter } from "../../core/bytes.js";
 import { validationError } from "../../core/errors.js";
 import { compareValues, sameValue } from "../../core/items/value-comparison.js";
 import type { BoundOperand, Condition } from "../expressions/condition.js";
 import type { KeyAttribute, SortCondition } from "../expressions/expressions.js";
 import { FLIPPED } from "../expressions/key-condition.js";
-import { keyAfter, type KeyRange } from "../records/record-key.js";
+import { type KeyRange } from "../records/record-key.js";
 import { queryRange, schemaOf, type QueryRange } from "../tables/query-range.js";
 import type { TableDefinition, TableIndex } from "../tables/table-definition.js";
 import { mistypedKey } from "./named-item.js";

@@ -8,6 +8,7 @@
  * the items of one log entry. The items stay sealed as they are in their own rows.
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
+import { asBuffer } from "../../core/bytes.js";
 import { encodePosition, POSITION_BYTES, type Position } from "../../core/position.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { Effect } from "../../replication/machine.js";
@@ -75,7 +76,7 @@ export function isOldItemKey(key: Uint8Array): boolean {
 }
 
 export function secondOfChangeKey(key: Uint8Array): number {
-  return Buffer.from(key.buffer, key.byteOffset, key.byteLength).readUIntBE(1, SECOND_BYTES);
+  return asBuffer(key).readUIntBE(1, SECOND_BYTES);
 }
 
 export function itemKeyOfChangeKey(key: Uint8Array): Uint8Array {

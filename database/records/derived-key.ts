@@ -16,10 +16,9 @@
 import { RecordKind } from "../../core/record-kind.js";
 import { encodePosition, POSITION_BYTES, type Position } from "../../core/position.js";
 import { KeyReader, KeyWriter } from "../../core/items/key-encoding.js";
-import { prefixEnd } from "../../core/bytes.js";
+import { keyAfter, prefixEnd } from "../../core/bytes.js";
 import {
   addressOfItemKey,
-  keyAfter,
   rangeOfKind,
   rangeOfPrefix,
   statisticsKey,

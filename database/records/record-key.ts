@@ -151,13 +151,6 @@ export function rangeOfKind(kind: number, tableId: number): KeyRange {
   return rangeOfPrefix(new KeyWriter().byte(kind).uint32(tableId).key());
 }
 
-/** The smallest key after `key`. */
-export function keyAfter(key: Uint8Array): Uint8Array {
-  const after = new Uint8Array(key.length + 1);
-  after.set(key);
-  return after;
-}
-
 function collectionWriter(address: Collection, indexId: number | undefined): KeyWriter {
   return sourceWriter(address.tableId, indexId).uint32(address.token).lengthPrefixed(address.partitionKey);
 }

@@ -5,11 +5,12 @@
  *     key    lock kind, table id
  *     value  one byte; the lock of a transaction is longer
  */
+import { keyAfter } from "../../core/bytes.js";
 import { CoveyError } from "../../core/errors.js";
 import { RecordKind } from "../../core/record-kind.js";
 import { lockKey } from "../../replication/log/locks.js";
 import type { Effect, PartitionView } from "../../replication/machine.js";
-import { keyAfter, rangeOfKind, type KeyRange } from "./record-key.js";
+import { rangeOfKind, type KeyRange } from "./record-key.js";
 
 /** Length of the record kind and table id, with which every item key begins. */
 const TABLE_PREFIX_BYTES = 5;

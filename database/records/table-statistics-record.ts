@@ -17,6 +17,7 @@
  * missing item (T16).
  */
 import { ByteWriter } from "../../core/byte-writer.js";
+import { asBuffer } from "../../core/bytes.js";
 import { CoveyError } from "../../core/errors.js";
 
 const CLOSED = 0x00;
@@ -64,7 +65,7 @@ export interface DerivedList {
 /** Returns the list in a record, or `undefined` if the partition has never adopted one. */
 export function readDerivedList(record: Uint8Array | undefined): DerivedList | undefined {
   if (record?.[0] !== ATTACHED) return undefined;
-  const buffer = bufferOf(record);
+  const buffer = asBuffer(record);
   const numbers = Array.from({ length: record[LIST_AT - 1]! }, (_, i) =>
     buffer.readUInt16BE(LIST_AT + 2 * i),
   );
@@ -86,7 +87,7 @@ export function withDerivedList(record: Uint8Array | undefined, list: DerivedLis
 /** Returns the stats in a record, or zeros if there is no record or the table is closed. */
 export function readTableStats(record: Uint8Array | undefined, indexCount: number): TableStats {
   const stats: ItemStats[] = [];
-  const bytes = record && bufferOf(record);
+  const bytes = record && asBuffer(record);
   const first = statsAt(record);
   for (let i = 0; i <= indexCount; i++) {
     const at = first + i * STATS_BYTES;
@@ -102,7 +103,7 @@ export function readTableStats(record: Uint8Array | undefined, indexCount: numbe
 /** Returns the log index of the table's last deletion in this partition, or 0 if there has been none. */
 export function readLastDeletion(record: Uint8Array | undefined): number {
   if (record === undefined || (record.length - statsAt(record)) % STATS_BYTES !== DELETION_BYTES) return 0;
-  return bufferOf(record).readUIntBE(record.length - DELETION_BYTES, DELETION_BYTES);
+  return asBuffer(record).readUIntBE(record.length - DELETION_BYTES, DELETION_BYTES);
 }
 
 /** The change that one write makes to the stats of a table or local index. */
@@ -140,8 +141,4 @@ export function changedTableRecord(
 
 function statsAt(record: Uint8Array | undefined): number {
   return record?.[0] === ATTACHED ? LIST_AT + 2 * record[LIST_AT - 1]! : 1;
-}
-
-function bufferOf(bytes: Uint8Array): Buffer {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

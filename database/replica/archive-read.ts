@@ -1,5 +1,5 @@
 /** Serves the reads with which archives are made: a partition's clock, its change rows, and the items for a base. */
-import { compareBytes } from "../../core/bytes.js";
+import { compareBytes, keyAfter } from "../../core/bytes.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { PartitionView, Row } from "../../replication/machine.js";
 import type { ChangesRequest, ClockState, ItemsRequest, OpenedPage } from "../commands/change-commands.js";
@@ -10,13 +10,7 @@ import {
   itemKeyOfChangeKey,
   rangeOfChanges,
 } from "../records/change-record.js";
-import {
-  keyAfter,
-  rangeOfKind,
-  statisticsKey,
-  tableIdOfItemKey,
-  type KeyRange,
-} from "../records/record-key.js";
+import { rangeOfKind, statisticsKey, tableIdOfItemKey, type KeyRange } from "../records/record-key.js";
 import { isTableLock } from "../records/table-lock.js";
 import { refuseClosedTable } from "../records/table-statistics-record.js";
 import { decodeLock } from "../records/transaction-record.js";

@@ -3,7 +3,7 @@
  * stops at the row or byte limit. Without a filter or projection, rows are not parsed and the result is just the stored
  * bytes concatenated.
  */
-import { compareBytes } from "../../core/bytes.js";
+import { compareBytes, keyAfter } from "../../core/bytes.js";
 import { validationError } from "../../core/errors.js";
 import { RecordKind } from "../../core/record-kind.js";
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
@@ -18,13 +18,7 @@ import { READ_BYTES_MAX } from "../commands/size-limits.js";
 import { evaluateCondition, project } from "../expressions/expressions.js";
 import { indexOfGlobalIndexKey } from "../records/derived-key.js";
 import { CACHED_KEYS } from "../records/cached-keys.js";
-import {
-  addressOfLocalIndexKey,
-  itemKey,
-  keyAfter,
-  statisticsKey,
-  tableIdOfItemKey,
-} from "../records/record-key.js";
+import { addressOfLocalIndexKey, itemKey, statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
 import { sizeOfStored } from "../records/stored-item.js";
 import { readDerivedList, refuseClosedTable } from "../records/table-statistics-record.js";
 import { jsonOfRow } from "../sealing/sealed-item.js";

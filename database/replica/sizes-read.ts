@@ -1,7 +1,8 @@
 /** Reads the sizes of many tables in one partition. One scan costs far less than a read for each table. */
+import { keyAfter } from "../../core/bytes.js";
 import type { PartitionView } from "../../replication/machine.js";
 import type { SizesRequest } from "../commands/read-request.js";
-import { keyAfter, statisticsKey } from "../records/record-key.js";
+import { statisticsKey } from "../records/record-key.js";
 import { readTableStats, type ItemStats } from "../records/table-statistics-record.js";
 import { LOCAL_INDEXES_MAX } from "../validation/table-spec.js";
 

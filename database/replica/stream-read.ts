@@ -1,4 +1,5 @@
 /** Reads the records of a stream that a replica has applied (X14). */
+import { keyAfter } from "../../core/bytes.js";
 import type { PartitionView } from "../../replication/machine.js";
 import type { Position } from "../../core/position.js";
 import type {
@@ -9,7 +10,7 @@ import type {
   StreamTimeRequest,
 } from "../commands/stream-request.js";
 import { partOfStreamKey, rangeOfStream, trimKey } from "../records/derived-key.js";
-import { keyAfter, statisticsKey } from "../records/record-key.js";
+import { statisticsKey } from "../records/record-key.js";
 import {
   comparePoints,
   decodePoint,

@@ -4,7 +4,7 @@
  * then by bounds on the next one.
  */
 import type { AttributeValue } from "../../core/items/attribute-value.js";
-import { prefixEnd } from "../../core/bytes.js";
+import { keyAfter, prefixEnd } from "../../core/bytes.js";
 import { encodeKeyValue, KeyWriter } from "../../core/items/key-encoding.js";
 import type {
   CompositeKeySchema,
@@ -15,7 +15,6 @@ import type {
 import { compositePartitionKey, globalIndexPrefix, globalIndexRows } from "../records/derived-key.js";
 import {
   collectionPrefix,
-  keyAfter,
   rangeOfPrefix,
   rangeOfTokens,
   rowsPrefix,

@@ -1,8 +1,8 @@
+import { keyAfter } from "../../core/bytes.js";
 import type { PartitionId } from "../../core/ids.js";
 import type { Partitions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
 import { decodeKeys } from "../commands/read-result.js";
-import { keyAfter } from "../records/record-key.js";
 
 /**
  * Returns the next `limit` keys of a range, or fewer at its end, using a strong read (X9). Rejects if the read fails.

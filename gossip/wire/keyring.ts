@@ -12,6 +12,7 @@
  * seen it. That is harmless: its claims are not new, and the reply matches no probe in flight.
  */
 import { createHash } from "node:crypto";
+import { asBuffer } from "../../core/bytes.js";
 import { Aead, AEAD_BYTES, NONCE_BYTES } from "../../core/crypto/aead.js";
 import { SeenNonces } from "./seen-nonces.js";
 
@@ -101,7 +102,7 @@ export class Keyring {
   open(packet: Uint8Array): Opened {
     if (!isSealed(packet)) return { kind: "refused", reason: "plain" };
     if (packet.length < SEAL_BYTES) return { kind: "refused", reason: "unauthentic" };
-    const sealed = Buffer.from(packet.buffer, packet.byteOffset, packet.byteLength);
+    const sealed = asBuffer(packet);
     const id = sealed.readUInt32BE(1);
     const key = this.#keys.find((candidate) => candidate.id === id);
     if (key === undefined) return { kind: "refused", reason: "unknownKey" };

@@ -1,4 +1,5 @@
 /** Frames a packet on a TCP stream as an unsigned 32-bit big-endian length followed by the bytes. */
+import { asBuffer } from "../../core/bytes.js";
 import { SEAL_BYTES } from "./keyring.js";
 import { STREAM_PACKET_BYTES_MAX } from "./packet.js";
 
@@ -29,7 +30,7 @@ export class FrameReader {
     if (this.#length < LENGTH_BYTES) return { kind: "incomplete" };
     if (this.#chunks[0]!.length < LENGTH_BYTES) this.#chunks = [Buffer.concat(this.#chunks)];
     const head = this.#chunks[0]!;
-    const packetBytes = Buffer.from(head.buffer, head.byteOffset, head.byteLength).readUInt32BE(0);
+    const packetBytes = asBuffer(head).readUInt32BE(0);
     if (packetBytes > FRAME_BYTES_MAX) {
       this.#chunks = [];
       return { kind: "oversized" };

@@ -2,6 +2,7 @@
  * Converts attribute values and items between protobuf and DynamoDB JSON. In both formats, a value has one member,
  * whose name gives its type.
  */
+import { asBuffer } from "../../core/bytes.js";
 import type { covey } from "../../proto/generated/covey.js";
 import { fromEntries, type Field, type JsonObject } from "./fields.js";
 
@@ -75,7 +76,7 @@ function attributesFromJson(json: JsonObject): Attributes {
 }
 
 function base64(value: Uint8Array): string {
-  return Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString("base64");
+  return asBuffer(value).toString("base64");
 }
 
 function bytes(text: string): Uint8Array {

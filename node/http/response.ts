@@ -9,6 +9,7 @@ import type { Socket } from "node:net";
 import type { Writable } from "node:stream";
 import { crc32 } from "node:zlib";
 import { forEachSlice, SLICE_BYTES } from "../../core/byte-slices.js";
+import { asBuffer } from "../../core/bytes.js";
 import type { Clock } from "../../core/clock.js";
 
 /** Bodies up to this length are joined to the head in one string. Longer ones are cheaper to write separately. */
@@ -138,8 +139,5 @@ async function writeInSlices(
  * separately.
  */
 function oneCharacterPerByte(bytes: Uint8Array): string {
-  const buffer = Buffer.isBuffer(bytes)
-    ? bytes
-    : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  return buffer.toString("latin1");
+  return asBuffer(bytes).toString("latin1");
 }

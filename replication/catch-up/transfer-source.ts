@@ -7,7 +7,7 @@
  * ends with a record of one operation, whose key tells every such snapshot where to continue (R11).
  */
 import { crc32 } from "node:zlib";
-import { compareBytes } from "../../core/bytes.js";
+import { compareBytes, keyAfter } from "../../core/bytes.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { reached } from "../../core/reached.js";
 import type { Family, Row, Snapshot } from "../../storage/store.js";
@@ -17,7 +17,6 @@ import type { Replica } from "../consensus/replica.js";
 import type { TransferChunk, TransferRequest } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import type { LogRetention } from "../log/log-retention.js";
-import { keyAfter } from "../log/pages.js";
 import type { KnownOperation } from "../log/recent-operations.js";
 import {
   APPLIED_KEY,

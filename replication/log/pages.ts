@@ -1,4 +1,5 @@
 /** Paged scans, for ranges that may be too large to read in one go. */
+import { keyAfter } from "../../core/bytes.js";
 import type { Family, Range, Reader, Row } from "../../storage/store.js";
 
 /** Yields the rows in ascending order, at most `limit` at a time. No page is empty. */
@@ -13,9 +14,4 @@ export async function* pagesOf(
     if (rows.length < limit) return;
     from = keyAfter(rows.at(-1)!.key);
   }
-}
-
-/** Returns the smallest key greater than `key`. */
-export function keyAfter(key: Uint8Array): Uint8Array {
-  return Buffer.concat([key, Uint8Array.of(0)]);
 }

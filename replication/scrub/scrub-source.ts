@@ -2,7 +2,7 @@
  * One replica's side of a scrub. It takes a snapshot at exactly one applied index and serves it, first as a Merkle tree
  * and then row by row. It then replaces any rows that differ from the majority's.
  */
-import { bytesToMapKey, compareBytes } from "../../core/bytes.js";
+import { bytesToMapKey, compareBytes, keyAfter } from "../../core/bytes.js";
 import { isRecentId, type LogIndex, type NodeId } from "../../core/ids.js";
 import type { Family, Reader, Row, Snapshot } from "../../storage/store.js";
 import { decodeEntry } from "../consensus/entry.js";
@@ -20,7 +20,7 @@ import type {
 } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import type { LogRetention } from "../log/log-retention.js";
-import { keyAfter, pagesOf } from "../log/pages.js";
+import { pagesOf } from "../log/pages.js";
 import { APPLIED_KEY, decodeApplied, SCRUBBED_RANGES } from "../log/records.js";
 import { sameBytes, type RowPage } from "./row-vote.js";
 

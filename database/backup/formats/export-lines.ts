@@ -4,6 +4,7 @@
  *
  * Source: "DynamoDB table export output format" in the Amazon DynamoDB Developer Guide.
  */
+import { asBuffer } from "../../../core/bytes.js";
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";
 
 export type ExportFormat = "DYNAMODB_JSON" | "ION";
@@ -21,8 +22,7 @@ const ITEM_START = Buffer.from('{"Item":');
 const LINE_END = Buffer.from("}\n");
 const ION_KEYWORDS: ReadonlySet<string> = new Set(["null", "true", "false", "nan"]);
 
-const textOf = (json: Uint8Array): string =>
-  Buffer.from(json.buffer, json.byteOffset, json.length).toString();
+const textOf = (json: Uint8Array): string => asBuffer(json).toString();
 
 export const parseImage = (json: Uint8Array): Item => JSON.parse(textOf(json)) as Item;
 

@@ -1,7 +1,8 @@
 /** Finds and opens the objects of a base, and the segments of a span of time. */
+import { asBuffer } from "../../../core/bytes.js";
 import { DamagedObjectError } from "../../../core/object-store.js";
 import type { BackupStore } from "../store/backup-store.js";
-import { asBuffer, linesOf, splitReferences, type Line, type ObjectReference } from "./lines.js";
+import { linesOf, splitReferences, type Line, type ObjectReference } from "./lines.js";
 import { LIST_SUFFIX, logPrefix, parseName, segmentName, tokensIn } from "./names.js";
 import type { Point } from "./point.js";
 

@@ -2,8 +2,9 @@
  * An external merge sort of changes by token and key. The changes of one item keep their order. Memory does not depend
  * on how many changes there are, or on how they are spread over the tokens.
  */
+import { asBuffer } from "../../../core/bytes.js";
 import { CoveyError } from "../../../core/errors.js";
-import { asBuffer, linesOf, type Line } from "./lines.js";
+import { linesOf, type Line } from "./lines.js";
 import type { Scratch, ScratchFile } from "./scratch.js";
 
 export interface SortLimits {

@@ -6,6 +6,7 @@
  * `old` is optional (B10). The tabs (⇥) are whitespace to a JSON parser. Canonical JSON contains neither tabs nor line
  * breaks, so they let a reader cut out the items without parsing them.
  */
+import { asBuffer } from "../../../core/bytes.js";
 import { tokenText } from "./names.js";
 
 /** Writers start a new object at this size. One more line, with two of the largest items, keeps it below 16 MiB. */
@@ -46,9 +47,6 @@ const OLD = Buffer.from(',\t"old":');
 const END = Buffer.from("}\n");
 const FIELD_BYTES = '\t"new":'.length;
 const HEAD = /^\{"second":(\d+),"token":"(\w{8})","key":"(\w*)",$/;
-
-export const asBuffer = (bytes: Uint8Array): Buffer =>
-  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 
 export function encodeLine({ second, token, key, item, old }: ItemChange): Buffer {
   const head = `{"second":${second},"token":"${tokenText(token)}","key":"${asBuffer(key).toString("hex")}",\t"new":`;

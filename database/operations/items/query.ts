@@ -1,4 +1,4 @@
-import { compareBytes } from "../../../core/bytes.js";
+import { compareBytes, keyAfter } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
 import type { PageRequest } from "../../commands/read-request.js";
 import type { Page } from "../../commands/read-result.js";
@@ -10,7 +10,7 @@ import {
   type KeyAttribute,
   type KeyTerms,
 } from "../../expressions/expressions.js";
-import { keyAfter, type KeyRange } from "../../records/record-key.js";
+import { type KeyRange } from "../../records/record-key.js";
 import { queryRange, schemaOf, type QueryRange } from "../../tables/query-range.js";
 import { startKeyOf, type StartKey } from "../../tables/start-key.js";
 import * as members from "../../validation/members.js";

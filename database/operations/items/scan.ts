@@ -1,7 +1,7 @@
+import { keyAfter } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
 import type { Item } from "../../../core/items/attribute-value.js";
 import { TOKEN_COUNT } from "../../../core/token.js";
-import { keyAfter } from "../../records/record-key.js";
 import { scanRange } from "../../tables/query-range.js";
 import { invalidStartKey, startKeyOf, type StartKey } from "../../tables/start-key.js";
 import { keyNames, type TableDefinition } from "../../tables/table-definition.js";

@@ -2,11 +2,10 @@
  * Plans which rows a SELECT reads, and in what order: either ranges within the partition keys it names, or a whole
  * table or index.
  */
-import { compareBytes } from "../../../core/bytes.js";
+import { compareBytes, keyAfter } from "../../../core/bytes.js";
 import type { Partitions, ReadOptions } from "../../../replication/partitions.js";
 import { encodeReadRequest, type PageRequest } from "../../commands/read-request.js";
 import { decodePage, type Page } from "../../commands/read-result.js";
-import { keyAfter } from "../../records/record-key.js";
 import { scanRange, type QueryRange } from "../../tables/query-range.js";
 import type { ReadSource } from "../items/page-members.js";
 import { readSteps } from "../items/page-steps.js";

@@ -3,7 +3,7 @@
  * a Query. Any other reads all rows, like a Scan. Conditions that the ranges do not cover become a filter.
  */
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";
-import { compareBytes } from "../../../core/bytes.js";
+import { compareBytes, keyAfter } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
 import { decodeItem, encodeItem } from "../../../core/items/item-codec.js";
 import type { ReadOptions } from "../../../replication/partitions.js";
@@ -20,7 +20,6 @@ import { conjunctsOf } from "../../../core/expressions/joined.js";
 import { joinedByAnd, namedItem } from "../../partiql/named-item.js";
 import type { OrderTerm, ParsedStatement, SelectStatement } from "../../../core/partiql/statement.js";
 import { valuesOf, type StatementValues } from "../../partiql/statement-values.js";
-import { keyAfter } from "../../records/record-key.js";
 import { schemaOf } from "../../tables/query-range.js";
 import { lastEvaluatedKey } from "../../tables/start-key.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
