@@ -75,7 +75,7 @@ export const pure = [
 
 /** Modules that pure folders may import, besides each other. */
 const pureImports = [
-  "^core/(async/backoff|ballot|bounded-map|byte-writer|crypto/aead|errors|fault-tolerance|ids|json-document|node-key|partition-map|random|reached|token|version)[.]ts$",
+  "^core/(async/backoff|ballot|bounded-map|byte-writer|bytes|crypto/aead|errors|fault-tolerance|ids|json-document|node-key|partition-map|random|reached|token|version)[.]ts$",
   "^replication/machine[.]ts$",
   "^node_modules/(hashring|zod)/",
   // For hashes. eslint.config.js forbids its randomness.
