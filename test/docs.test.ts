@@ -4,9 +4,12 @@
  *
  * Paths are relative to the document or the root, and may be shortened to a suffix. In a folder's README, only files
  * under that folder may be shortened.
+ *
+ * If a link to a `.ts` file has other text in backticks than a path, that text is a symbol, and the file must declare it.
  */
 import { readFileSync, readdirSync } from "node:fs";
 import { dirname, join, normalize } from "node:path";
+import ts from "typescript";
 import { describe, expect, it } from "vitest";
 import { anchorOf } from "../docs/.vitepress/links.js";
 
@@ -20,6 +23,7 @@ const topFolders = paths.filter((path) => !path.includes("/") && paths.some((p) 
 const SOURCE = /^[\w./-]+\.(ts|md|proto)$/;
 const IN_FOLDER = new RegExp(`^(${topFolders.join("|")})/[\\w./-]*$`);
 const BUILT = /\bdist\/([\w./-]+)\.js\b/g;
+const CODE_LINK = /\[`([^`\n]+)`\]\((?!https?:)([^)#\s]+\.ts)\)/g;
 
 describe.each(paths.filter((path) => path.endsWith(".md")))("the document %s", (document) => {
   const text = readFileSync(join(root, document), "utf8");
@@ -44,6 +48,16 @@ describe.each(paths.filter((path) => path.endsWith(".md")))("the document %s", (
     expect(broken.map(([link]) => link)).toEqual([]);
   });
 
+  it("links symbols to the files that declare them", () => {
+    const undeclared = [...text.matchAll(CODE_LINK)]
+      .filter(([, symbol]) => !SOURCE.test(symbol!))
+      .filter(
+        ([, symbol, target]) =>
+          !symbolsIn(readFileSync(join(root, folder, target!), "utf8")).includes(symbol!),
+      );
+    expect(undeclared.map(([link]) => link)).toEqual([]);
+  });
+
   it("names npm scripts that exist", () => {
     const named = [...text.matchAll(/npm run ([\w:]+)/g)].map(([, script]) => script!);
     expect(named.filter((script) => !scripts.includes(script))).toEqual([]);
@@ -54,6 +68,26 @@ describe.each(paths.filter((path) => path.endsWith(".md")))("the document %s", (
     if (paths.includes(wanted) || paths.includes(normalize(join(folder, wanted)))) return true;
     return paths.some((candidate) => candidate.startsWith(scope) && candidate.endsWith(`/${wanted}`));
   }
+});
+
+it("a file's symbols are what it declares, not what it imports, calls or mentions", () => {
+  const source = `
+    import { imported } from "./other.js";
+    /** function mentioned() {} */
+    export const value = imported();
+    export function run() { const local = called(); }
+    class First { open() { this.close(); } #read() {} readonly #onData = () => {}; }
+    class Second { close() {} }`;
+  expect(symbolsIn(source)).toEqual([
+    "value",
+    "run",
+    "First",
+    "First.open",
+    "First.#read",
+    "First.#onData",
+    "Second",
+    "Second.close",
+  ]);
 });
 
 describe("numbered rules", () => {
@@ -69,6 +103,11 @@ describe("numbered rules", () => {
   it("have unique ids, because the code cites them by id alone", () => {
     expect(ids).toContain("R1");
     expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
+  });
+
+  it("include those that the tour cites", () => {
+    const cited = readFileSync(join(root, "docs/tour.md"), "utf8").match(/\b[A-Z]\d+\b/g)!;
+    expect(cited.filter((id) => !ids.includes(id))).toEqual([]);
   });
 
   it("do not use the id S3, which reads as the storage service", () => {
@@ -128,4 +167,17 @@ function pathsIn(folder: string): string[] {
 function anchorsOf(path: string): string[] {
   const headings = readFileSync(join(root, path), "utf8").matchAll(/^#+ (.+)$/gm);
   return [...headings].map(([, heading]) => `#${anchorOf(heading!)}`);
+}
+
+/** Returns the functions, variables and classes at the top level of a file, and each class's members as `Class.member`. */
+function symbolsIn(source: string): string[] {
+  const file = ts.createSourceFile("source.ts", source, ts.ScriptTarget.Latest);
+  const nameOf = ({ name }: ts.NamedDeclaration): string[] => (name ? [name.getText(file)] : []);
+  return file.statements.flatMap((statement) => {
+    if (ts.isFunctionDeclaration(statement)) return nameOf(statement);
+    if (ts.isVariableStatement(statement)) return statement.declarationList.declarations.flatMap(nameOf);
+    if (!ts.isClassDeclaration(statement)) return [];
+    const members = statement.members.flatMap(nameOf);
+    return nameOf(statement).flatMap((name) => [name, ...members.map((member) => `${name}.${member}`)]);
+  });
 }

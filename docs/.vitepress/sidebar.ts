@@ -77,6 +77,7 @@ export function sections(): Section[] {
     section(
       "Internals",
       [
+        "docs/tour.md",
         "ARCHITECTURE.md",
         ["docs/protocol.md", "The protocol"],
         ["docs/gossip-measurements.md", "Failure detection"],
