@@ -74,7 +74,7 @@ describe("imports", () => {
   /** The imports of each file in a small sample repository. They import a type, or the module if they begin with "!". */
   const FILES: Record<string, readonly string[]> = {
     "core/ids": [],
-    "core/pause": [],
+    "core/async/pause": [],
     "core/system": [],
     "storage/first": ["./second"],
     "storage/second": ["./first"],
@@ -85,12 +85,12 @@ describe("imports", () => {
     "database/right/b": [],
     "database/clocked": ["!../core/system"],
     "cli/program": [],
-    "node/admin/api/routes": ["../../../core/ids"],
+    "node/admin/api/routes": ["../../../core/async/pause"],
     "node/main": ["../cli/program"],
     "node/runtime/files": ["!../../storage/first"],
     "node/upward": ["../cli/program"],
     "ring/pure": ["../core/ids"],
-    "ring/waiting": ["../core/pause"],
+    "ring/waiting": ["../core/async/pause"],
   };
   let violations: string[];
 

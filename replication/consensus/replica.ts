@@ -9,7 +9,7 @@
  *
  * Rejected alternative: unordered per-item registers. docs/adr/0003 has a counterexample for merging log tails.
  *
- * R1 … R36 refer to docs/protocol.md. Each role's file cites its sources, and `Output` states the durability contract.
+ * Rules such as R1 refer to docs/protocol.md. Each role's file cites its sources, and `Output` states the durability contract.
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
