@@ -20,6 +20,10 @@ const SYSTEM_PARTITION = 4;
 
 const frameOf = (bytes: string) => readFrame(Buffer.from(bytes, "base64"), new StringCache()) as Frame;
 
+/** A recording has the names that its release gave to decoded fields. Only their numbers are sent. */
+const withCurrentNames = (decoded: object) =>
+  JSON.parse(JSON.stringify(decoded).replaceAll('"question":', '"requestNumber":')) as object;
+
 it("this release's messages have been recorded for compatibility tests", () => {
   expect(recordedReleases()).toContain(VERSION);
 });
@@ -34,7 +38,7 @@ describe.each(recordedReleases())("the messages of %s", (release) => {
 
   it("decode to the same values", () => {
     for (const { bytes, decoded } of [...frames, ...generatedFrames])
-      expect(plain(frameOf(bytes))).toMatchObject(decoded);
+      expect(plain(frameOf(bytes))).toMatchObject(withCurrentNames(decoded));
     for (const { bytes, decoded } of packets)
       expect(plain(decodePacket(Buffer.from(bytes, "base64")))).toMatchObject(decoded);
   });
