@@ -36,7 +36,7 @@ describe("the rules for code blocks in the docs", () => {
     [`<!-- test: skipp -->\n${block("sh")}`, "unknown option"],
     [`<!-- test: fails -->\nSome text\n${block("sh")}`, "no block follows"],
     [`<!-- test: replace A with B -->\n${block("sh")}`, "cannot replace"],
-  ])("refuse %j", (markdown, problem) => {
+  ])("refuse the malformed Markdown %j", (markdown, problem) => {
     expect(() => scriptOf("page", parseBlocks(markdown))).toThrow(problem);
   });
 
@@ -46,7 +46,10 @@ describe("the rules for code blocks in the docs", () => {
     ["a\nb", "b\na\n", false],
     ["1", "12\n", false],
     ["a … b", "a \n b\n", false],
-  ])("match the expected output %j against %j: %s", (expected, printed, matches) => {
-    expect(new RegExp(patternOf(expected), "m").test(printed)).toBe(matches);
-  });
+  ])(
+    "decide whether the documented output %j matches the actual output %j: %s",
+    (expected, printed, matches) => {
+      expect(new RegExp(patternOf(expected), "m").test(printed)).toBe(matches);
+    },
+  );
 });

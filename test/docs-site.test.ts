@@ -6,7 +6,7 @@ import { testedPages } from "./support/code-blocks.js";
 
 const listed = sections().flatMap(({ pages }) => pages.map(({ path }) => path));
 
-it("every page is in docs/.vitepress/sidebar.ts, once", () => {
+it("every documentation page except the home page is listed exactly once in the site's sidebar", () => {
   expect(testedPages().filter((page) => !listed.includes(page))).toEqual(["docs/index.md"]);
   expect(listed.filter((page, i) => listed.indexOf(page) !== i)).toEqual([]);
 });

@@ -31,7 +31,7 @@ describe.each(paths.filter((path) => path.endsWith(".md")))("the document %s", (
   /** Only paths under this prefix may be shortened. */
   const scope = document.endsWith("/README.md") ? `${folder}/` : "";
 
-  it("names files that exist", () => {
+  it("mentions only files that exist", () => {
     const named = [...text.matchAll(/`([^`\n]+)`/g)]
       .map(([, span]) => span!)
       .filter((span) => SOURCE.test(span) || IN_FOLDER.test(span));
@@ -48,7 +48,7 @@ describe.each(paths.filter((path) => path.endsWith(".md")))("the document %s", (
     expect(broken.map(([link]) => link)).toEqual([]);
   });
 
-  it("links symbols to the files that declare them", () => {
+  it("links each code symbol to a file that declares it", () => {
     const undeclared = [...text.matchAll(CODE_LINK)]
       .filter(([, symbol]) => !SOURCE.test(symbol!))
       .filter(
@@ -58,7 +58,7 @@ describe.each(paths.filter((path) => path.endsWith(".md")))("the document %s", (
     expect(undeclared.map(([link]) => link)).toEqual([]);
   });
 
-  it("names npm scripts that exist", () => {
+  it("mentions only npm scripts that exist", () => {
     const named = [...text.matchAll(/npm run ([\w:]+)/g)].map(([, script]) => script!);
     expect(named.filter((script) => !scripts.includes(script))).toEqual([]);
   });
@@ -70,7 +70,7 @@ describe.each(paths.filter((path) => path.endsWith(".md")))("the document %s", (
   }
 });
 
-it("a file's symbols are what it declares, not what it imports, calls or mentions", () => {
+it("the link checker counts as a file's symbols only what it declares, not what it imports, calls or mentions", () => {
   const source = `
     import { imported } from "./other.js";
     /** function mentioned() {} */
@@ -90,7 +90,7 @@ it("a file's symbols are what it declares, not what it imports, calls or mention
   ]);
 });
 
-describe("numbered rules", () => {
+describe("the numbered design rules in the documentation, such as R1,", () => {
   const WORDS_MAX = 60;
   /** A rule is a table row that starts with its id. Its further parts are the rows below whose first cell is empty. */
   const rules = paths
@@ -105,35 +105,35 @@ describe("numbered rules", () => {
     expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
   });
 
-  it("include those that the tour cites", () => {
+  it("include every rule that docs/tour.md cites", () => {
     const cited = readFileSync(join(root, "docs/tour.md"), "utf8").match(/\b[A-Z]\d+\b/g)!;
     expect(cited.filter((id) => !ids.includes(id))).toEqual([]);
   });
 
-  it("do not use the id S3, which reads as the storage service", () => {
+  it("do not use the id S3, which could be mistaken for Amazon S3", () => {
     expect(ids).not.toContain("S3");
   });
 
-  it("start with a name of at most 8 words: bold for the rule, italic for each further part", () => {
+  it("start with a bold name of at most 8 words, and each of their sub-rules with an italic one", () => {
     const isNamed = (part: string, i: number) =>
       /^(\*+)[^*\s]+(?: [^*\s]+){0,7}\.\1 \S/.exec(part)?.[1] === (i === 0 ? "**" : "*");
     expect(rules.filter(({ parts }) => !parts.every(isNamed)).map(({ id }) => id)).toEqual([]);
   });
 
-  it(`have no part of more than ${WORDS_MAX} words, not counting its name`, () => {
+  it(`have at most ${WORDS_MAX} words per rule or sub-rule, not counting its name`, () => {
     const isLong = (part: string) => part.replace(/^\*+[^*]+\*+ /, "").split(/\s+/).length > WORDS_MAX;
     expect(rules.filter(({ parts }) => parts.some(isLong)).map(({ id }) => id)).toEqual([]);
   });
 });
 
-describe("the promises of SECURITY.md", () => {
+describe("the security guarantees in SECURITY.md", () => {
   const [promises, tests] = readFileSync(join(root, "SECURITY.md"), "utf8").split("\n## Tests\n") as [
     string,
     string,
   ];
   const rows = [...tests.matchAll(/^\| (.+?) \| (`.+) \|$/gm)];
 
-  it("each have a test", () => {
+  it("each have a row in that document's table of tests", () => {
     const attackers = /^\| someone who .*\n.*\n((?:\|.*\n)+)/m
       .exec(promises)![1]!
       .replace(/\[|\]\(.*?\)/g, "");
@@ -144,7 +144,7 @@ describe("the promises of SECURITY.md", () => {
     expect(wanted.filter((one) => !rows.some(([, promise]) => promise!.split(":")[0] === one))).toEqual([]);
   });
 
-  it("name tests that exist", () => {
+  it("cite only test files and test titles that exist", () => {
     for (const [, file, titles] of tests.matchAll(/`(\S+\.ts)`([^`|]*)/g)) {
       const source = readFileSync(join(root, "test", file!), "utf8");
       for (const [, title] of titles!.matchAll(/"(.+?)"/g))

@@ -22,7 +22,7 @@ it.each([
   "Date.now()",
   'randomUUID(); import { randomUUID } from "node:crypto"',
   'statfs(""); import { statfs } from "node:fs/promises"',
-])("the runtime of a node may not use %s", async (code) => {
+])("the linter forbids direct use of the clock, randomness or files in node/runtime: %s", async (code) => {
   expect(await brokenRules(`export const x = ${code};`, "node/runtime/new.ts")).toEqual([
     expect.stringMatching(/^no-restricted-/),
   ]);
@@ -33,12 +33,12 @@ it.each([
   "const WRITES_AT_ONCE = 1",
   "function lastAnswer() {}",
   "class A { #patienceMs = 1 }",
-])("a name may not contain a retired word: %s", async (code) => {
+])("the linter rejects an identifier that contains a word on the project's banned list: %s", async (code) => {
   expect(await brokenRules(`export ${code}`, "cli/new.ts")).toEqual(["id-match"]);
 });
 
-describe("a pure folder", () => {
-  it("may compute", async () => {
+describe("in folders reserved for deterministic code without I/O, the linter", () => {
+  it("allows pure computation such as hashing", async () => {
     const code = 'import { createHash } from "node:crypto"; export const x = createHash("md5");';
     expect(await brokenRules(code)).toEqual([]);
   });
@@ -63,14 +63,14 @@ describe("a pure folder", () => {
     '1; export * from "node:fs"',
     'new Worker(""); import { Worker } from "node:worker_threads"',
     'readFileSync(0); import { readFileSync } from "fs"',
-  ])("may not use %s", async (code) => {
+  ])("forbids %s", async (code) => {
     expect(await brokenRules(`export const x = ${code};`)).toContainEqual(
       expect.stringMatching(/^no-restricted-/),
     );
   });
 });
 
-describe("imports", () => {
+describe("the lint rules for imports say that an import", () => {
   /** The imports of each file in a small sample repository. They import a type, or the module if they begin with "!". */
   const FILES: Record<string, readonly string[]> = {
     "core/ids": [],
@@ -133,13 +133,13 @@ describe("imports", () => {
     expect(violations).toContain(violation);
   });
 
-  it("may lead from node to cli only in an entry point", () => {
+  it("may lead from the node folder to the cli folder only in an entry point such as node/main", () => {
     expect(violations.filter((violation) => /^node.(main|upward)/.test(violation))).toEqual([
       expect.stringMatching(/^node\/upward.ts: node-may-use-/),
     ]);
   });
 
-  it("may lead from pure code to pure code", () => {
+  it("may lead from one side-effect-free module to another", () => {
     expect(violations.filter((violation) => violation.startsWith("ring/pure"))).toEqual([]);
   });
 });

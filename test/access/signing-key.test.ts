@@ -18,7 +18,7 @@ it.each([
   ["altered", `${SIGNATURE.slice(0, -1)}0`],
   ["in upper case", SIGNATURE.toUpperCase()],
   ["ended by a wide character with the right low byte", `${SIGNATURE.slice(0, -1)}\u0131`],
-])("refuses a signature that is %s, even right after the valid one", (_, signature) => {
+])("refuses a request signature that is %s, even right after accepting the valid one", (_, signature) => {
   expect(key.accepts(SIGNATURE, DATE, REQUEST)).toBe(true);
   expect(key.accepts(signature, DATE, REQUEST)).toBe(false);
 });

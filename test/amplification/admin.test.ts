@@ -29,7 +29,7 @@ const POSTS = Object.values(ADMIN_ROUTES).flatMap((route) =>
 );
 
 it.each(POSTS)(
-  "the response and log output of POST %s are bounded, whatever one of its fields holds",
+  "POST %s keeps its response and log output small when any one field holds a malicious value",
   async (path, input) => {
     const server = await startAdminServer();
     const found: string[] = [];

@@ -58,7 +58,7 @@ async function formOf(Action: string): Promise<Record<string, string>> {
 }
 
 it.each([...ACTIONS.keys(), "GetSessionToken"])(
-  "the cost of IAM request %s is bounded, whatever one of its parameters holds",
+  "the IAM action %s uses bounded resources when any one parameter holds a malicious value",
   async (action) => {
     const valid = await formOf(action);
     const forms = Object.entries(valid).flatMap(([name, value]) => {

@@ -46,7 +46,7 @@ function lengthOf(item: unknown): number {
 }
 
 describe.each(Object.keys(FILES) as ImportFormat["name"][])("an imported record in %s", (name) => {
-  it("is refused with a short reason, or is no larger than its line or an item", async () => {
+  it("either is refused with a short error, or parses to at most its own length plus the item size limit", async () => {
     const formats = { ...LAZY_FORMATS, within: <T>(_limitMs: number, work: () => T) => work() };
     for (const [what, lines] of Object.entries(FILES[name])) {
       const parser = await newLineParser({ name, delimiter: ",", header: undefined, keys: [] }, formats);

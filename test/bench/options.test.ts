@@ -57,7 +57,7 @@ describe("the options of the benchmark", () => {
       "--rates 500 --operations Query --connections 1,3",
       ["Query, 1 connection", "Query, 3 connections", "Mixed, 500/s"],
     ],
-  ])("%s selects the expected loads", (args, names) => {
+  ])("the flags %s select the expected workloads", (args, names) => {
     expect(loadsOf(parseOptions(["--protocols", "http", ...args.split(" ")])).map(loadName)).toEqual(names);
   });
 

@@ -6,7 +6,7 @@ import { freePlacement } from "../support/free-placement.js";
 // Mock the free-port check, because probing this many ports could steal one from a node that another test is starting.
 vi.mock("../../cli/local-cluster/free-ports.js");
 
-it("gives different ports to clusters whose nodes are not listening yet", async () => {
+it("two benchmark clusters get different ports, even if neither is listening yet", async () => {
   vi.spyOn(Math, "random").mockReturnValueOnce(0.5).mockReturnValueOnce(0.5);
   const ports: number[] = [];
   for (let i = 0; i < 2; i++)

@@ -18,7 +18,7 @@ const items: readonly Item[] = [
   { pk: { S: "d" }, color: { S: "" } },
 ];
 
-describe("the projection of a table (I9)", () => {
+describe("the checker that compares a global index with its table (I9)", () => {
   test("has a row for each item that has the index's keys, with the attributes that it projects", () => {
     const stats = { count: 1, bytes: itemSize(rowOfRed) };
     checkIndexProjection(byColor, items, { rows: [rowOfRed], stats });
@@ -31,7 +31,7 @@ describe("the projection of a table (I9)", () => {
     ["and the item gives", items, [{ ...rowOfRed, size: { N: "2" } }]],
     ["which no item gives", [], [rowOfRed]],
     ["has two rows", items, [rowOfRed, { ...rowOfRed, color: { S: "blue" } }]],
-  ])("is reported as violated with the message: %s", (what, of, rows) => {
+  ])("reports a mismatch with a message that contains: %s", (what, of, rows) => {
     expect(() => checkIndexProjection(byColor, of, { rows })).toThrow(new RegExp(`^I9: byColor .*${what}`));
   });
 

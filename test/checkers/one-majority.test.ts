@@ -19,25 +19,25 @@ function sweep(epochs: Readonly<Record<string, PartitionConfiguration>>): Config
   return new Map(Object.entries(epochs).map(([nodeId, configuration]) => [nodeId, [configuration]]));
 }
 
-it("detects two separate majorities", () => {
+it("the split-brain checker detects two majorities of one partition under different configurations", () => {
   const split = sweep({ a: OLD, b: OLD, c: NEW, d: NEW });
   expect(() => checkOneMajority(split, split)).toThrow(
     "I11: partition 0 has two majorities: a, b under epoch 2 (learners); c, d under epoch 4 (stable)",
   );
 });
 
-it("accepts a joint configuration while a minority still has the old one", () => {
+it("the split-brain checker accepts a joint configuration while a minority still has the old one", () => {
   const joint = sweep({ a: OLD, b: JOINT, c: JOINT, d: JOINT });
   expect(() => checkOneMajority(joint, joint)).not.toThrow();
 });
 
-it("ignores a node whose configuration changed between two sweeps", () => {
+it("the split-brain checker ignores a node whose configuration changed between two polls", () => {
   const before = sweep({ a: OLD, b: OLD, c: JOINT, d: JOINT });
   const after = sweep({ a: OLD, b: JOINT, c: NEW, d: NEW });
   expect(() => checkOneMajority(before, after)).not.toThrow();
 });
 
-it("ignores a node that is missing from one of the two sweeps", () => {
+it("the split-brain checker ignores a node that answered only one of two polls", () => {
   const after = sweep({ a: OLD, b: OLD, c: NEW, d: NEW });
   expect(() => checkOneMajority(sweep({ a: OLD, c: NEW, d: NEW }), after)).not.toThrow();
 });

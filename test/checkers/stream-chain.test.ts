@@ -52,7 +52,7 @@ describe("the stream checker (I10)", () => {
     ["a change appears twice", [first, second, record(3, "a", "b")]],
     ["nothing has changed", [first, record(2, "a", "a")]],
     ["the item was there before", [second]],
-  ])("reports a broken chain when %s", (_, records) => {
+  ])("reports an item's stream records as inconsistent when %s", (_, records) => {
     read(undefined, ...records);
     expect(() => chain.check(NOTHING)).toThrow(/^I10: s shows/);
   });

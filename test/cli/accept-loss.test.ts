@@ -13,7 +13,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(path, { recursive: true, force: true }));
 
-it("accept-loss lets a distrusted store vote again, and makes the next start treat its data as complete", async () => {
+it("covey accept-loss lets a node that has lost synced writes vote again with the data that it has left", async () => {
   const before = await open();
   await before.distrust("the store lacks writes that were synced");
   await mkdir(before.storePath);
@@ -28,7 +28,7 @@ it("accept-loss lets a distrusted store vote again, and makes the next start tre
   expect(await acceptLoss(path)).toMatch(/: no data loss is known yet/);
 });
 
-it("accept-loss applies to the whole of the next start, and to no later one", async () => {
+it("covey accept-loss stays in effect for the node's next run, but not for later runs", async () => {
   await (await open()).close();
   await acceptLoss(path);
   const next = await open();
@@ -40,7 +40,7 @@ it("accept-loss applies to the whole of the next start, and to no later one", as
   await later.close();
 });
 
-it("accept-loss is refused while the node runs, or if there is no data directory", async () => {
+it("covey accept-loss is refused while the node runs, or if there is no data directory", async () => {
   const running = await open();
   await expect(acceptLoss(path)).rejects.toMatchObject({ problem: "directory-locked" });
   await running.close();

@@ -10,7 +10,7 @@ function clientAt(port: number): AdminClient {
   return new AdminClient(`127.0.0.1:${port}`, Connection.of({}, {}));
 }
 
-it("the admin client sends the input and returns the output", async () => {
+it("the admin client passes a call's arguments to the server and returns its result", async () => {
   const state = { draining: true, handedOver: true, leading: 2 };
   const begin = vi.fn(() => Promise.resolve(state));
   const { port } = await startAdminServer({ drain: { begin, end: vi.fn() } });
@@ -18,7 +18,7 @@ it("the admin client sends the input and returns the output", async () => {
   expect(begin).toHaveBeenCalledWith(5);
 });
 
-it("returns the output of an unhealthy probe, but throws any other 503 with its code", async () => {
+it("the admin client returns the body of a failed health check, but throws on any other HTTP 503", async () => {
   const { port } = await startAdminServer({ livenessError: () => "hung", notReadyReason: () => "draining" });
   const client = clientAt(port);
   expect(await client.call("liveness")).toBe("hung\n");
@@ -31,7 +31,7 @@ it.each([
   [200, "<html>", /unexpected response/],
   [502, "<html>", /replied 502/],
 ])(
-  "throws without a code for status %d with %s, so that another node is tried",
+  "treats HTTP %d with the unexpected body %s as an error that allows trying another node",
   async (status, body, message) => {
     const server = createServer((_, response) => response.writeHead(status).end(body));
     await once(server.listen(0, "127.0.0.1"), "listening");

@@ -41,16 +41,19 @@ it.each<[Partial<BackupStatus>, RegExp]>([
     /^problem The daily check/,
   ],
   [{ failures: [{ ...FAILURE, kind: "import" }] }, /^$/],
-])("the backup check gives the expected finding, and no other, for case %#", (changes, expected) => {
-  const status = backupStatus(changes);
-  const found = [...backupTroubles(status), ...unprotectedTables(status)];
-  const text = found.map(({ level, message, advice }) => `${level} ${message} ${advice}`).join();
-  expect(found.length).toBeLessThan(2);
-  expect(text).toMatch(expected);
-  for (const [path] of text.matchAll(/docs\S+md/g)) expect(existsSync(path), path).toBe(true);
-});
+])(
+  "the health check of backups reports only the expected problem, if any, for sample status %#",
+  (changes, expected) => {
+    const status = backupStatus(changes);
+    const found = [...backupTroubles(status), ...unprotectedTables(status)];
+    const text = found.map(({ level, message, advice }) => `${level} ${message} ${advice}`).join();
+    expect(found.length).toBeLessThan(2);
+    expect(text).toMatch(expected);
+    for (const [path] of text.matchAll(/docs\S+md/g)) expect(existsSync(path), path).toBe(true);
+  },
+);
 
-it("backups add one line to covey status, and a few warnings with the open gap first", () => {
+it("covey status sums up backups in one line, and warns of the newest gaps in point-in-time recovery", () => {
   expect(describeBackups(backupStatus({ store: undefined }))).toBe("");
   const tables = [{ ...TABLE, gaps: [gap(1, 2), gap(3, 4), gap(5, 6), gap(7, 8), gap(9)] }];
   expect(describeBackups(backupStatus({ tables })).split("\n")).toEqual([

@@ -86,7 +86,7 @@ const inTurn =
   (_request: Request, earlier: readonly Request[]): Response =>
     responses[earlier.length]!;
 
-it("retries a write under the same id, and numbers the attempts", async () => {
+it("the CLI retries a write with the same idempotency id and an increasing attempt number", async () => {
   const { error, requests } = await covey("put things", inTurn("hang up", UNKNOWN, DONE));
   expect(error).toBeUndefined();
   expect(requests.map(({ id, attempt }) => [id, attempt])).toEqual(
@@ -116,7 +116,7 @@ it.each([
   expect(requests).toHaveLength(responses.length);
 });
 
-it("resends the deletes that come back unprocessed", async () => {
+it("covey table empty resends the deletes that come back unprocessed", async () => {
   const keys = ["1", "2", "3"].map((N) => ({ id: { N } }));
   const deletes = (from: number): object => ({
     things: keys.slice(from).map((Key) => ({ DeleteRequest: { Key } })),
@@ -129,7 +129,7 @@ it("resends the deletes that come back unprocessed", async () => {
   expect(requests.slice(1).map(({ body }) => body["RequestItems"])).toEqual([deletes(0), deletes(2)]);
 });
 
-it("retries with a new operation id if a batch's outcome stays unknown", async () => {
+it("covey import resends a batch with a new idempotency id if its outcome stays unknown after many retries", async () => {
   const { error, requests } = await covey("import things", ({ id }, [first]) =>
     id === (first?.id ?? id) ? UNKNOWN : DONE,
   );
@@ -147,7 +147,7 @@ it.each<[string, string, (request: Request) => Response]>([
   ],
   ["import things", "may or may not have been applied", () => "hang up"],
   ["export things --parallel 1", "the output is incomplete", () => THROTTLED],
-])("%s times out with exit code 2", async (line, message, respond) => {
+])("the command covey %s exits with code 2 when its retries time out", async (line, message, respond) => {
   expect((await covey(line, respond)).error).toMatchObject({
     exitCode: 2,
     message: expect.stringContaining(message),

@@ -97,7 +97,7 @@ describe("covey doctor", () => {
     [cluster(security({ usesTls: false })), /^problem security .*--tls/],
     [cluster(security({ encryptsAtRest: false })), /^warning security/],
     [cluster(security({ usesTls: false, isExposed: false })), /^$/],
-  ])("gives the expected finding, and no other, for case %#", (nodes, expected) => {
+  ])("reports only the expected problem, if any, for sample cluster state %#", (nodes, expected) => {
     const found = findingsOf(nodes, TOPOLOGY, backupStatus()).filter(({ level }) => level !== "ok");
     const text = found
       .map(({ level, check, message, advice }) => `${level} ${check} ${message} ${advice}`)
@@ -122,12 +122,15 @@ it.each([
     "unavailable",
     "Writes and strong reads fail in 2 of 8 partitions: b, c are unreachable.",
   ],
-])("sums up the health of case %# in a sentence", (nodes, partitions, level, sentence) => {
-  expect(healthOf(nodes, { ...TOPOLOGY, lostMajority: { systemGroup: false, partitions } })).toEqual({
-    level,
-    sentence,
-  });
-});
+])(
+  "the health summary gives the expected level and sentence for sample cluster state %#",
+  (nodes, partitions, level, sentence) => {
+    expect(healthOf(nodes, { ...TOPOLOGY, lostMajority: { systemGroup: false, partitions } })).toEqual({
+      level,
+      sentence,
+    });
+  },
+);
 
 it("covey top fits the screen, lists unhealthy nodes first and prints no control characters", () => {
   const traffic = { table: "chat", partition: 1, readsPerSecond: 1_234.5, writesPerSecond: 0, share: 0.1 };

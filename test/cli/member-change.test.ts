@@ -41,7 +41,7 @@ function decommission(): Promise<void> {
   return changeMembers({ change: "decommission", node: "node-4" }, options, context);
 }
 
-it("a decommission command returns when the node has left, even if other moves continue", async () => {
+it("a decommission command returns once the node has left, even if other partitions are still moving", async () => {
   const ended = decommission();
   await expect.poll(() => output).toContain("node-4 is already leaving");
   await node.set("node-1", topology(8, "gone", true));

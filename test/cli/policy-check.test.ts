@@ -24,7 +24,7 @@ describe("covey policy check", () => {
   const keys = { "ForAllValues:StringEquals": own };
   const attributes = { "ForAllValues:StringEquals": { "dynamodb:Attributes": "a" } };
 
-  it("accepts a valid policy of the right kind", async () => {
+  it("accepts a valid identity policy, but refuses it when checked as a resource policy", async () => {
     const json = policy(
       allow("Query", "T", keys),
       allow("*", "T", { ...keys, Null: { "dynamodb:LeadingKeys": false } }),
@@ -49,7 +49,7 @@ describe("covey policy check", () => {
     ["dynamodb:leadingkey never", policy(allow("*", "T", { StringLike: { "dynamodb:LeadingKey": "a" } }))],
     ["variable aws:name never", policy(allow("*", "${aws:name}"))],
     ["plain text", JSON.stringify({ Statement: allow("Query", "T", keys) })],
-  ])("warns: %s", async (warning, json) => {
+  ])("warns about a likely mistake, and fails with --strict, with the message: %s", async (warning, json) => {
     expect(await check(json)).toContain(warning);
     await expect(check(json, "--strict")).rejects.toThrow("has warnings");
   });

@@ -25,7 +25,7 @@ async function output(...flags: string[]): Promise<{ printed: string; exitCode: 
 }
 
 describe("covey start", () => {
-  it("shows every setting in its help, with its variable", async () => {
+  it("shows every setting in its help, with its environment variable", async () => {
     const { printed, exitCode } = await output("start", "--help");
     expect(exitCode).toBe(0);
     const words = printed.replace(/\s+/g, " ");
@@ -60,7 +60,7 @@ describe("covey start", () => {
       ["query", "chat"],
       "covey: missing required argument 'key'; usage: covey query [options] <table> <key>\n",
     ],
-  ])("refuses %j in one line", async (flags, line) => {
+  ])("refuses the arguments %j with a one-line error", async (flags, line) => {
     const { printed, exitCode } = await output(...flags);
     expect(exitCode).not.toBe(0);
     expect(printed).toEqual(typeof line === "string" ? line : expect.stringMatching(line));
@@ -106,7 +106,7 @@ it.each([
   [{ COVEY_HOST: "10.0.0.1", COVEY_ADMIN_HOST: "" }, "10.0.0.1:8080"],
   [{ COVEY_HOST: "10.0.0.1", COVEY_ADMIN_HOST: "::1", COVEY_ADMIN_PORT: "9" }, "[::1]:9"],
   [{ COVEY_HOST: "0.0.0.0" }, "127.0.0.1:8080"],
-])("with %j, commands use the admin port at %s", async (environment, address) => {
+])("with the environment %j, commands default to the admin address %s", async (environment, address) => {
   onTestFinished(() => void vi.unstubAllEnvs());
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
   expect((await output("status", "--help")).printed).toContain(`"${address}"`);
@@ -127,14 +127,14 @@ describe("covey sink", () => {
       ["sink", "search", "http://a.example", "--table", "t"],
       "covey: required option '--index <name>' not specified\n",
     ],
-  ])("refuses %j in one line", async (flags, line) => {
+  ])("refuses the arguments %j with a one-line error", async (flags, line) => {
     const { printed, exitCode } = await output(...flags);
     expect(exitCode).not.toBe(0);
     expect(printed).toEqual(typeof line === "string" ? line : expect.stringMatching(line));
   });
 });
 
-it("prints no escape sequence from an error, which may quote the name of a table's key", async () => {
+it("the CLI escapes terminal control sequences in the error messages that it prints", async () => {
   const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   onTestFinished(() => {
     write.mockRestore();

@@ -15,7 +15,7 @@ import { startCluster, twoClusters } from "./lost-clusters.js";
 const TABLES = "arn:aws:dynamodb:us-east-1:000000000000:table";
 
 describe("covey restore", () => {
-  it("brings back items, settings and identities with a rotated secret, and a second run does nothing", async () => {
+  it("restores items, table settings and IAM entities after a secret rotation, and is idempotent", async () => {
     const { old, lose } = twoClusters();
     const { iam } = old.access;
     const key = await old.access.createUser("shop");
@@ -70,7 +70,7 @@ describe("covey restore", () => {
     expect((await fresh.restore({}, false)).notes).toEqual(["nothing to do: 1 of 1 table restored"]);
   });
 
-  it("takes the newest backup of a cluster without point-in-time recovery, with its identities", async () => {
+  it("restores the newest backup, and the IAM users, if point-in-time recovery was off", async () => {
     const { old, lose } = twoClusters();
     await old.create("orders", { pitr: false });
     await old.create("cache", { pitr: false });
@@ -147,7 +147,7 @@ describe("covey restore", () => {
     expect(await fresh.ids("damaged")).toEqual(["first"]);
   });
 
-  it("asks which cluster to restore if the store holds several, and says which secret a folder needs", async () => {
+  it("asks which cluster to restore if the object store holds several, and names a missing cluster secret", async () => {
     const { old, lose, objects } = twoClusters();
     await old.create("orders");
     const fresh = await lose();
@@ -172,7 +172,7 @@ describe("covey restore", () => {
     expect(await third.ids("orders")).toEqual(["first", "second"]);
   });
 
-  it("restores nothing that is not sealed with a cluster secret, because anyone could have put it in the store", async () => {
+  it("restores nothing that is not authenticated by a cluster secret, since anyone could have planted it", async () => {
     const { old, lose } = twoClusters({ secret: null });
     await old.access.createUser("shop");
     await old.create("orders");
@@ -189,7 +189,7 @@ describe("covey restore", () => {
     ).rejects.toThrow("Backup not found");
   });
 
-  it("restores no identities in another account", async () => {
+  it("refuses to restore IAM entities into a cluster with a different account id", async () => {
     const [after, problem] = [{ accountId: "111111111111" }, "the account 000000000000"];
     const { old, lose } = twoClusters();
     await old.access.createUser("shop");
@@ -203,7 +203,7 @@ describe("covey restore", () => {
     expect([await fresh.ids("orders"), fresh.node.account.all("User")]).toEqual([["first"], []]);
   });
 
-  it("lets only the administrator change anything", async () => {
+  it("is denied to everyone but the administrator, even to a user with all admin permissions", async () => {
     const { node, access } = twoClusters().old;
     const caller = access.caller(await access.createUser("operator", allow("covey:*")));
     const handlers = createAdminHandlers({
@@ -260,7 +260,7 @@ describe("the backups of another cluster", () => {
     expect(folder()).toEqual(before);
   });
 
-  it("report their latest restorable time when a later one is requested", async () => {
+  it("refuse a restore to a time after their last restorable time, and say what that time is", async () => {
     const { old, lose } = twoClusters();
     await old.create("orders");
     await old.backUp("orders", "kept");
@@ -275,7 +275,7 @@ describe("the backups of another cluster", () => {
     );
   });
 
-  it("do not hide this cluster's backups if a newer release wrote them", async () => {
+  it("do not break the listing of backups if one is in a newer release's format", async () => {
     const { old, lose } = twoClusters();
     await old.create("orders", { pitr: false });
     await old.backUp("orders", "older");
@@ -289,7 +289,7 @@ describe("the backups of another cluster", () => {
     expect(await fresh.backupNames()).toEqual(["older", "own"]);
   });
 
-  it("do not hide this cluster's backups if they cannot be read", async () => {
+  it("do not break the listing of this cluster's backups if they cannot be read", async () => {
     const { old, lose, objects, stored } = twoClusters();
     await old.create("orders");
     await old.backUp("orders", "damaged");
@@ -311,7 +311,7 @@ describe("the backups of another cluster", () => {
   });
 });
 
-it("writes the catalog object only after a change, and never under an earlier name", async () => {
+it("the backup catalog of tables and users is uploaded only after a change, each time under a new name", async () => {
   const { old, objects } = twoClusters();
   const { catalog, stores } = old.node.database.backup;
   const { signal } = new AbortController();
@@ -328,7 +328,7 @@ it("writes the catalog object only after a change, and never under an earlier na
   expect([puts, new Set(names).size]).toEqual([3, 3]);
 });
 
-it("parses times that have a time zone, and refuses others", () => {
+it("a restore time must have a time zone or be relative, such as 10m ago", () => {
   const second = Date.UTC(2030, 0, 31, 14, 5) / 1_000;
   for (const text of ["2030-01-31T14:05:00.9Z", "2030-01-31 15:05+01:00", "10m ago"])
     expect(parseTime(text, (second + 600) * 1_000), text).toBe(second);
@@ -342,9 +342,9 @@ it("parses times that have a time zone, and refuses others", () => {
     expect(() => parseTime(text, 0), text).toThrow("is not a time");
 });
 
-describe("a backup catalog", () => {
+describe("the backup catalog, which lists a cluster's tables,", () => {
   it.each([1, 2])(
-    "that is too large for one object is restored at cluster version %d",
+    "can be restored even if it is too large for one object, at cluster version %d",
     async (clusterVersion) => {
       const { old, lose } = twoClusters({ clusterVersion });
       await old.create("orders");
@@ -366,14 +366,14 @@ describe("a backup catalog", () => {
     },
   );
 
-  it("is one object at cluster version 1, as release 0.1.0 expects", async () => {
+  it("is stored as a single object at cluster version 1, as release 0.1.0 expects", async () => {
     const { old, lose, stored } = twoClusters({ clusterVersion: 1 });
     await old.create("orders");
     expect([...stored.keys()].filter((name) => name.includes("catalog-parts"))).toEqual([]);
     expect((await (await lose()).restore()).notes.at(-1)).toBe("done: 1 of 1 table restored");
   });
 
-  it("with one damaged table still restores the others", async () => {
+  it("still lets the other tables be restored if one table's entry is missing", async () => {
     const { old, lose, stored } = twoClusters();
     await old.create("carts");
     await old.archived();
@@ -389,7 +389,7 @@ describe("a backup catalog", () => {
   });
 });
 
-describe("a drill cluster that shares the object store", () => {
+describe("the backups of a test cluster that shares the production object store", () => {
   /** Production has deleted `orders`. The drill has a newer backup of its own `orders`, and one of `tests`. */
   async function afterDrill() {
     const { objects, old: production } = twoClusters();
@@ -410,7 +410,7 @@ describe("a drill cluster that shares the object store", () => {
     return { production, own, foreign, api: { call } as unknown as DynamoApi };
   }
 
-  it("is used to restore a table only if it is chosen by name", async () => {
+  it("are used to restore a table only if that cluster is chosen by name", async () => {
     const { own, foreign, api } = await afterDrill();
     for (const name of [undefined, "nightly"]) {
       expect(await sourceOf(api, "orders", name)).toMatchObject({ arn: own, cluster: undefined });
@@ -422,7 +422,7 @@ describe("a drill cluster that shares the object store", () => {
     await expect(sourceOf(api, "tests", undefined)).rejects.toThrow("pass --cluster drill");
   });
 
-  it("is used to restore a whole cluster only if it is chosen by name", async () => {
+  it("are used to restore a whole cluster only if that cluster is chosen by name", async () => {
     const { production } = await afterDrill();
     expect((await production.restore()).error).toMatch(
       /its own backup of the table orders.* --cluster drill/,

@@ -24,7 +24,7 @@ class MinuteClock extends SystemClock {
   }
 }
 
-describe("the log of a sink", () => {
+describe("the log of covey sink, which forwards a table's stream to another system,", () => {
   const start = () => {
     const clock = new MinuteClock();
     const lines: object[] = [];
@@ -33,7 +33,7 @@ describe("the log of a sink", () => {
     return { clock, lines, report };
   };
 
-  it("has a line for each minute in which something was delivered", () => {
+  it("has a progress line for each minute in which records were delivered", () => {
     const { clock, lines, report } = start();
     const stats = { delivered: 0, refused: 0, behindMs: 0 };
     const end = report.logProgress(() => stats);
@@ -53,7 +53,7 @@ describe("the log of a sink", () => {
     ]);
   });
 
-  it("reports cluster failures and delivery failures, each at most once a minute", () => {
+  it("reports failed cluster requests and failed deliveries, each at most once a minute", () => {
     const { clock, lines, report } = start();
     for (let n = 1; n <= 3; n++) report.onError(new Error(`refused ${n}`));
     report.onError(new CoveyError("ServiceUnavailable", "away"));
@@ -69,7 +69,7 @@ describe("the log of a sink", () => {
   });
 });
 
-it("serves a sink's metrics", async () => {
+it("covey sink serves its delivery counts and its lag at /metrics", async () => {
   const address = { host: "127.0.0.1", port: 0 };
   const metrics = await serveSinkMetrics(address, () => ({ delivered: 5, refused: 2, behindMs: 1_500 }));
   try {

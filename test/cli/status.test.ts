@@ -24,7 +24,7 @@ function waiting(reasonOf: (partition: number) => string): Overview["waiting"] {
   return Array.from({ length: 100 }, (_, partition) => ({ partition, reason: reasonOf(partition) }));
 }
 
-it("covey status prints one line for all partitions that wait for the same reason", () => {
+it("covey status prints one line for all partitions whose moves are blocked for the same reason", () => {
   const lines = linesOf({
     waiting: waiting((i) => (i === 0 ? "waiting for the copy to b" : "c is unreachable")),
   });
@@ -35,7 +35,7 @@ it("covey status prints one line for all partitions that wait for the same reaso
   ]);
 });
 
-it("covey status stays short when every partition waits for a different reason", () => {
+it("covey status stays short when every partition's move is blocked for a different reason", () => {
   const lines = linesOf({ waiting: waiting((i) => `reason ${i}`) });
   expect(lines.length).toBeLessThan(20);
   expect(lines.at(-1)).toMatch(/^ {2}90 partitions .*: other reasons/);

@@ -238,7 +238,7 @@ describe("CoveyClient", () => {
     expect(retries).toEqual([false, false, true, true]);
   });
 
-  it("reports a throttled write as having had no effect, unless the caller gave the operation id (R11)", async () => {
+  it("reports a throttled write as not applied, but as unknown if the caller chose its idempotency id (R11)", async () => {
     const client = connect({ requestsInFlightMax: 0 });
     const refusal = (options?: object) =>
       client.putItem(chat("x"), options).catch((thrown: unknown) => thrown);
@@ -271,7 +271,7 @@ describe("CoveyClient", () => {
     await Promise.all(chatIds.map((chatId) => client.putItem(chat(chatId))));
   });
 
-  it("learns of a new leader from the reply, and of a new topology from its epoch", async () => {
+  it("learns of a new partition leader from a reply, and reloads the topology when its version changes", async () => {
     const client = connect();
     await client.putItem(chat("x"));
     const partition = partitionOf("x");
@@ -297,7 +297,7 @@ describe("CoveyClient", () => {
     await put;
   });
 
-  it("rejects with the outcome none when no node can be reached", async () => {
+  it("fails a write, and reports it as not applied, when no node can be reached", async () => {
     const client = connect({ endpoints: ["127.0.0.1:1"], requestTimeoutMs: 300, attemptTimeoutMs: 100 });
     const error = await client.putItem(chat("x")).catch((thrown: unknown) => thrown);
     const message = "no node responds at 127.0.0.1:1";
@@ -314,7 +314,7 @@ describe("CoveyClient", () => {
     expect(asked.filter(Boolean).length).toBeGreaterThan(1);
   });
 
-  it("immediately rejects requests beyond its limit", async () => {
+  it("immediately throttles requests beyond its limit on pending requests", async () => {
     const client = connect({ requestsInFlightMax: 3 });
     await client.putItem(chat("x"));
     const results = await Promise.allSettled(Array.from({ length: 5 }, () => client.putItem(chat("x"))));
@@ -324,7 +324,7 @@ describe("CoveyClient", () => {
     }
   });
 
-  it("limits the calls in flight to its window and still completes them all", async () => {
+  it("queues calls beyond its concurrency limit, and still completes them all", async () => {
     const client = connect({ callsInFlightMax: 4 });
     let running = 0;
     let most = 0;
@@ -339,7 +339,7 @@ describe("CoveyClient", () => {
     expect(most).toBeLessThanOrEqual(4);
   });
 
-  it("throttles a call that has spent half of its time in the queue, instead of sending it", async () => {
+  it("throttles a call that has spent half of its timeout in the queue, instead of sending it", async () => {
     const clock = new SteppedClock();
     const retryPolicy = { attemptsMax: 1, delayMsMin: 1, delayMsMax: 1 };
     const client = connect({ callsInFlightMax: 2, clock, retryPolicy });

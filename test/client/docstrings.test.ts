@@ -65,7 +65,7 @@ beforeAll(() => {
   );
 });
 
-it("documents the result, the errors and an example of every public method", () => {
+it("every public client method documents its result, its errors and an example", () => {
   expect(methods.map(({ name }) => name)).toEqual(
     expect.arrayContaining(["CoveyClient.raw", "CoveyClient.putItem", "Table.query", "Transaction.commit"]),
   );
@@ -78,7 +78,7 @@ it("documents the result, the errors and an example of every public method", () 
   expect(missing).toEqual([]);
 });
 
-it("has examples that compile", () => {
+it("the examples in the client's doc comments compile", () => {
   const text = PRELUDE + methods.map(({ tags }) => `{\n${tags.get("example") ?? ""}\n}`).join("\n");
   const getSourceFile: ts.CompilerHost["getSourceFile"] = (name, options) =>
     name === EXAMPLES ? ts.createSourceFile(name, text, options) : program.getSourceFile(name);

@@ -29,7 +29,7 @@ const value: fc.Arbitrary<NativeValue> = fc.letrec<{ value: NativeValue }>((tie)
   ),
 })).value;
 
-describe("native values", () => {
+describe("marshalled JavaScript values", () => {
   it("round-trip unchanged", () => {
     const item = fc.dictionary(fc.string(), value, { maxKeys: 5, noNullPrototype: true });
     fc.assert(
@@ -73,7 +73,7 @@ describe("a number in a response", () => {
     ["0.1000000000000000055511151231257827", new DecimalNumber("0.1000000000000000055511151231257827")],
     ["9007199254740991.4", new DecimalNumber("9007199254740991.4")],
     ["3.14159265358979323846", new DecimalNumber("3.14159265358979323846")],
-  ])("%s is exact", (text, native) => {
+  ])("is unmarshalled without losing precision: %s", (text, native) => {
     expect(unmarshalValue({ N: text })).toEqual(native);
   });
 });

@@ -6,7 +6,7 @@ import { tokenOf } from "../../core/token.js";
 const textKey = { name: "id", type: "S" } as const;
 const token = tokenOf(encodeKeyValue("S", "x"));
 
-describe("the token of a request", () => {
+describe("the hash used to route a request", () => {
   it.each([
     ["PutItem", { Item: { id: { S: "x" }, other: { N: "1" } } }],
     ["GetItem", { Key: { id: { S: "x" } } }],
@@ -22,7 +22,7 @@ describe("the token of a request", () => {
         ExpressionAttributeValues: { ":x": { S: "x" }, ":s": { S: "other" } },
       },
     ],
-  ])("for %s is the token of its partition key: %j", (operation, input) => {
+  ])("is the hash of the partition key for %s %j", (operation, input) => {
     expect(tokenOfRequest(operation, input, textKey)).toBe(token);
   });
 
@@ -47,11 +47,11 @@ describe("the token of a request", () => {
       "Query",
       { IndexName: "i", KeyConditionExpression: "id = :x", ExpressionAttributeValues: { ":x": { S: "x" } } },
     ],
-  ])("is unknown for %s %j", (operation, input) => {
+  ])("is undefined for the request %s %j, which names no single partition", (operation, input) => {
     expect(tokenOfRequest(operation, input, textKey)).toBeUndefined();
   });
 
-  it("is unknown for an invalid number, which the server will refuse", () => {
+  it("is undefined if the key is an invalid number, which the server will refuse", () => {
     const input = { Key: { id: { N: "twelve" } } };
     expect(tokenOfRequest("GetItem", input, { name: "id", type: "N" })).toBeUndefined();
   });

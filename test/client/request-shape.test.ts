@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { fromWire, toWire } from "../../client/request-shape.js";
 
-describe("a request in DynamoDB JSON", () => {
+describe("converting a client request to DynamoDB JSON", () => {
   it("capitalizes member names, marshals items and keys, and leaves attribute names unchanged", () => {
     expect(
       toWire({
@@ -21,7 +21,7 @@ describe("a request in DynamoDB JSON", () => {
     });
   });
 
-  it("has attribute values in the parameters of statements", () => {
+  it("marshals the parameters of PartiQL statements", () => {
     const statement = {
       statement: "SELECT * FROM t WHERE a = ? AND b = ?",
       parameters: [1, { tableName: "x" }],
@@ -34,7 +34,7 @@ describe("a request in DynamoDB JSON", () => {
     expect(toWire({ statements: [statement] })).toEqual({ Statements: [wire] });
   });
 
-  it("keeps table names in batches", () => {
+  it("leaves the table names in a batch request unchanged", () => {
     expect(
       toWire({
         requestItems: {
@@ -53,7 +53,7 @@ describe("a request in DynamoDB JSON", () => {
     });
   });
 
-  it("has global indexes as lists in requests, and keyed by name in consumed capacity", () => {
+  it("handles GlobalSecondaryIndexes both as a list of definitions and as a map keyed by index name", () => {
     const index = { indexName: "byA", keySchema: [{ attributeName: "a", keyType: "HASH" }] };
     const wire = { IndexName: "byA", KeySchema: [{ AttributeName: "a", KeyType: "HASH" }] };
     expect(toWire({ globalSecondaryIndexes: [index] })).toEqual({ GlobalSecondaryIndexes: [wire] });

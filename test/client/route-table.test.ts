@@ -39,7 +39,7 @@ describe("the route table", () => {
     expect(table.choose(anyNode, idle, NONE)).toBeUndefined();
   });
 
-  it("maps tokens to equal ranges", () => {
+  it("splits the key hash space into equal ranges, one per partition", () => {
     const table = tableOf(topology());
     expect([0, 2 ** 31 - 1, 2 ** 31, 2 ** 32 - 1].map((token) => table.partitionOf(token))).toEqual([
       0, 0, 1, 1,

@@ -56,7 +56,7 @@ async function untilNodeIsUsed(): Promise<void> {
   while (node.database.executions.length === before) await client.listTables();
 }
 
-it("uses a seed while no node is reachable, and resolves the node's name again", async () => {
+it("the client falls back to a seed address while a node's DNS name is stale, and resolves the name again", async () => {
   await advertiseStaleName();
   await client.listTables();
   expect(seed.database.executions).toHaveLength(1);
@@ -64,7 +64,7 @@ it("uses a seed while no node is reachable, and resolves the node's name again",
   await untilNodeIsUsed();
 });
 
-it("sends no request to a seed that now belongs to another cluster", async () => {
+it("the client sends no request to a seed address that now belongs to another cluster", async () => {
   await advertiseStaleName();
   await client.listTables();
   seed.cluster.topologyView = { ...seed.cluster.topologyView!, clusterId: "c2" };
@@ -72,7 +72,7 @@ it("sends no request to a seed that now belongs to another cluster", async () =>
   await expect.poll(outcome, { timeout: 10_000 }).toBe("failed");
 });
 
-it("replaces an established connection that has gone silent", async () => {
+it("the client replaces an established connection that has gone silent", async () => {
   const proxy = await CutProxy.start(node.address);
   onTestFinished(() => proxy.stop());
   advertise(proxy.address);

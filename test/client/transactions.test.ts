@@ -83,7 +83,7 @@ describe("the client's transactions", () => {
   const balances = async () =>
     (await client.readTransaction([at("a"), at("b")])).map((item) => item?.["balance"]);
 
-  it("commit actions of every kind, as they were when they were added", async () => {
+  it("commit puts, deletes and condition checks, ignoring later changes to the objects passed in", async () => {
     const item = { id: "c", large: 2n ** 70n };
     const expressionAttributeNames = { "#n": "balance" };
     const transaction = client
@@ -136,7 +136,7 @@ describe("the client's transactions", () => {
     ["actions", transfer],
     ["statements", sqlTransfer],
   ])("made of %s", (_, begin) => {
-    it("retry with a new operation id after a cancellation, and the same id after a lost response", async () => {
+    it("retry with a new idempotency id after a cancellation, and the same id after a lost response", async () => {
       inject(cancellation("None", "TransactionConflict"), cancellation("ThrottlingError", "None"), LOST);
       await begin().commit();
       expect(sent()).toEqual({
@@ -152,7 +152,7 @@ describe("the client's transactions", () => {
       await expect(begin().commit()).rejects.toMatchObject({ isTransient: false });
     });
 
-    it("give up on conflicts when the policy says so", async () => {
+    it("stop retrying conflicts when the retry policy says so", async () => {
       inject(...always(cancellation("None", "TransactionConflict")));
       await expect(begin().commit()).rejects.toMatchObject({ isTransient: true, failures: [{ index: 1 }] });
       expect(sent().operations).toHaveLength(ATTEMPTS);
@@ -162,20 +162,23 @@ describe("the client's transactions", () => {
       throttled("tests"),
       new CoveyError("ResourceNotFoundException", "no table"),
       new CoveyError("TransactionInProgressException", "in progress"),
-    ])("keep an unknown outcome after $code, until a later commit resolves it", async (refusal) => {
-      const transaction = begin();
-      inject(LOST, ...always(refusal));
-      await expect(transaction.commit()).rejects.toBeInstanceOf(UnknownOutcomeError);
-      inject(...always(refusal));
-      await expect(transaction.commit()).rejects.toBeInstanceOf(UnknownOutcomeError);
-      inject();
-      await transaction.commit();
-      expect(new Set(sent().operations).size).toBe(1);
-      expect(sent().retries.lastIndexOf(false)).toBe(0);
-      expect(await balances()).toEqual([99, 101]);
-    });
+    ])(
+      "report an unknown outcome if a response is lost and retries fail with $code, until a commit succeeds",
+      async (refusal) => {
+        const transaction = begin();
+        inject(LOST, ...always(refusal));
+        await expect(transaction.commit()).rejects.toBeInstanceOf(UnknownOutcomeError);
+        inject(...always(refusal));
+        await expect(transaction.commit()).rejects.toBeInstanceOf(UnknownOutcomeError);
+        inject();
+        await transaction.commit();
+        expect(new Set(sent().operations).size).toBe(1);
+        expect(sent().retries.lastIndexOf(false)).toBe(0);
+        expect(await balances()).toEqual([99, 101]);
+      },
+    );
 
-    it("report no effect when every attempt was refused, unless the token may have been used before", async () => {
+    it("report no effect if every attempt was throttled, but an unknown outcome if the caller gave the token", async () => {
       inject(...always(throttled("tests")), ...always(throttled("tests")));
       await expect(begin().commit()).rejects.toMatchObject({ code: "ThrottlingException", outcome: "none" });
       await expect(begin({ clientRequestToken: "t" }).commit()).rejects.toBeInstanceOf(UnknownOutcomeError);

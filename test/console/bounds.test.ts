@@ -32,7 +32,7 @@ function multiples(size: number, step: number): Source<number> {
 
 describe("the console's result pages", () => {
   it.each([1, 3, 700])(
-    "show each match once, and count each read once, if 1 in %i items matches",
+    "show each matching item once, and count each scanned item once, if 1 in %i items matches",
     async (step) => {
       const [numbers, source] = [[] as number[], multiples(5_001, step)];
       let readCount = 0;
@@ -47,7 +47,7 @@ describe("the console's result pages", () => {
     },
   );
 
-  it("read no more than they show, and stop early if a filter matches little", async () => {
+  it("read only one page of items without a filter, and a bounded number if a filter matches few", async () => {
     expect(await readPage(multiples(1e6, 1), FIRST_PAGE, signal)).toMatchObject({ readCount: 50 });
     expect(await readPage(multiples(1e6, 1e5), FIRST_PAGE, signal)).toMatchObject({
       readCount: 3_550,
@@ -56,11 +56,11 @@ describe("the console's result pages", () => {
   });
 });
 
-describe("an export", () => {
+describe("a CSV download from the console", () => {
   const batches: Item[][] = [[{ id: { S: "=1+1" } }], [{ id: { S: "b" }, added: { N: "-2" } }]];
   const options = { format: "csv", keyNames: ["id"], onProgress: () => undefined } as const;
 
-  it("has the columns of all items, and neutralizes formulas only when asked", async () => {
+  it("has the columns of all items, and escapes spreadsheet formulas only when asked", async () => {
     expect((await exportFile(batches, options)).join("")).toBe("id,added\n=1+1,\nb,-2\n");
     expect((await exportFile(batches, { ...options, escapeFormulas: true })).join("")).toBe(
       "id,added\n'=1+1,\nb,-2\n",

@@ -15,7 +15,7 @@ const table = await describeTable(api, "things");
 const key = { id: { S: "k" } };
 const put = (Item: Item) => api.call("PutItem", { TableName: "things", Item });
 
-describe("an item draft", () => {
+describe("the console's item editor", () => {
   const name = fc.constantFrom(
     "a",
     "b",
@@ -66,15 +66,21 @@ describe("an item draft", () => {
     ['{"list": ["aGk="]}', { list: { L: [{ B: "aGk=" }] } }],
     ['{"list": ["x", "aG8="]}', { list: { L: [{ S: "x" }, { B: "aG8=" }] } }],
     ['{"set": 5}', { set: { N: "5" } }],
-  ])("keeps sets and binary values when plain JSON becomes %s", (text, expected) => {
-    expect(edited(text)).toEqual(expected);
-  });
+  ])(
+    "keeps set and binary types where they still fit when the plain JSON is edited to %s",
+    (text, expected) => {
+      expect(edited(text)).toEqual(expected);
+    },
+  );
 
-  it.each(['{"set": [1, "a"]}', '{"set": []}'])("does not turn a set into the list in %s", (text) => {
-    expect(() => edited(text)).toThrow("set has the type Number set");
-  });
+  it.each(['{"set": [1, "a"]}', '{"set": []}'])(
+    "refuses to turn a set into a list when the plain JSON is edited to %s",
+    (text) => {
+      expect(() => edited(text)).toThrow("set has the type Number set");
+    },
+  );
 
-  it("turns a set into a list if the form says so", () => {
+  it("turns a set into a list if the user changes its type in the form", () => {
     const field: Field = { id: 0, name: "a", type: "L", text: "[1]", original: { NS: ["1"] } };
     expect(itemOfDraft({ mode: "form", fields: [field] })).toEqual({ a: { L: [{ N: "1" }] } });
   });
@@ -85,7 +91,7 @@ describe("an item draft", () => {
     expect(text.replace(/\s/g, "")).toBe('{"a":[7,7,-0.5,5,5e3,0.10,0,-0e1,100]}');
   });
 
-  it("refuses a form that would lose or misread a field", () => {
+  it("refuses a form with a duplicate attribute name or an invalid number", () => {
     const field = { id: 0, name: "a", type: "N", text: "1" } as const;
     expect(() => itemOfDraft({ mode: "form", fields: [field, field] })).toThrow("two attributes named a");
     expect(() => itemOfDraft({ mode: "form", fields: [{ ...field, text: "1,5" }] })).toThrow(
@@ -94,8 +100,8 @@ describe("an item draft", () => {
   });
 });
 
-describe("attribute values", () => {
-  it("differ by type and within maps, but not by the order of a set", () => {
+describe("attribute values in the console", () => {
+  it("count as changed if their type or a nested value differs, but not if a set is only reordered", () => {
     const before = { s: { SS: ["a", "b"] }, t: { S: "1" }, m: { M: { same: { N: "1" }, gone: { N: "2" } } } };
     const after = {
       s: { SS: ["b", "a"] },
@@ -116,7 +122,7 @@ describe("attribute values", () => {
   });
 });
 
-describe("saving an edit", () => {
+describe("saving an edited item", () => {
   const seen: Item = { ...key, a: { N: "1" }, b: { SS: ["x"] } };
   const mine: Item = { ...seen, a: { N: "2" }, c: { S: "mine" } };
   const other = (theirs: Item | undefined) =>
@@ -135,7 +141,7 @@ describe("saving an edit", () => {
     ["added the same attribute", { ...seen, c: { S: "theirs" } }],
     ["removed an attribute", { ...key, a: { N: "1" } }],
     ["deleted the item", undefined],
-  ])("writes nothing if someone %s", async (_, theirs) => {
+  ])("reports a conflict and writes nothing if another user has meanwhile %s", async (_, theirs) => {
     await other(theirs);
     expect(await editItem(api, table, seen, mine)).toEqual({ kind: "conflict", stored: theirs });
     await put(seen);
@@ -143,7 +149,7 @@ describe("saving an edit", () => {
     expect(await readItem(api, table, key)).toEqual(theirs);
   });
 
-  it("reports a conflict if someone added an attribute, but keeps one added during the save", async () => {
+  it("conflicts if another user added an attribute before the save, but keeps one added during it", async () => {
     const theirs = { ...seen, d: { S: "theirs" } };
     await put(theirs);
     expect(await editItem(api, table, seen, mine)).toEqual({ kind: "conflict", stored: theirs });
@@ -154,7 +160,7 @@ describe("saving an edit", () => {
     });
   });
 
-  it("recognizes its own earlier attempt", async () => {
+  it("succeeds without a conflict if an earlier attempt already stored the same edit", async () => {
     await put(mine);
     expect(await editItem(api, table, seen, mine)).toEqual({ kind: "saved", stored: mine });
   });
@@ -174,7 +180,7 @@ describe("saving an edit", () => {
     expect(differences(await readItem(api, table, key), wide("b"))).toEqual([]);
   });
 
-  it("neither changes a key nor overwrites an existing item with a new one", async () => {
+  it("cannot change the primary key, and creating an item cannot overwrite an existing one", async () => {
     await put(seen);
     await expect(editItem(api, table, seen, { ...mine, id: { S: "other" } })).rejects.toThrow(
       "cannot be changed",
@@ -183,7 +189,7 @@ describe("saving an edit", () => {
     expect(await readItem(api, table, key)).toEqual(seen);
   });
 
-  it("merges the chosen attributes, including removals", () => {
+  it("resolves a conflict by merging only the attributes that the user chose, including removals", () => {
     expect(merged({ ...seen, d: { N: "4" } }, { ...key, a: { N: "2" } }, new Set(["a", "b"]))).toEqual({
       ...key,
       a: { N: "2" },

@@ -12,7 +12,7 @@ const IDLE = {
 };
 const BUSY = { ...IDLE, name: "busy", readUnits: 1_000_000, writeUnits: 100_000 };
 
-it("the cost estimate extrapolates usage to 730 hours, and adds 100 bytes to each item", () => {
+it("the monthly cost estimate extrapolates usage to 730 hours, and adds 100 bytes of storage per item", () => {
   const { tables, sum } = estimate({ windowMs: 1_800_000, tables: [IDLE, BUSY] }, LIST_PRICES);
   expect(tables.map(({ name }) => name)).toEqual(["busy", "idle"]);
   expect(sum).toEqual({ read: 1_460 * 0.125, write: 146 * 0.625, storage: 0.5, total: 274.25 });

@@ -39,7 +39,7 @@ async function found(changes: Partial<Search>): Promise<string> {
   return (await api.call(name, input)).Items!.map(({ s }) => s!.S).join(" ");
 }
 
-describe("a search", () => {
+describe("an item search in the console", () => {
   it.each<[Partial<Search>, string]>([
     [{}, "a ab b c"],
     [{ key: ["p"], operator: ">", isDescending: true }, "c b ab a"],
@@ -53,7 +53,7 @@ describe("a search", () => {
     [{ index: "wide", key: ["p", "1"], operator: ">" }, "a ab b c"],
     [{ index: "wide", key: ["p", "1", "0"], operator: ">" }, "b c"],
     [{ index: "wide", key: ["p", "1", "0", "a"], operator: ">" }, "ab"],
-  ])("with %j finds %s", async (search, expected) => {
+  ])("with the parameters %j finds the items %s", async (search, expected) => {
     expect(await found(search)).toBe(expected);
   });
 
@@ -75,9 +75,12 @@ describe("a search", () => {
     ["v", "=", "B", ["aGk="], "b"],
     [`${pathOf(ODD_NAME)}[0].x`, "=", "N", ["1"], "c"],
     [ODD_NAME, "exists", "S", [], "c"],
-  ])("filters by %s %s %s %j", async (path, operator, type, operands, expected) => {
-    expect(await found({ filters: [{ path, operator, type, operands }] })).toBe(expected);
-  });
+  ])(
+    "finds the right items with a filter on %s (operator %s, type %s, operands %j)",
+    async (path, operator, type, operands, expected) => {
+      expect(await found({ filters: [{ path, operator, type, operands }] })).toBe(expected);
+    },
+  );
 
   it("can require all filters to match, or any of them", async () => {
     const filters: Filter[] = [

@@ -33,7 +33,7 @@ describe("background work (S25)", () => {
     expect(stepsOf("copy")).toBeGreaterThan(780);
   });
 
-  it("starts one step per turn", async () => {
+  it("starts only one unit of work per event loop turn", async () => {
     const turns: (() => void)[] = [];
     const clock = { monotonicMs: () => 0, after: () => () => undefined, atTurnEnd: turns.push.bind(turns) };
     const background = new Background({ clock });
@@ -52,7 +52,7 @@ describe("background work (S25)", () => {
     { percent: 20, contention: 2, steps: 45 },
     { percent: 20, contention: 100, steps: 24 },
   ])(
-    "shares $percent% of the time among all jobs under client load, scaled down by contention $contention",
+    "is limited to $percent% of the time under client load, reduced for a CPU contention factor of $contention",
     async (row) => {
       const { percent, contention } = row;
       const { work, stepsOf, pass } = setUp({ hasClients: true, percent, contention: () => contention });
@@ -88,7 +88,7 @@ describe("background work (S25)", () => {
     expect(stepsOf("next")).toBe(1);
   });
 
-  it("never waits longer than the limit, however small the share and long the queue", async () => {
+  it("is never delayed beyond the maximum wait, however small its time share and long the queue", async () => {
     const { background, stepsOf, pass } = setUp({ hasClients: true, percent: 1 });
     for (let i = 0; i < 50; i++) void background.begin("copy");
     await pass(WAIT_MS_MAX / 2);
@@ -111,7 +111,7 @@ describe("background work (S25)", () => {
     expect(stepsOf("stopped")).toBe(2);
   });
 
-  it("groups the short iterations of a loop into steps", async () => {
+  it("is throttled once per batch of short loop iterations, not once per iteration", async () => {
     const { clock, background, stepsOf, pass } = setUp({ hasClients: true });
     const pace = background.pacer("import");
     let rounds = 0;
@@ -124,7 +124,7 @@ describe("background work (S25)", () => {
     expect(stepsOf("import")).toBeLessThan(rounds / 5);
   });
 
-  it("keeps yielding on a node whose peer has clients, although it has none itself", async () => {
+  it("stays throttled on a node without clients while another node reports client load", async () => {
     let announcements = 0;
     const { clock, pass } = setUp({
       hasClients: true,

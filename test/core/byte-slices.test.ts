@@ -7,7 +7,7 @@ it.each([
   [[SLICE_BYTES], 0],
   [[SLICE_BYTES, 0, 1], 1],
   [[3, 3 * SLICE_BYTES, 0, 100_000], 3],
-])("joins pieces of %j bytes with %i pauses", async (lengths, pauses) => {
+])("concatenating buffers of %j bytes yields to the event loop %i times", async (lengths, pauses) => {
   let turns = 0;
   const clock = { atTurnEnd: (callback: () => void) => void (turns++, setImmediate(callback)) };
   const pieces = lengths.map((length) => randomBytes(length));

@@ -148,7 +148,7 @@ describe("48-bit integers", () => {
     );
   });
 
-  it("the writer keeps a short part when the buffer has no room for its length prefix", () => {
+  it("the writer keeps a short length-prefixed field that is written at the very end of its buffer", () => {
     const writer = new ByteWriter(4).byte(1);
     const mark = writer.begin(2);
     writer.byte(7);

@@ -3,7 +3,7 @@ import { isKeyed, isProven, NodeKey } from "../../core/node-key.js";
 
 const statement = Buffer.from("node-1 is here");
 
-it("a node key's proof verifies only for its node id and purpose, and only if it is intact", () => {
+it("a node's signature verifies only for that node's id and the same purpose, and only if it is intact", () => {
   const key = NodeKey.create();
   const proof = key.prove("gossip record", statement);
   expect(isProven(key.nodeId, "gossip record", { statement, proof })).toBe(true);
@@ -17,7 +17,7 @@ it("a node key's proof verifies only for its node id and purpose, and only if it
   expect(isProven(key.nodeId, "gossip record", { statement, proof: proof.subarray(1) })).toBe(false);
 });
 
-it("a node key is unchanged after it is serialized and parsed", () => {
+it("a node's key pair is unchanged after it is serialized and parsed", () => {
   const key = NodeKey.create();
   const read = NodeKey.parse(key.toString());
   expect(read.nodeId).toBe(key.nodeId);
@@ -25,7 +25,7 @@ it("a node key is unchanged after it is serialized and parsed", () => {
   expect(() => NodeKey.parse("no key")).toThrow();
 });
 
-it("node ids derived from a key can be told from ids without a key", () => {
+it("a node id that is a public key's fingerprint can be told from one generated without a key pair", () => {
   expect(isKeyed(NodeKey.create().nodeId)).toBe(true);
   expect(isKeyed("00112233445566aa")).toBe(false);
 });

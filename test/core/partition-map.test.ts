@@ -6,8 +6,8 @@ import { forEachPartition } from "../../replication/partitions.js";
 const LAST_TOKEN = 2 ** 32 - 1;
 const token = fc.integer({ min: 0, max: LAST_TOKEN });
 
-describe("a map of equal partitions", () => {
-  it("takes a token's highest bits as its partition, as stored data and older clients do", () => {
+describe("a partition map with equal hash ranges", () => {
+  it("picks the partition by the highest bits of the key's hash, as stored data and older clients expect", () => {
     fc.assert(
       fc.property(token, fc.nat(10), (token, bits) => {
         const map = PartitionMap.even(2 ** bits);
@@ -22,12 +22,12 @@ describe("a map of equal partitions", () => {
     );
   });
 
-  it("picks the same owner for an id as a 0.1.0 node does", () => {
+  it("assigns a numeric id, such as a table id, to the same partition as release 0.1.0 does", () => {
     expect([0, 7, 8, 1_700_000_000_003].map((id) => PartitionMap.even(8).ownerOf(id))).toEqual([0, 7, 0, 3]);
   });
 });
 
-describe("a map of unequal partitions with scattered numbers", () => {
+describe("a partition map with unequal hash ranges and non-consecutive partition ids", () => {
   const map = new PartitionMap([
     { partition: 9, firstToken: 0 },
     { partition: 2, firstToken: 10 },
@@ -35,7 +35,7 @@ describe("a map of unequal partitions with scattered numbers", () => {
     { partition: 0, firstToken: LAST_TOKEN },
   ]);
 
-  it("finds the partition on each side of every boundary", () => {
+  it("finds the right partition for the hashes on each side of every range boundary", () => {
     expect([0, 9, 10, 11, LAST_TOKEN - 1, LAST_TOKEN].map((token) => map.of(token))).toEqual([
       9, 9, 2, 40, 40, 0,
     ]);
@@ -43,7 +43,7 @@ describe("a map of unequal partitions with scattered numbers", () => {
     expect(map.rangeOf(0)).toEqual({ firstToken: LAST_TOKEN, lastToken: LAST_TOKEN });
   });
 
-  it("lists partitions in token order", async () => {
+  it("lists partitions in the order of their hash ranges", async () => {
     expect(map.covering({ firstToken: 9, lastToken: 11 })).toEqual([9, 2, 40]);
     expect(map.covering({ firstToken: 12, lastToken: 13 })).toEqual([40]);
     expect(map.all.map((partition) => map.after(partition))).toEqual([2, 40, 0, undefined]);
@@ -51,7 +51,7 @@ describe("a map of unequal partitions with scattered numbers", () => {
     expect([...doubled].flat()).toEqual([9, 18, 2, 4, 40, 80, 0, 0]);
   });
 
-  it("picks only partitions that exist as owners", () => {
+  it("assigns numeric ids, such as table ids, only to partitions that exist", () => {
     expect([0, 1, 2, 3, 4].map((id) => map.ownerOf(id))).toEqual([9, 2, 40, 0, 9]);
     expect(map.has(1)).toBe(false);
     expect(() => map.rangeOf(1)).toThrow("there is no partition 1");

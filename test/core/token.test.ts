@@ -4,7 +4,7 @@ import { tokenOf } from "../../core/token.js";
 const hex = (digits: string): Uint8Array => Buffer.from(digits, "hex");
 const text = (characters: string): Uint8Array => Buffer.from(characters, "utf8");
 
-describe("the token of a key", () => {
+describe("the hash of a partition key", () => {
   it.each([
     ["nothing", hex(""), 0, 0x00000000],
     ["nothing, seed 1", hex(""), 1, 0x514e28b7],
@@ -30,7 +30,7 @@ describe("the token of a key", () => {
     ["eight times pi", text("π".repeat(8)), 0x9747b28c, 0xd58063c1],
     ["256 times a", text("a".repeat(256)), 0x9747b28c, 0x37405bdc],
     ["a pangram", text("The quick brown fox jumps over the lazy dog"), 0x9747b28c, 0x2fa826cd],
-  ])("is the published MurmurHash3_x86_32 of %s", (_name, key, seed, token) => {
+  ])("matches the published MurmurHash3_x86_32 test vector for %s", (_name, key, seed, token) => {
     expect(tokenOf(key, seed)).toBe(token);
   });
 
@@ -40,7 +40,7 @@ describe("the token of a key", () => {
   });
 });
 
-it("spreads the tokens of similar keys evenly", () => {
+it("the hashes of similar partition keys are spread evenly", () => {
   const counts = new Array<number>(16).fill(0);
   for (let i = 0; i < 16_000; i++) counts[tokenOf(text(`user#${i}`)) >>> 28]!++;
   for (const count of counts) expect(Math.abs(count - 1_000)).toBeLessThan(150);

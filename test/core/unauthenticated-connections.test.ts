@@ -17,14 +17,14 @@ function port(connectionsMax: number, bytesMax?: number) {
   return { unauthenticated, closed, open };
 }
 
-it("closes the oldest unauthenticated connection of the address with the most connections", () => {
+it("over the connection limit, closes the oldest unauthenticated connection of the address with the most", () => {
   const { unauthenticated, closed, open } = port(5);
   unauthenticated.trust(open("b1"));
   ["a1", "b2", "b3", "b4", "c1", "d1"].forEach(open);
   expect(closed).toEqual(["b2", "b3", "a1"]);
 });
 
-it("closes unauthenticated connections of the address with the most bytes until the rest fit", () => {
+it("over the memory limit, closes unauthenticated connections of the address that buffers the most bytes", () => {
   const { unauthenticated, closed, open } = port(100, 100);
   for (const [name, bytes] of Object.entries({ b0: 0, a1: 35, b1: 20, b2: 20, b3: 20, c1: 30 }))
     unauthenticated.hold(open(name), bytes);

@@ -239,7 +239,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
 );
 
-describe("Covey and dynalite", () => {
+describe("Covey and dynalite, a DynamoDB emulator,", () => {
   const oracle = new DynaliteOracle();
   beforeAll(() => oracle.start());
   afterAll(() => oracle.stop());

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { SingleNode } from "../support/single-node.js";
 import { createTable } from "../support/tables.js";
 
-it("the inspector reports the same sizes as DescribeTable, including indexes", async () => {
+it("the table sizes shown to operators match those of DescribeTable, including indexes", async () => {
   const node = new SingleNode();
   await createTable(node, "empty", "id:S");
   await createTable(node, "chat", "id:S n:N", {
@@ -31,7 +31,7 @@ it.each([
   ["B", "AAE=", { B: "AAE=" }, "not base64!"],
   ["S", "7", { S: "7" }, ""],
 ])(
-  "the inspector locates a key of type %s in the same partition as a request does",
+  "an operator's lookup of a key of type %s names the partition that GetItem reads",
   async (type, text, value, wrong) => {
     const node = new SingleNode({ partitionCount: 64 });
     await createTable(node, "things", `id:${type}`);

@@ -70,14 +70,14 @@ async function attach(node: SingleNode, indexCount: number): Promise<void> {
   await node.adoptDerivedData(TableName);
 }
 
-describe("a write to one item", () => {
+describe("a write of one very large item", () => {
   it("reaches 20 global indexes that each have a copy of the item", async () => {
     const node = await start({}, { globalIndexes: indexes(20) });
     await putAll(node, 1, controls());
     await expectIndexCounts(node, Array(20).fill(1));
   });
 
-  it("accepts the item with the largest possible JSON, apart from long numbers", async () => {
+  it("succeeds for a 400 KB list of empty strings, whose JSON is many times larger", async () => {
     const node = await start({ encryptAtRest: true });
     await putAll(node, 1, { L: Array(ITEM_BYTES_MAX - 100).fill({ S: "" }) });
   });
@@ -93,7 +93,7 @@ describe("a write to one item", () => {
     ).toMatchObject(refusal);
   });
 
-  it("fits with the most index rows, a stream record and the old item, and can be read from the stream", async () => {
+  it("succeeds with three index copies, a stream record and ALL_OLD, and can be read from the stream", async () => {
     const node = await start({ encryptAtRest: true }, { globalIndexes: indexes(3), request: STREAM });
     const Item = { ...keyOf(0), value: numbers(31_000) };
     await node.run("PutItem", { TableName, Item });
@@ -113,11 +113,11 @@ describe("a write to one item", () => {
   });
 });
 
-describe("a read of many items", () => {
+describe("reading many large items", () => {
   const batch = (node: SingleNode, Keys: readonly object[]) =>
     node.run("BatchGetItem", { RequestItems: { [TableName]: { Keys, ConsistentRead: true } } });
 
-  it("returns 16 MB of a batch in one partition, and the remaining keys as unprocessed", async () => {
+  it("BatchGetItem returns 16 MB from one partition, and the remaining keys as unprocessed", async () => {
     const node = await start();
     await putAll(node, 100, { S: "x".repeat(390_000) });
     const { Responses, UnprocessedKeys } = await batch(
@@ -128,7 +128,7 @@ describe("a read of many items", () => {
     expect(UnprocessedKeys[TableName].Keys).toEqual(range(57).map((i) => keyOf(43 + i)));
   });
 
-  it("also returns unprocessed keys when a transaction has locked one of the items", async () => {
+  it("BatchGetItem returns the keys beyond its size limit as unprocessed even if a transaction locks an item", async () => {
     const node = await start({ partitionCount: 8 });
     await putAll(node, 14, controls());
     const TransactItems = ["p", ..."abcdef"].map((pk) => ({ Delete: { TableName, Key: keyOf(1, pk) } }));
@@ -144,7 +144,7 @@ describe("a read of many items", () => {
     await finish();
   });
 
-  it("ends a page early if its JSON is much larger than its DynamoDB size", async () => {
+  it("Scan ends a page early if the items' JSON is much larger than their DynamoDB size", async () => {
     const node = await start();
     await putAll(node, 9, numbers(30_000));
     const scan = { TableName, ConsistentRead: true };
@@ -157,7 +157,7 @@ describe("a read of many items", () => {
     expect([first.Count, second.Count]).toEqual([5, 4]);
   });
 
-  it("fetches no items for a transaction that exceeds 4 MB", async () => {
+  it("TransactGetItems over 4 MB is refused without transferring the items", async () => {
     const node = await start();
     await putAll(node, 11, controls());
     const read = vi.spyOn(node.partitions, "read");
@@ -166,7 +166,7 @@ describe("a read of many items", () => {
     for (const { value } of read.mock.settledResults) expect(value.length).toBeLessThan(100);
   });
 
-  it("fills and checks an index of large items", async () => {
+  it("an index backfill and its consistency check both cope with the items' size", async () => {
     const node = await start();
     await putAll(node, 14, controls());
     await attach(node, 1);
@@ -190,7 +190,7 @@ describe("a read of many items", () => {
   });
 });
 
-describe("a transaction whose table gets 20 indexes and a stream after its prepare", () => {
+describe("a large transaction whose table gains 20 indexes and a stream between prepare and commit", () => {
   const small = [..."abcdef"].map((pk) => ({ Put: { TableName, Item: keyOf(0, pk) } }));
   const large = range(2).map((sk) => ({ Put: { TableName, Item: { ...keyOf(sk), value: controls() } } }));
   const rowCount = async (node: SingleNode, kind: number): Promise<number> => {
@@ -209,7 +209,7 @@ describe("a transaction whose table gets 20 indexes and a stream after its prepa
     return { node, outcome: finish() };
   }
 
-  it("is finished in several entries once it is decided", async () => {
+  it("is applied in several log entries if it no longer fits in one", async () => {
     const { node, outcome } = await run([...small, ...large]);
     await outcome;
     expect(await rowCount(node, RecordKind.lock)).toBe(0);
@@ -218,7 +218,7 @@ describe("a transaction whose table gets 20 indexes and a stream after its prepa
     await expectIndexCounts(node, Array(20).fill(8));
   });
 
-  it("is canceled if the decision itself would be too large", async () => {
+  it("is canceled if the log entry that commits it would be too large", async () => {
     const { node, outcome } = await run([...large, ...small]);
     await expect(outcome).rejects.toThrow("ValidationError");
     for (const kind of [RecordKind.lock, RecordKind.item, RecordKind.outbox, RecordKind.stream])
@@ -226,7 +226,7 @@ describe("a transaction whose table gets 20 indexes and a stream after its prepa
   });
 });
 
-it("the largest transaction still fits with the old and new items that an archive adds", async () => {
+it("a transaction near the size limit still succeeds when backups also log its old and new items", async () => {
   const node = await start({ partitionCount: 1, encryptAtRest: true }, { globalIndexes: indexes(2) });
   const transact = (character: string) =>
     node.run("TransactWriteItems", {

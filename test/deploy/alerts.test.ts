@@ -141,27 +141,34 @@ describe("alert rules", () => {
   const directory = mkdtempSync(join(tmpdir(), "covey-alerts-"));
   afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-  it("fire when they should, and only then", needs("prometheus"), () => {
-    expect(Object.keys(SITUATIONS).sort()).toEqual([...alerts].sort());
-    const tests = Object.entries(SITUATIONS).flatMap(([alert, { given = {}, bad, good }]) =>
-      [bad, good].map((state) => ({
-        name: `${alert}, ${state === bad ? "bad" : "good"}`,
-        interval: "1m",
-        input_series: Object.entries({ ...given, ...state }).map(([series, values]) => ({ series, values })),
-        promql_expr_test: [
-          {
-            expr: `count by (alertname) (ALERTS{alertname="${alert}",alertstate="firing"})`,
-            eval_time: LATER,
-            exp_samples: state === bad ? [{ labels: `{alertname="${alert}"}`, value: 1 }] : [],
-          },
-        ],
-      })),
-    );
-    // promtool expects YAML, but JSON is valid YAML.
-    const file = join(directory, "tests.yaml");
-    writeFileSync(file, JSON.stringify({ rule_files: [rulesFile], evaluation_interval: "5m", tests }));
-    execFileSync("promtool", ["test", "rules", file], { stdio: "pipe" });
-  });
+  it(
+    "each fire on sample metrics that show their problem, and stay silent on healthy ones",
+    needs("prometheus"),
+    () => {
+      expect(Object.keys(SITUATIONS).sort()).toEqual([...alerts].sort());
+      const tests = Object.entries(SITUATIONS).flatMap(([alert, { given = {}, bad, good }]) =>
+        [bad, good].map((state) => ({
+          name: `${alert}, ${state === bad ? "bad" : "good"}`,
+          interval: "1m",
+          input_series: Object.entries({ ...given, ...state }).map(([series, values]) => ({
+            series,
+            values,
+          })),
+          promql_expr_test: [
+            {
+              expr: `count by (alertname) (ALERTS{alertname="${alert}",alertstate="firing"})`,
+              eval_time: LATER,
+              exp_samples: state === bad ? [{ labels: `{alertname="${alert}"}`, value: 1 }] : [],
+            },
+          ],
+        })),
+      );
+      // promtool expects YAML, but JSON is valid YAML.
+      const file = join(directory, "tests.yaml");
+      writeFileSync(file, JSON.stringify({ rule_files: [rulesFile], evaluation_interval: "5m", tests }));
+      execFileSync("promtool", ["test", "rules", file], { stdio: "pipe" });
+    },
+  );
 
   it("each have a runbook page", () => {
     const pages = [...rules.matchAll(/runbook_url: (\S+)/g)].map(([, page]) => page!);

@@ -24,14 +24,14 @@ function run(source: string): unknown {
 
 const cacheFile = (): string => join(cache, readdirSync(cache)[0]!);
 
-it("the caching loader runs each file once, even in a cycle, and leaves other modules to Node.js", () => {
+it("the caching module loader runs each file once, even in a require cycle, and leaves built-ins to Node.js", () => {
   writeFileSync(join(folder, "other.cjs"), 'exports.main = require("./main.cjs");');
   const source =
     'exports.isSame = require("./other.cjs").main === exports; exports.join = require("path").join;';
   expect(run(source)).toEqual({ isSame: true, join });
 });
 
-it("the caching loader retries a file that was missing", () => {
+it("the caching module loader can load a file that was missing on an earlier attempt", () => {
   const loader = new CachingLoader(cache);
   const file = join(folder, "late.cjs");
   expect(() => loader.load(file)).toThrow("ENOENT");
@@ -39,18 +39,18 @@ it("the caching loader retries a file that was missing", () => {
   expect(loader.load(file)).toBe(1);
 });
 
-it("the caching loader reports the file and line of an error", () => {
+it("the caching module loader keeps the file name and line number in stack traces", () => {
   expect(run("\n\nmodule.exports = new Error().stack;")).toContain(`${join(folder, "main.cjs")}:3:`);
 });
 
-it("the caching loader reuses its cache instead of writing it again", () => {
+it("the caching module loader reuses its compiled code cache instead of writing it again", () => {
   run("module.exports = 1;");
   const { ino } = statSync(cacheFile());
   expect(run("module.exports = 1;")).toBe(1);
   expect(statSync(cacheFile()).ino).toBe(ino);
 });
 
-it("only the owner can write to the loader's cache, whatever the umask", () => {
+it("only the owner can write to the module loader's code cache, whatever the umask", () => {
   const umask = process.umask(0);
   try {
     run("module.exports = 1;");
@@ -60,7 +60,7 @@ it("only the owner can write to the loader's cache, whatever the umask", () => {
   expect([cache, cacheFile()].map((path) => statSync(path).mode & 0o022)).toEqual([0, 0]);
 });
 
-it("the caching loader ignores the cache of a different source file of the same length", () => {
+it("the caching module loader does not run stale cached code after an edit that keeps the file's length", () => {
   run("module.exports = 1;");
   expect(run("module.exports = 2;")).toBe(2);
 });
@@ -68,7 +68,7 @@ it("the caching loader ignores the cache of a different source file of the same 
 it.each([
   ["altered", (saved: Buffer) => Buffer.from(saved.toString("latin1").replace("right", "wrong"), "latin1")],
   ["truncated", (saved: Buffer) => saved.subarray(0, 3)],
-])("the caching loader replaces a cache that is %s", (_how, damage) => {
+])("the caching module loader replaces a code cache file that is %s", (_how, damage) => {
   run('module.exports = "right";');
   const damaged = damage(readFileSync(cacheFile()));
   writeFileSync(cacheFile(), damaged);
@@ -76,12 +76,12 @@ it.each([
   expect(readFileSync(cacheFile())).not.toEqual(damaged);
 });
 
-it("the caching loader works even if its cache cannot be created", () => {
+it("the caching module loader works even if its cache directory cannot be created", () => {
   writeFileSync(cache, "a file, not a directory");
   expect(run("module.exports = 1;")).toBe(1);
 });
 
-it("the caching loader leaves no temporary file if its cache cannot be replaced", () => {
+it("the caching module loader leaves no temporary file if its cache file cannot be replaced", () => {
   run("module.exports = 1;");
   const file = cacheFile();
   rmSync(file);

@@ -67,7 +67,7 @@ describe("the Helm chart", needs("helm"), () => {
     full = render({ name: "shop", namespace: "data", values: ALL_OPTIONS });
   });
 
-  it("renders objects that pass Kubernetes schema validation, which does catch planted mistakes", async () => {
+  it("renders objects that pass Kubernetes schema validation, while deliberately broken ones fail it", async () => {
     const [service] = ofKind(standard, "Service");
     const wrong = [{ ports: [{ port: "x" }] }, { selectorr: {} }].map((spec) => ({ ...service!, spec }));
     const errors = await validationErrors([...standard, ...full, ...wrong]);
@@ -81,17 +81,23 @@ describe("the Helm chart", needs("helm"), () => {
   it.for([
     ["dev", {}],
     ["production", PRODUCTION],
-  ] as const)("renders the same objects as the overlay %s", needs("kubectl"), ([overlay, values]) => {
-    const byName = (objects: Objects) =>
-      Object.fromEntries(objects.map((object) => [`${object.kind} ${object.metadata.name}`, object]));
-    const { "Namespace covey": namespace, ...objects } = byName(kustomize(join(DEPLOY, "overlays", overlay)));
-    expect(namespace?.metadata.labels).toEqual({ "pod-security.kubernetes.io/enforce": "restricted" });
-    const expected = byName(render({ values }));
-    // Without Helm, the Job must remove itself, or the next `kubectl apply` could not change its image.
-    const job = expected["Job covey-provision-secret"] as KubernetesObject & { spec: object };
-    job.spec = { ...job.spec, ttlSecondsAfterFinished: 0 };
-    expect(objects).toEqual(expected);
-  });
+  ] as const)(
+    "renders the same objects as the kustomize overlay %s",
+    needs("kubectl"),
+    ([overlay, values]) => {
+      const byName = (objects: Objects) =>
+        Object.fromEntries(objects.map((object) => [`${object.kind} ${object.metadata.name}`, object]));
+      const { "Namespace covey": namespace, ...objects } = byName(
+        kustomize(join(DEPLOY, "overlays", overlay)),
+      );
+      expect(namespace?.metadata.labels).toEqual({ "pod-security.kubernetes.io/enforce": "restricted" });
+      const expected = byName(render({ values }));
+      // Without Helm, the Job must remove itself, or the next `kubectl apply` could not change its image.
+      const job = expected["Job covey-provision-secret"] as KubernetesObject & { spec: object };
+      job.spec = { ...job.spec, ttlSecondsAfterFinished: 0 };
+      expect(objects).toEqual(expected);
+    },
+  );
 
   it("puts everything in the release's namespace, and runs one image", () => {
     const astray = full.filter(
@@ -116,7 +122,7 @@ describe("the Helm chart", needs("helm"), () => {
     }
   });
 
-  it("holds no Secret, and lets no role read or change one", () => {
+  it("renders no Secret, and lets no RBAC role read or change one", () => {
     const verbsOnSecrets = (objects: Objects) =>
       ofKind<{ rules: { resources: string[]; verbs: string[] }[] }>(objects, "(Cluster)?Role")
         .flatMap(({ rules }) => rules)
@@ -127,7 +133,7 @@ describe("the Helm chart", needs("helm"), () => {
     expect(verbsOnSecrets(full)).toEqual([]);
   });
 
-  it("gives the cluster secret only to the nodes and to `covey provision`, as a folder that follows a rotation", () => {
+  it("mounts the cluster secret only in nodes and `covey provision`, without subPath, so that rotations arrive", () => {
     const commands = workloadsOf(full).flatMap(({ spec }) => {
       const { volumes = [], containers, initContainers = [] } = spec.template.spec!;
       const volume = volumes.find(({ secret }) => secret?.secretName === "own-secret");
@@ -139,7 +145,7 @@ describe("the Helm chart", needs("helm"), () => {
     expect(everywhere(full, "subPath")).toEqual([]);
   });
 
-  it("leaves the number of pods to the controller, and changes it without restarting a node", () => {
+  it("leaves the StatefulSet's replica count to Covey's controller, so that scaling restarts no pod", () => {
     const more = render({ values: { pods: 5 } });
     expect(statefulSetOf(more).metadata!.annotations).toMatchObject({
       "covey/pods": "5",
@@ -151,7 +157,7 @@ describe("the Helm chart", needs("helm"), () => {
     expect(ofKind(more, "Deployment")).not.toEqual(ofKind(standard, "Deployment"));
   });
 
-  it("runs its only Job before everything else, so that it can neither block --wait nor refuse an upgrade", () => {
+  it("runs its only Job as a pre-install and pre-upgrade hook, so that it cannot block --wait or an upgrade", () => {
     const hooks = full.filter(
       ({ metadata }) => metadata.annotations?.["helm.sh/hook"] === "pre-install,pre-upgrade,pre-rollback",
     );
@@ -159,7 +165,7 @@ describe("the Helm chart", needs("helm"), () => {
     expect(ofKind(full, "Job")).toHaveLength(1);
   });
 
-  it("gives nodes settings that they accept", () => {
+  it("renders environment variables that a node parses into the intended configuration", () => {
     expect(configOf(standard)).toMatchObject({
       gossipHost: "10.0.0.1",
       zone: "default",
@@ -198,7 +204,7 @@ describe("the Helm chart", needs("helm"), () => {
     expect(variables).toEqual([...new Set(variables)]);
   });
 
-  it("keeps two releases apart, even with the longest and oddest names", () => {
+  it("gives two releases distinct, valid object names and selectors, even with the longest release names", () => {
     const namespace = "n".repeat(63);
     const [first, second] = ["a", "b"].map((last) =>
       render({ name: `1.${"x".repeat(50)}${last}`, namespace, values: { ...ALL_OPTIONS, zones: {} } }),
@@ -224,7 +230,7 @@ describe("the Helm chart", needs("helm"), () => {
     expect(configOf(standard, "a").clusterName).not.toBe(configOf(standard, "b").clusterName);
   });
 
-  it("opens only the ports that the options need to everyone", () => {
+  it("renders network policies that open to all addresses only the ports that the enabled options need", () => {
     const open = (objects: Objects, direction: string) =>
       everywhere<{ from?: object; to?: object; ports: object }[]>(ofKind(objects, "NetworkPolicy"), direction)
         .flat()
@@ -285,7 +291,7 @@ describe("the Helm chart", needs("helm"), () => {
       /either/,
     ],
     [{ sinks: { archive: sink } }, /sinks.archive would lose its files/, /existingClaim/],
-  ])("refuses %j, and says why", (values, ...reasons) => {
+  ])("refuses the invalid values %j, and says why", (values, ...reasons) => {
     expect(() => helmTemplate({ values })).toThrow(
       new RegExp(reasons.map(({ source }) => `(?=[^]*${source})`).join("")),
     );

@@ -35,7 +35,7 @@ function provision(options: { protect?: true } = {}): Promise<string> {
   });
 }
 
-it("provisioning keeps an existing Secret, mounted or not, and publishes a CA certificate for each of its lines", async () => {
+it("provisioning never overwrites an existing Kubernetes Secret, and publishes a CA certificate per secret in it", async () => {
   await provision();
   const created = api.stored.get(SECRET)!;
   await expect(provision()).rejects.toThrow("has not appeared");
@@ -48,14 +48,14 @@ it("provisioning keeps an existing Secret, mounted or not, and publishes a CA ce
   expect(api.stored.get("configmaps/covey-ca")!.data!["ca.pem"]!.match(/BEGIN CERTIFICATE/g)).toHaveLength(2);
 });
 
-it("provisioning does not replace a Secret that was deleted", async () => {
+it("provisioning fails instead of generating a new cluster secret if the Kubernetes Secret was deleted", async () => {
   await provision();
   api.stored.delete(SECRET);
   await expect(provision()).rejects.toThrow("restore it");
   expect(api.stored.has(SECRET)).toBe(false);
 });
 
-it("blocks the Secret's deletion only if asked to", async () => {
+it("provisioning adds a finalizer that blocks the Secret's deletion only if asked to protect it", async () => {
   await provision();
   expect(api.stored.get(SECRET)!.metadata.finalizers).toEqual([]);
   api.stored.clear();
@@ -63,7 +63,7 @@ it("blocks the Secret's deletion only if asked to", async () => {
   expect(api.stored.get(SECRET)!.metadata.finalizers).toHaveLength(1);
 });
 
-it("compose.yaml creates a secret once, for its owner only", () => {
+it("compose.yaml generates the cluster secret only on the first start, in a file that only its owner can read", () => {
   const text = readFileSync(new URL("../../deploy/compose.yaml", import.meta.url), "utf8");
   const { services } = parse(text.replaceAll("/etc/covey", directory)) as {
     services: { provision: { command: [string]; environment: { COVEY_CLUSTER_SECRET_FILE: string } } };

@@ -8,7 +8,7 @@ import { DEPLOY } from "../support/kubernetes/kubectl.js";
 
 const SECURE = { tls: true, auth: "verify", insecure: false };
 
-it("nodes accept their settings in compose.yaml", () => {
+it("compose.yaml gives each node a valid configuration that causes no warning", () => {
   const { services } = parse(readFileSync(join(DEPLOY, "compose.yaml"), "utf8"), { merge: true }) as {
     services: Record<string, { environment: Record<string, string>; volumes: string[]; build?: object }>;
   };

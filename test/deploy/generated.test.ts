@@ -10,7 +10,7 @@ import { valuesReference, valuesSchema } from "./chart-values.js";
 const HEADER = "# Rendered from deploy/chart by test/deploy/generated.test.ts. Do not edit.\n";
 const production = parse(readFileSync(join(CHART, "values-production.yaml"), "utf8")) as object;
 
-it("the chart's schema and reference match values.yaml", async () => {
+it("the Helm chart's generated JSON schema and reference page are up to date with values.yaml", async () => {
   await expect(valuesSchema()).toMatchFileSnapshot(join(CHART, "values.schema.json"));
   await expect(valuesReference()).toMatchFileSnapshot(join(DEPLOY, "../docs/helm-values.md"));
 });
@@ -25,7 +25,7 @@ describe("the kustomize files", needs("helm"), () => {
     return templates;
   }
 
-  it("the base holds the defaults, and the production overlay the objects that differ", async () => {
+  it("match the Helm chart: the base has its default output, and the production overlay the objects that differ", async () => {
     const base = render({});
     for (const [template, documents] of base)
       await expect(HEADER + documents.join("---\n")).toMatchFileSnapshot(

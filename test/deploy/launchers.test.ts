@@ -7,7 +7,7 @@ import { V8_FLAGS } from "../../node/v8-flags.js";
 const linesOf = (file: string): string[] =>
   readFileSync(new URL(`../../deploy/${file}`, import.meta.url), "utf8").split("\n");
 
-it("the covey command passes the V8 flags to Node.js", () => {
+it("the shebang line of the covey command passes the required V8 flags to Node.js", () => {
   const [shebang] = linesOf("package/covey.ts");
   expect(shebang).toBe(`#!/usr/bin/env -S node ${V8_FLAGS.join(" ")}`);
   // Linux truncates longer lines.
@@ -17,7 +17,7 @@ it("the covey command passes the V8 flags to Node.js", () => {
 it.each([
   ["Dockerfile", "ENV "],
   ["covey.service", "Environment="],
-])("%s sets the variables for malloc", (file, prefix) => {
+])("%s sets the environment variables that tune malloc for a node", (file, prefix) => {
   const variables = Object.entries(MALLOC_ENVIRONMENT).map(([name, value]) => `${name}=${value}`);
   expect(linesOf(file)).toContain(prefix + variables.join(" "));
 });

@@ -6,20 +6,20 @@ import { DEPLOY } from "../support/kubernetes/kubectl.js";
 
 const guide = readFileSync(join(DEPLOY, "../docs/kubernetes.md"), "utf8");
 
-it("a deleted StatefulSet is created again from its copy, because the chart has no replica count", () => {
+it("the Kubernetes guide recreates a deleted StatefulSet from a saved copy, as the chart sets no replica count", () => {
   const next = [...guide.matchAll(/delete statefulset .*\n(.*)/g)].map(([, line]) => line!.trim());
   expect(next).toEqual([expect.stringContaining("-f statefulset.json")]);
 });
 
-it("no Kubernetes procedure assumes three nodes", () => {
+it("no procedure in the Kubernetes guide assumes a cluster of exactly three nodes", () => {
   expect(guide).not.toMatch(/in 0 1 2|--replicas=3/);
 });
 
-it("uninstalling with kubectl ignores the Job, which has removed itself", () => {
+it("the guide's kubectl uninstall command uses --ignore-not-found, because the setup Job deletes itself", () => {
   expect(guide).toContain("kubectl delete -k OVERLAY --ignore-not-found");
 });
 
-it("the guide names the label that production pods need on their machines", () => {
+it("the Kubernetes guide says to set the node label by which production pods are spread", () => {
   const set = readFileSync(join(DEPLOY, "overlays/production/rendered/stateful-set.yaml"), "utf8");
   const [, label] = /topologySpreadConstraints:\s+- topologyKey: (\S+)/.exec(set)!;
   expect(guide).toContain(`kubectl label node MACHINE ${label}=`);

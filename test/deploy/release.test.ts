@@ -15,11 +15,11 @@ function edited(file: string, from: string | RegExp, to: string): Read {
 }
 
 describe("the release version", () => {
-  it("is the same everywhere", () => {
+  it("is the same in every file that states it", () => {
     expect(versionProblems(read)).toEqual([]);
   });
 
-  it("is reported in each place where it differs from package.json", () => {
+  it("check reports each file whose version differs from that in package.json", () => {
     const problems = versionProblems(edited("package.json", `"${version}"`, '"99.0.0"'));
     expect(problems).toHaveLength(5);
     expect(problems).toContain(
@@ -27,7 +27,7 @@ describe("the release version", () => {
     );
   });
 
-  it("must match a tag, which also needs a date in the changelog", () => {
+  it("must match the Git tag, and a tagged version must have a date in the changelog", () => {
     const headed = (rest: string): Read => edited("CHANGELOG.md", /^## .*/m, `## ${version} ${rest}`);
     expect(versionProblems(headed("(2030-01-02)"), `v${version}`)).toEqual([]);
     expect(versionProblems(headed("(not released yet)"), "v99.0.0")).toEqual([
@@ -37,7 +37,7 @@ describe("the release version", () => {
   });
 });
 
-it("the release notes are the newest section of the changelog, with links that work anywhere", () => {
+it("the release notes are the newest section of the changelog, with relative links made absolute", () => {
   const changelog =
     "# Changelog\n\n## 2.0.0\n\n### New\n[a](docs/a.md) [b](https://b.example)\n\n## 1.0.0\n\nOld\n";
   expect(releaseNotes(changelog, "https://files.example")).toBe(

@@ -28,12 +28,12 @@ function lint(program: string, args: readonly string[], input?: string): [number
 }
 
 describe("the linters", needs("actionlint"), () => {
-  it("accept the workflows and CI's scripts", () => {
+  it("actionlint and shellcheck find no problem in the GitHub workflows and CI scripts", () => {
     expect(lint("actionlint", FILES)).toEqual([0, ""]);
     expect(lint("shellcheck", [".ci/install", ".ci/run"])).toEqual([0, ""]);
   });
 
-  it("check the scripts inside a workflow too", () => {
+  it("report a shell mistake that is planted in a script inside a workflow", () => {
     const broken = read(".github/workflows/test.yml").replace('"PATH=$PATH"', "$UNQUOTED");
     expect(lint("actionlint", ["-"], broken)).toEqual([1, expect.stringContaining("SC2086")]);
   });
@@ -42,7 +42,7 @@ describe("the linters", needs("actionlint"), () => {
 describe.each(FILES)("the workflow %s", (file) => {
   const { permissions, jobs } = parse(read(file)) as Workflow;
 
-  it("pastes no expression into a script, where its value could run as code", () => {
+  it("interpolates no GitHub expression into a shell script, where its value could run as code", () => {
     const scripts = Object.values(jobs).flatMap(({ steps = [] }) => steps.flatMap(({ run }) => run ?? []));
     expect(scripts.filter((script) => script.includes("${{"))).toEqual([]);
   });
@@ -56,7 +56,7 @@ describe.each(FILES)("the workflow %s", (file) => {
   });
 });
 
-it("every long test runs every night", () => {
+it("the nightly workflow has a job for every long-running test suite", () => {
   const names = read("test/harness/long.ts").match(/(?<=^ {2})\w+(?=: \{)/gm)!;
   const { long, ...others } = (parse(read(".github/workflows/nightly.yml")) as Workflow).jobs;
   expect([...long!.strategy!.matrix.name, ...Object.keys(others)].sort()).toEqual(names.sort());

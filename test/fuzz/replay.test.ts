@@ -7,18 +7,18 @@ import { accepts } from "./target.js";
 import { TARGETS } from "./targets.js";
 
 describe.each(Object.entries(TARGETS))("the fuzz target %s", (name, target) => {
-  it("has seeds that its parser accepts", async () => {
+  it("has at least one valid input in its seed corpus", async () => {
     let accepted = 0;
     for (const seed of await target.seeds()) if (await accepts(target, seed)) accepted++;
     expect(accepted).toBeGreaterThan(0);
   });
 
   for (const file of findingsOf(name))
-    it(`accepts or properly refuses ${file}`, async () => {
+    it(`does not crash on the saved fuzzer input ${file}`, async () => {
       await accepts(target, readFileSync(join(findingsFolder(name), file)));
     });
 });
 
-it("every saved fuzz finding belongs to a target", () => {
+it("every folder of saved fuzzer inputs is named after an existing fuzz target", () => {
   expect(Object.keys(TARGETS)).toEqual(expect.arrayContaining(findingsOf("")));
 });

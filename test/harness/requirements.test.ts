@@ -41,7 +41,7 @@ function vitest(environment: Record<string, string>) {
   return spawnSync(process.execPath, args, { cwd: directory, env, encoding: "utf8" });
 }
 
-it("skips tests whose programs are missing, and says why and how to run them", () => {
+it("the test harness skips tests that need a program that is not installed, and says what to install", () => {
   const { status, stdout, stderr } = vitest({});
   expect(status, stderr).toBe(0);
   expect(stdout).toContain("1 passed | 4 skipped");
@@ -51,7 +51,7 @@ it("skips tests whose programs are missing, and says why and how to run them", (
 To run them, install`);
 });
 
-it("a missing program fails the test when skips are forbidden, and the summary repeats the failure", () => {
+it("with TEST_SKIPS=fail, a test that needs a missing program fails and is listed in the run's summary", () => {
   const { status, stdout, stderr } = vitest({ TEST_SKIPS: "fail", TEST_TIER: "gate" });
   expect(status).toBe(1);
   expect(stderr).toContain("this test needs chromium, openssl");

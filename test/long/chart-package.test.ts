@@ -17,7 +17,7 @@ it("the packaged chart passes Helm's lint", () => {
   expect(helm("lint", "--strict", chart)).toContain("0 chart(s) failed");
 });
 
-it("the packaged chart renders what its sources do, with the image of this release", () => {
+it("the packaged Helm chart renders the same manifests as the source chart, with this release's image", () => {
   const repository = imageRepositoryOf(RELEASE!);
   const values = ["--values", join(sources, "values-production.yaml"), "--set", "monitoring.enabled=true"];
   const rendered = helm("template", "notes", chart, ...values);
@@ -28,6 +28,6 @@ it("the packaged chart renders what its sources do, with the image of this relea
   expect(new Set(images)).toEqual(new Set([`${repository}:${RELEASE!.version}`]));
 });
 
-it("the packaged chart checks values against its schema", () => {
+it("the packaged Helm chart rejects a value that violates its schema", () => {
   expect(() => helm("template", "notes", chart, "--set", "pods=many")).toThrow(/schema/);
 });

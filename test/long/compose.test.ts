@@ -48,23 +48,23 @@ describe("Docker Compose", needs("docker compose"), () => {
       on node-3 backup create notes first`);
   });
 
-  it("has Prometheus scrape all containers", async () => {
+  it("runs a Prometheus that scrapes all database containers", async () => {
     const query = async (): Promise<string> =>
       (await fetch("http://127.0.0.1:9090/api/v1/query?query=sum(up)")).text();
     await expect.poll(query, POLL).toContain(',"3"]');
   });
 
-  it("has the dashboard in Grafana", async () => {
+  it("runs a Grafana with the Covey dashboard installed", async () => {
     const search = async (): Promise<string> => (await fetch("http://127.0.0.1:3000/api/search")).text();
     await expect.poll(search, POLL).toContain('"title":"Covey"');
   });
 
-  it("serves while a container is dead", async () => {
+  it("keeps accepting writes after one database container is killed", async () => {
     await sh("docker compose kill node-1");
     await sh(`on node-2 put notes '{"id": 2, "text": "again"}'`);
   });
 
-  it("has the items and the backup in new containers", async () => {
+  it("keeps items and backups when all containers are recreated", async () => {
     await sh("docker compose down; docker compose up --wait");
     await expect.poll(() => sh("on node-1 scan notes"), POLL).toMatch(/hello[^]*again|again[^]*hello/);
     expect(await sh("on node-1 backup list")).toContain("first");

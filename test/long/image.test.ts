@@ -7,7 +7,7 @@ import { artifactsOf } from "../../deploy/release/release.js";
 import { loadImage, type Container, type Containers } from "../support/containers.js";
 import { RELEASE } from "../support/release.js";
 
-it("a node in the image stores an item, and the next container reads it", async () => {
+it("an item written in a container of the release image is read by a new container on the same volume", async () => {
   const { builder, version } = RELEASE!;
   const containers = loadImage(builder, artifactsOf(RELEASE!).image, `covey:${version}`);
   onTestFinished(() => containers.remove());

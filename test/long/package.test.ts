@@ -86,7 +86,7 @@ async function pack(): Promise<string> {
   return join(packer.folder, `covey-${manifest.version}.tgz`);
 }
 
-describe("the tarball, installed in an empty folder", () => {
+describe("the npm tarball, installed in an empty folder", () => {
   let project: Project;
   let installed: string;
 
@@ -96,7 +96,7 @@ describe("the tarball, installed in an empty folder", () => {
     await project.run("npm", "install", "--offline", "--prefix", ".", tarball);
   });
 
-  it("is one small package with the licenses of its contents", () => {
+  it("is a single package under 80 MB that includes the license notices of bundled software", () => {
     expect(readdirSync(installed).filter((name) => !name.startsWith("."))).toEqual(["covey"]);
     const files = readdirSync(installed, { recursive: true, encoding: "utf8" });
     expect(files.filter((file) => file.includes("code-cache"))).toEqual([]);
@@ -114,14 +114,17 @@ describe("the tarball, installed in an empty folder", () => {
     expect([...licenses].sort().join(" ")).toBe("0BSD Apache-2.0 BSD-2-Clause BSD-3-Clause ISC MIT OFL-1.1");
   });
 
-  it.runIf(RELEASE)("can be published", () => {
-    const published = JSON.parse(readFileSync(join(installed, "covey/package.json"), "utf8"));
-    for (const key of ["private", "scripts"]) expect(published).not.toHaveProperty(key);
-    const { repository } = RELEASE!;
-    expect(published.repository?.url).toBe(repository && `git+https://github.com/${repository}.git`);
-  });
+  it.runIf(RELEASE)(
+    "has a package.json fit for publishing: not private, no scripts, the right repository",
+    () => {
+      const published = JSON.parse(readFileSync(join(installed, "covey/package.json"), "utf8"));
+      for (const key of ["private", "scripts"]) expect(published).not.toHaveProperty(key);
+      const { repository } = RELEASE!;
+      expect(published.repository?.url).toBe(repository && `git+https://github.com/${repository}.git`);
+    },
+  );
 
-  it("has the files for plain machines", () => {
+  it("includes the systemd unit and the HAProxy configuration", () => {
     expect(readdirSync(join(installed, "covey/deploy")).sort()).toEqual(["covey.service", "haproxy.cfg"]);
   });
 
@@ -131,7 +134,7 @@ describe("the tarball, installed in an empty folder", () => {
     expect(await project.run(covey, ...DEV)).toContain("covey ready");
   });
 
-  it("serves the console", async () => {
+  it("serves the web console", async () => {
     const script = `const db = await require("covey/testing").startCovey();
       const page = await (await fetch(db.adminEndpoint)).text();
       const code = await fetch(db.adminEndpoint + /src="(.*?)"/.exec(page)[1]);
@@ -154,7 +157,7 @@ describe("the tarball, installed in an empty folder", () => {
     await project.run(join(MODULES, ".bin", "tsc"), ...options, ...files);
   });
 
-  it("passes the documented Vitest example", async () => {
+  it("runs the Vitest example from docs/testing.md successfully", async () => {
     mkdirSync(join(installed, dirname(SDK)));
     for (const name of ["vitest", SDK]) symlinkSync(join(MODULES, name), join(installed, name));
     await project.expectVitestExampleToPass();
@@ -171,20 +174,20 @@ describe.for([20, 22, 24])("on Node.js %i", IS_LONG ? needs("micromamba") : { sk
     bin = join(prefix, "bin");
   });
 
-  it("npx runs the tarball", async () => {
+  it("npx starts a development server from the npm tarball", async () => {
     const project = new Project(`npx-${major}`, bin);
     expect(await project.run("node", "--version")).toMatch(`v${major}.`);
     symlinkSync(tarball, join(project.folder, "covey.tgz"));
     expect(await project.run("npx", "--yes", "./covey.tgz", ...DEV)).toContain("covey ready");
   });
 
-  it("npm install -g installs the command", async () => {
+  it("npm install -g installs a working covey command", async () => {
     const project = new Project(`global-${major}`, bin);
     await project.run("npm", "install", "-g", "--prefix", ".", tarball);
     expect(await project.run("bin/covey", ...DEV)).toContain("covey ready");
   });
 
-  it("the documented examples pass with Vitest and Jest", async () => {
+  it("the examples in docs/testing.md pass with Vitest and Jest", async () => {
     const project = new Project(`examples-${major}`, bin);
     const vitest = `vitest@${manifest.devDependencies.vitest}`;
     await project.run("npm", "install", "--save-dev", "--prefix", ".", tarball, SDK, vitest, "jest");

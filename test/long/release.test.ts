@@ -14,31 +14,35 @@ import { REPOSITORY } from "../support/local-nodes.js";
 
 const { version } = manifest;
 
-it("the release command passes on a fresh clone", { ...needs("buildah", "helm"), timeout: 1_800_000 }, () => {
-  const { path, clone, environment } = prepare();
-  const options = { env: environment, encoding: "utf8" } as const;
-  makeBaseImages(path, (...args) => execFileSync("buildah", args, options).trim());
+it(
+  "npm run release succeeds on a fresh clone and produces artifacts with valid checksums",
+  { ...needs("buildah", "helm"), timeout: 1_800_000 },
+  () => {
+    const { path, clone, environment } = prepare();
+    const options = { env: environment, encoding: "utf8" } as const;
+    makeBaseImages(path, (...args) => execFileSync("buildah", args, options).trim());
 
-  const images = ["--build-image", "localhost/node", "--base-image", "localhost/debian"];
-  const args = ["run", "release", "--", "--builder", "buildah", "--repository", "Example/covey", ...images];
-  execFileSync("npm", args, { ...options, cwd: clone, stdio: "inherit" });
+    const images = ["--build-image", "localhost/node", "--base-image", "localhost/debian"];
+    const args = ["run", "release", "--", "--builder", "buildah", "--repository", "Example/covey", ...images];
+    execFileSync("npm", args, { ...options, cwd: clone, stdio: "inherit" });
 
-  const folder = join(clone, "dist/release");
-  const checked = execFileSync("sha256sum", ["--check", "--strict", "SHA256SUMS"], {
-    ...options,
-    cwd: folder,
-  });
-  const others = readdirSync(folder).filter((name) => name !== "SHA256SUMS");
-  expect(checked).toBe(others.map((name) => `${name}: OK\n`).join(""));
-  expect(others).toHaveLength(8);
-  const list = readFileSync(join(folder, "DEPENDENCIES.md"), "utf8");
-  for (const name of ["zod", "react", "RocksDB", "Node.js", "libatomic1"])
-    expect(list).toContain(`| ${name} |`);
-  expect(list).not.toContain("| vitest |");
-  expect(readFileSync(join(folder, `covey-image-${version}.cdx.json`), "utf8")).toContain(
-    "pkg:deb/debian/libc6@",
-  );
-});
+    const folder = join(clone, "dist/release");
+    const checked = execFileSync("sha256sum", ["--check", "--strict", "SHA256SUMS"], {
+      ...options,
+      cwd: folder,
+    });
+    const others = readdirSync(folder).filter((name) => name !== "SHA256SUMS");
+    expect(checked).toBe(others.map((name) => `${name}: OK\n`).join(""));
+    expect(others).toHaveLength(8);
+    const list = readFileSync(join(folder, "DEPENDENCIES.md"), "utf8");
+    for (const name of ["zod", "react", "RocksDB", "Node.js", "libatomic1"])
+      expect(list).toContain(`| ${name} |`);
+    expect(list).not.toContain("| vitest |");
+    expect(readFileSync(join(folder, `covey-image-${version}.cdx.json`), "utf8")).toContain(
+      "pkg:deb/debian/libc6@",
+    );
+  },
+);
 
 /** Returns a folder with a clone, and an environment in which Buildah keeps its images in that folder too. */
 function prepare(): { path: string; clone: string; environment: NodeJS.ProcessEnv } {

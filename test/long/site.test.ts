@@ -44,6 +44,6 @@ it("the docs site loads nothing from other hosts", () => {
   expect(loaded.filter(({ url }) => url.host !== BASE.host && url.protocol !== "data:")).toEqual([]);
 });
 
-it("the docs site has the client's reference, with inherited methods", () => {
+it("the docs site includes the API reference of the client class, with its inherited methods", () => {
   expect(pages.get("client/Class.CoveyClient.html")).toContain(' id="putitem"');
 });

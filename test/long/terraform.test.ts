@@ -139,7 +139,7 @@ async function useRoles(config: SdkConfig): Promise<void> {
 }
 
 describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
-  it("creates, updates and destroys the example on a secured cluster", async () => {
+  it("creates, updates and destroys the example's table and IAM resources on a secured cluster", async () => {
     const store = mkdtempSync(join(tmpdir(), "covey-store-"));
     onTestFinished(() => rmSync(store, { recursive: true }));
     const environment = { COVEY_REGION: REGION, COVEY_ACCEPT_KMS_KEYS: "true", COVEY_OBJECT_STORE: store };
@@ -157,7 +157,7 @@ describe("OpenTofu with the AWS provider", needs("opentofu"), () => {
     await lifecycle(tofu, config, () => useRoles(config));
   });
 
-  it("creates, updates and destroys the example on covey dev, configured only by environment variables", async () => {
+  it("creates, updates and destroys the example's resources on a dev server, set up by environment alone", async () => {
     const db = await startCovey({ region: REGION });
     onTestFinished(() => db.stop());
     const variables = /^export (.+)$/m.exec(COMMANDS!)![1]!.replace("http://localhost:8000", db.endpoint);

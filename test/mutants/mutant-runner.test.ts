@@ -5,7 +5,7 @@ import { ALL_MUTANTS as all } from "./all-mutants.js";
 import { patched } from "./mutant.js";
 import { compile, MutantRunner } from "./mutant-runner.js";
 
-describe("mutants", () => {
+describe("bugs injected by mutation testing", () => {
   let runner: MutantRunner;
 
   beforeAll(async () => {
@@ -18,7 +18,7 @@ describe("mutants", () => {
     // Few seeds catch this mutant, so the test relies on its known seed. If a simulator change invalidates that seed,
     // find a new one with `npm run test:long mutants -- --record --only "promises are not synced"`.
     { name: "promises are not synced", by: /I12|I1|assertion/ },
-  ])("are caught: $name", async ({ name, by }) => {
+  ])("are caught by the simulator: $name", async ({ name, by }) => {
     const mutant = all.find((one) => one.name === name)!;
     const verdict = await runner.judge(mutant, { from: 1, seeds: 20 });
     expect(verdict.kind === "caught" && verdict.failure.invariant).toMatch(by);

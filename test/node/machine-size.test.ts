@@ -8,13 +8,13 @@ function sizeWith(groups: string, files: Readonly<Record<string, string>>): numb
   return [coresAllowed(read), memoryBytesAllowed(read)];
 }
 
-it("the machine size is that of the whole machine if no cgroup limits the process", () => {
+it("the detected CPU and memory limits are the whole machine's if no cgroup limits the process", () => {
   const machine = [availableParallelism(), totalmem()];
   expect(sizeWith("", {})).toEqual(machine);
   expect(sizeWith("0::/\n", { "cpu.max": "max 100000\n", "memory.max": "max\n" })).toEqual(machine);
 });
 
-it("the machine size is the lowest limit of the process's cgroup and its ancestors", () => {
+it("the detected CPU and memory limits are the lowest of the process's cgroup and its ancestors", () => {
   const files = {
     "system.slice/cpu.max": "50000 100000\n",
     "system.slice/memory.max": "3000000\n",
@@ -24,7 +24,7 @@ it("the machine size is the lowest limit of the process's cgroup and its ancesto
   expect(sizeWith("0::/system.slice/covey.service\n", files)).toEqual([0.5, 2_000_000]);
 });
 
-it("reads cgroup v1, where a container sees its own group as the root", () => {
+it("CPU and memory limits are read from cgroup v1, where a container sees its own group as the root", () => {
   const files = {
     "cpu/cpu.cfs_quota_us": "25000\n",
     "cpu/cpu.cfs_period_us": "100000\n",

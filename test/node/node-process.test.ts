@@ -117,17 +117,20 @@ describe("a node that cannot continue", () => {
 });
 
 describe("a signal to the node's process", () => {
-  it.each(["SIGINT", "SIGTERM", "SIGHUP"])("%s stops the node once and exits with 0", async (signal) => {
-    const node = nodeThatStops();
-    const { host, done } = launch(() => Promise.resolve(node));
-    await done;
-    host.emit(signal);
-    host.emit(signal);
-    expect(await host.exited).toBe(0);
-    expect(node.stops).toBe(1);
-  });
+  it.each(["SIGINT", "SIGTERM", "SIGHUP"])(
+    "(%s) shuts the node down once, even if sent twice in quick succession, and the exit code is 0",
+    async (signal) => {
+      const node = nodeThatStops();
+      const { host, done } = launch(() => Promise.resolve(node));
+      await done;
+      host.emit(signal);
+      host.emit(signal);
+      expect(await host.exited).toBe(0);
+      expect(node.stops).toBe(1);
+    },
+  );
 
-  it("that arrives a second time ends the process immediately", async () => {
+  it("that is repeated a second into the shutdown ends the process immediately", async () => {
     const { host, clock, done } = launch(() =>
       Promise.resolve({ refused: never, whenReady: () => never, stop: () => never }),
     );
@@ -151,7 +154,7 @@ describe("a signal to the node's process", () => {
     expect(node.stops).toBe(1);
   });
 
-  it("does not wait forever for a node that cannot stop", async () => {
+  it("ends the process with code 70 if the shutdown hangs", async () => {
     const { host, clock, done } = launch(() =>
       Promise.resolve({ refused: never, whenReady: () => never, stop: () => never }),
     );
@@ -163,7 +166,7 @@ describe("a signal to the node's process", () => {
 });
 
 describe("the exit of the parent process", () => {
-  it("stops the node if it was told to follow its parent", async () => {
+  it("stops a node that was started with --stop-with-parent", async () => {
     const { host, done } = launch(() => Promise.resolve(nodeThatStops()), true);
     await done;
     (host.stdin as EventEmitter).emit("close");
@@ -197,7 +200,7 @@ describe("a failure in the node's process", () => {
     expect(lines[0]).toMatchObject({ level: "fatal", err: { message: "lost" } });
   });
 
-  it("caused by an assertion names the broken rule and exits with code 70", async () => {
+  it("caused by a failed assertion logs the violated invariant and exits with code 70", async () => {
     const { host, lines, done } = launch(() => Promise.resolve(nodeThatStops()));
     await done;
     host.emit("uncaughtException", new FailedAssertion("R4", "entry 7 is missing", 3));
@@ -219,7 +222,7 @@ describe("a failure in the node's process", () => {
     expect(lines[0]).toMatchObject({ level: "fatal", code: "StoreFailed" });
   });
 
-  it("during shutdown is treated as a bug", async () => {
+  it("during shutdown exits with code 70, the code for a bug", async () => {
     const { host, done } = launch(() =>
       Promise.resolve({
         refused: never,

@@ -5,7 +5,7 @@ const CONNECTIONS = { httpConnectionsMax: 10_000, grpcConnectionsMax: 4_000 };
 const ADMIN_AND_GOSSIP = 100 + 96;
 const WANTED = { ...CONNECTIONS, partitions: 128 };
 
-it("gives connections their configured share of file descriptors, and the store the rest", () => {
+it("connections get their configured number of file descriptors, and the storage engine gets the rest", () => {
   expect(shareOpenFiles(1_048_576, WANTED)).toEqual({
     ...CONNECTIONS,
     storeFilesMax: 1_048_576 - 256 - ADMIN_AND_GOSSIP - 14_000,
@@ -13,7 +13,7 @@ it("gives connections their configured share of file descriptors, and the store 
   expect(shareOpenFiles(Infinity, WANTED)).toEqual({ ...CONNECTIONS, storeFilesMax: Infinity });
 });
 
-it("leaves a third of the file descriptors to the store if there are too few", () => {
+it("with a low file descriptor limit, connection limits shrink to leave the storage engine a third", () => {
   const { httpConnectionsMax, grpcConnectionsMax, storeFilesMax } = shareOpenFiles(1_024, WANTED);
   expect([httpConnectionsMax, grpcConnectionsMax, storeFilesMax]).toEqual([272, 109, 191]);
 });

@@ -19,7 +19,7 @@ const SELECT = { Statement: "SELECT * FROM things WHERE id = 1" };
 const UPDATE = { Statement: "UPDATE things SET a = 1 WHERE id = 1" };
 
 describe("lists of operation names", () => {
-  it("the client knows the effect of every operation", () => {
+  it("the client library and the server agree on which operations read and which write", () => {
     const onServer = NAMES.map((name) => [name, effectOf(name, undefined)]);
     expect(NAMES.map((name) => [name, traitsOf(name).effect])).toEqual(onServer);
   });
@@ -33,7 +33,7 @@ describe("lists of operation names", () => {
     expect([...Object.keys(databaseMethods), ...untyped].sort()).toEqual([...NAMES].sort());
   });
 
-  it("exactly the operations that Covey lacks are called unsupported", () => {
+  it("the unsupported-operation error is given for unimplemented DynamoDB operations and no others", () => {
     const page = readFileSync(new URL("../../docs/compatibility.md", import.meta.url), "utf8");
     const all = [...page.matchAll(/^\| ([A-Z]\w+) +\| (?:works|not yet|not planned) +\|/gm)].map(
       ([, name]) => name!,
@@ -43,7 +43,7 @@ describe("lists of operation names", () => {
   });
 });
 
-it("operation traits can be read from any input, even a malformed one", () => {
+it("classifying a request as read or write and estimating its result size never throws on malformed input", () => {
   for (const value of [undefined, null, 5, "x", {}, [null, 5, [], { Statement: 5 }], { a: null }]) {
     const members = ["RequestItems", "TransactItems", "Statement", "Statements", "TransactStatements"];
     const input = Object.fromEntries(members.map((member) => [member, value]));
@@ -54,7 +54,7 @@ it("operation traits can be read from any input, even a malformed one", () => {
   }
 });
 
-it("a throttled retry has an unknown outcome only if its statement may write", () => {
+it("a throttled retry of a PartiQL statement is reported as possibly applied unless it is a SELECT", () => {
   const attempt = { operation: "ExecuteStatement", operationId: "a", retry: true };
   const outcomes = [SELECT, UPDATE, undefined].map(
     (input) => errorOfAttempt({ ...attempt, input }, throttled("x")).outcome,
@@ -62,7 +62,7 @@ it("a throttled retry has an unknown outcome only if its statement may write", (
   expect(outcomes).toEqual(["none", "unknown", "unknown"]);
 });
 
-it("a batch that counts as a read cannot write, even if its SELECT would fail", async () => {
+it("a PartiQL batch that mixes a SELECT and an UPDATE is rejected, even if the SELECT is invalid", async () => {
   const input = { Statements: [{ ...SELECT, Parameters: [{ N: "x" }] }, UPDATE] };
   expect(effectOf("BatchExecuteStatement", input)).toBe("read");
   const error = await new SingleNode().error("BatchExecuteStatement", input);
@@ -84,7 +84,7 @@ describe("when the memory for responses is full", () => {
     ["ExecuteStatement", (statement: object) => statement],
     ["BatchExecuteStatement", (statement: object) => ({ Statements: [statement] })],
     ["ExecuteTransaction", (statement: object) => ({ TransactStatements: [statement] })],
-  ])("%s is refused if it reads, but not after it has written", async (operation, inputOf) => {
+  ])("%s is refused for a SELECT, but still gets its response for an UPDATE", async (operation, inputOf) => {
     const endpoint = await fullEndpoint();
     expect((await endpoint.call(operation, inputOf(SELECT))).text.slice(0, 200)).toMatch(
       /memory for responses/,

@@ -20,7 +20,7 @@ it.each([
   ["{}", "format: "],
   [`{"format":${DATA_FORMAT},"nodeId":7}`, "nodeId: "],
 ])(
-  "an identity file that holds %j is reported in one line, with advice and without losing data",
+  "a corrupt node identity file containing %j gives a one-line error that says to keep the data directory",
   async (text, why) => {
     await writeFile(join(path, "covey.json"), text);
     const open = DataDirectory.open({ path, durability: "fsync", newId });

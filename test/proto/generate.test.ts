@@ -8,7 +8,7 @@ import { covey } from "../../proto/generated/covey.js";
 
 const protoDirectory = fileURLToPath(new URL("../../proto", import.meta.url));
 
-describe("the generated code", () => {
+describe("the generated protobuf code", () => {
   let directory: string;
   beforeEach(async () => {
     directory = await mkdtemp(join(tmpdir(), "covey-generated-"));
@@ -42,7 +42,7 @@ describe("the generated code", () => {
     expect(covey.v1.ProvisionedThroughput.decode(bytes).readCapacityUnits).toBe(-5);
   });
 
-  it("refuses a 64-bit integer that is cut off", () => {
+  it("throws when a message ends in the middle of a 64-bit integer", () => {
     expect(() => covey.v1.Call.decode(Uint8Array.of(8, 0x80))).toThrow(RangeError);
   });
 });

@@ -18,7 +18,7 @@ describe.each([
   { name: "covey.v1.Database", file: "covey/v1/database.proto", service: databaseService },
   { name: "covey.v1.Cluster", file: "covey/v1/cluster.proto", service: clusterService },
   { name: "covey.peer.v1.Stores", file: "covey/peer/v1/peer.proto", service: storesService },
-])("the service definition $name", ({ name, file, service }) => {
+])("the gRPC service definition $name", ({ name, file, service }) => {
   const contract = load(file).lookupService(name);
   const methods = Object.entries(service) as unknown as [string, Method<object, object>][];
 
@@ -27,7 +27,7 @@ describe.each([
   });
 
   it.each(methods)(
-    "%s has the path, streaming mode and messages of the .proto file",
+    "gives the method %s the path, streaming mode and message types of the .proto file",
     (methodName, method) => {
       const declared = contract.get(methodName) as protobuf.Method;
       expect(method.path).toBe(`/${name}/${methodName}`);

@@ -20,11 +20,11 @@ const SYSTEM_PARTITION = 4;
 
 const frameOf = (bytes: string) => readFrame(Buffer.from(bytes, "base64"), new StringCache()) as Frame;
 
-it("this release's messages have been recorded for compatibility tests", () => {
+it("sample network messages of the current release have been recorded for compatibility tests", () => {
   expect(recordedReleases()).toContain(VERSION);
 });
 
-describe.each(recordedReleases())("the messages of %s", (release) => {
+describe.each(recordedReleases())("the network messages recorded from release %s", (release) => {
   const { frames, generatedFrames, packets, adminResponses } = readRecording(release, "messages");
   const messages = () => frames.flatMap(({ bytes }) => frameOf(bytes).messages);
   const payloadsOf = (topic: string) =>
@@ -32,19 +32,19 @@ describe.each(recordedReleases())("the messages of %s", (release) => {
       message.kind === "control" && message.topic === topic ? message.bytes : [],
     );
 
-  it("decode to the same values", () => {
+  it("decode in the current build to the same values as in that release", () => {
     for (const { bytes, decoded } of [...frames, ...generatedFrames])
       expect(plain(frameOf(bytes))).toMatchObject(decoded);
     for (const { bytes, decoded } of packets)
       expect(plain(decodePacket(Buffer.from(bytes, "base64")))).toMatchObject(decoded);
   });
 
-  it("begin with a hello that this build accepts", () => {
+  it("use the same protocol version in their handshakes as the current build", () => {
     const versions = frames.flatMap(({ bytes }) => frameOf(bytes).hello?.protocolVersion ?? []);
     expect(new Set(versions)).toEqual(new Set([PROTOCOL_VERSION]));
   });
 
-  it("hold commands and reads that this build can run", () => {
+  it("include forwarded writes and reads that the current build can decode", () => {
     const kinds = messages().flatMap((message) => {
       if (message.kind !== "forward" || message.partition === SYSTEM_PARTITION) return [];
       return (message.operation === "write" ? decodeCommand : decodeReadRequest)(message.command).kind;
@@ -52,11 +52,11 @@ describe.each(recordedReleases())("the messages of %s", (release) => {
     expect(kinds).toEqual(expect.arrayContaining(["transaction", "feed"]));
   });
 
-  it.each(UPGRADE_ROUTES)("include the admin response %s, which this build can read", (name) => {
+  it.each(UPGRADE_ROUTES)("include the admin API response %s, which the current build can parse", (name) => {
     expect(() => readResponse(name, "", { status: 200, text: adminResponses[name]! })).not.toThrow();
   });
 
-  it("hold control messages that this build can read", () => {
+  it("include bootstrap, topology and monitoring messages that the current build can decode", () => {
     expect(payloadsOf(BOOTSTRAP_TOPIC).map((bytes) => decodeBootstrapMessage(bytes).kind)).toContain(
       "accept",
     );
@@ -71,7 +71,7 @@ describe.each(recordedReleases())("the messages of %s", (release) => {
   });
 });
 
-it("the admin responses of a later release may have new kinds of events and jobs", () => {
+it("admin API responses still parse if a later release adds new kinds of events and backup jobs", () => {
   const read = <Name extends "events" | "backupStatus">(name: Name, body: object) =>
     readResponse(name, "", { status: 200, text: JSON.stringify(body) });
   const events = [{ atMs: 1, kind: "later", severity: "info", subject: "", message: "Later." }];

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { AgreedTime } from "../../replication/agreed-time.js";
 import { ManualClock } from "../support/single-node.js";
 
-it("reports how far other nodes' clocks are ahead, however old their last report is", () => {
+it("a node knows each peer's clock offset, however long ago the peer last reported its time", () => {
   const clock = new ManualClock();
   const time = new AgreedTime("self", clock);
   time.heard("fast", clock.wallMs() + 5_000);
@@ -11,7 +11,7 @@ it("reports how far other nodes' clocks are ahead, however old their last report
   expect(Object.fromEntries(time.offsets())).toEqual({ fast: 5_000, slow: -60_000 });
 });
 
-it("takes cluster time from the least delayed report of the last 10 seconds (B4)", () => {
+it("a node estimates a peer's clock from its least delayed time report of the last 10 seconds (B4)", () => {
   const clock = new ManualClock();
   const time = new AgreedTime("self", clock);
   const configuration = { epoch: 1, voters: [["self", "middle", "slow"]], learners: [] };

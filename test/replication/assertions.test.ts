@@ -21,14 +21,14 @@ const ballot = (round: number): Ballot => ({ round, nodeId: "a", boot: 1 });
 
 afterEach(() => vi.restoreAllMocks());
 
-describe("a log with two entries, the first of them committed", () => {
+describe("a replica's log with two entries, the first of them committed", () => {
   test.each<[string, (log: ReplicaLog) => void, string]>([
     ["a gap", (log) => log.adopt([{ index: 4, ballot: ballot(2), bytes: OPEN }]), "R4"],
     ["an older ballot", (log) => log.append(ballot(1), OPEN), "R4"],
     ["truncating a committed entry", (log) => log.truncate(1), "R4"],
     ["a commit beyond its end", (log) => log.commitTo(3), "R4"],
     ["a transfer that lowers the commit index", (log) => log.reset(0, BALLOT_NONE), "R18"],
-  ])("refuses %s", (_name, bug, rule) => {
+  ])("fails an assertion and keeps its entries when a bug causes %s", (_name, bug, rule) => {
     const log = new ReplicaLog(0, new LogTail(), 0);
     log.append(ballot(2), OPEN);
     log.commitTo(log.append(ballot(2), OPEN) - 1);
@@ -37,19 +37,19 @@ describe("a log with two entries, the first of them committed", () => {
   });
 });
 
-test("a promise cannot be lowered", () => {
+test("an attempt to lower a replica's promised ballot fails an assertion", () => {
   const promise = new BallotPromise({ self: "a", boot: 1, ballot: ballot(2) });
   expect(() => promise.raise(ballot(1))).toThrow("rule R1 is broken");
   expect([promise.ballot, promise.isChanged]).toEqual([ballot(2), false]);
 });
 
-test("a replica that crashed at the end of a transfer promises the ballot of its log", () => {
+test("a replica whose log has a higher ballot than its stored promise raises the promise at startup", () => {
   const disks = { a: { promised: ballot(1), log: [{ index: 1, ballot: ballot(5), bytes: OPEN }] } };
   const group = new ReplicaGroup({ epoch: 1, voters: [["a"]], learners: [] }, { disks });
   expect(group.member("a").replica.promised).toEqual(ballot(5));
 });
 
-describe("a node's assertions", () => {
+describe("the runtime assertions of replication", () => {
   async function started() {
     const world = new World(1);
     const cluster = new ReplicaCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
@@ -94,12 +94,15 @@ describe("a node's assertions", () => {
     ],
     ["applies an entry twice", (one) => applyNext(one, one.commitIndex), "R5"],
     ["applies an entry that is not committed", (one) => applyNext(one, one.commitIndex + 1), "R5"],
-  ])("stop the node if it %s", async (_name, plant, rule) => {
-    const { driver, replica, expectStopped } = await started();
-    plant(replica.consensus);
-    driver.write(0, PUT, {}).catch(() => undefined);
-    await expectStopped(`rule ${rule} is broken in partition 0`);
-  });
+  ])(
+    "stop the node before it writes to disk if a planted bug means that it %s",
+    async (_name, plant, rule) => {
+      const { driver, replica, expectStopped } = await started();
+      plant(replica.consensus);
+      driver.write(0, PUT, {}).catch(() => undefined);
+      await expectStopped(`rule ${rule} is broken in partition 0`);
+    },
+  );
 
   test.each<["receive" | "serve" | "configure", (node: Started) => unknown]>([
     [
@@ -112,19 +115,22 @@ describe("a node's assertions", () => {
       "configure",
       ({ driver }) => driver.reconfigure([0, 1].map((partition) => driver.configurationOf(partition))),
     ],
-  ])("stop the node even if the caller catches an assertion that fails in %s", async (method, call) => {
-    const node = await started();
-    const { replica, expectStopped } = node;
-    const failure = new FailedAssertion("R4", "planted");
-    // The next turn would write this entry.
-    replica.consensus.propose(OPEN);
-    replica.linkChanged("n2", true);
-    vi.spyOn(PartitionReplica.prototype, method).mockImplementationOnce(() => {
-      throw failure;
-    });
-    await expect((async () => call(node))()).rejects.toBe(failure);
-    await expectStopped("planted");
-  });
+  ])(
+    "stop the node even if the caller catches the failure, thrown in the replica's %s method",
+    async (method, call) => {
+      const node = await started();
+      const { replica, expectStopped } = node;
+      const failure = new FailedAssertion("R4", "planted");
+      // The next turn would write this entry.
+      replica.consensus.propose(OPEN);
+      replica.linkChanged("n2", true);
+      vi.spyOn(PartitionReplica.prototype, method).mockImplementationOnce(() => {
+        throw failure;
+      });
+      await expect((async () => call(node))()).rejects.toBe(failure);
+      await expectStopped("planted");
+    },
+  );
 });
 
 test("the simulator reports a failed assertion as a failed seed", async () => {

@@ -91,7 +91,7 @@ async function start(settings: Partial<ReplicationSettings> = {}, nodeCount = 3)
   return { world, cluster, a, b, c, write, caughtUp, large, onCommandBug };
 }
 
-describe("the largest payload fits", () => {
+describe("the largest allowed payload fits in a message between nodes", () => {
   test("as a request and as its result, also in a quorum read", async () => {
     const { world, cluster, b, large } = await start();
     const read = (): Promise<Uint8Array> => {
@@ -104,7 +104,7 @@ describe("the largest payload fits", () => {
     expect([...large].sort()).toEqual(["forward", "forwardReply", "quorumRead", "quorumReadReply"]);
   });
 
-  test("as an entry that is accepted, kept by a stand-in and handed over", async () => {
+  test("as a log entry that is replicated, stored as a hint for a down replica, and delivered to it", async () => {
     const { world, a, c, write, caughtUp, large } = await start({ standInAfterMs: 500 }, 4);
     c.crash({ powerCut: false });
     await write(a, { valueBytes: VALUE_BYTES_MAX });
@@ -127,7 +127,7 @@ describe("the largest payload fits", () => {
     expect(large).toContain("fetched");
   });
 
-  test("as the last row of a full chunk, in a transfer and in a scrub", async () => {
+  test("as the last row of a full chunk, in a snapshot transfer and in an anti-entropy repair", async () => {
     const { world, a, c, write, caughtUp, large } = await start({ hintBytesMax: MEBIBYTE });
     c.crash({ powerCut: false });
     await write(a, { row: 1, valueBytes: DEFAULT_REPLICATION_SETTINGS.chunkBytesMax - 100 });
@@ -146,23 +146,27 @@ describe("the largest payload fits", () => {
 test.each([
   ["still in the log", { hintBytesMax: 64 * MEBIBYTE, logBytesKept: 64 * MEBIBYTE }],
   ["trimmed from the log", { hintBytesMax: MEBIBYTE }],
-])("a transfer carries remembered results that exceed one message and are %s", async (_, settings) => {
-  const { world, a, b, write } = await start(settings);
-  const sizes = (i: number): Sizes => ({ valueBytes: 1, resultBytes: 3 * MEBIBYTE + i });
-  // Write concurrently, so that the entries are trimmed together.
-  const writes = Array.from({ length: 12 }, (_, i) =>
-    a.driver.write(0, commandOf(sizes(i)), { operationId: `op${i}` }),
-  );
-  await world.within(8_000, Promise.all(writes));
-  await world.run(world.nowMs + 3_000);
-  b.driver.replicaOf(0)!.quarantine(new Error("to be copied"));
-  await world.run(world.nowMs + 20_000, () => b.driver.handoff.transfersFinished > 0);
-  expect(b.driver.handoff.transfersFinished).toBe(1);
-  a.crash({ powerCut: false });
-  await world.run(world.nowMs + 200);
-  for (let i = 0; i < 12; i++) expect(b.driver.replicaOf(0)!.operations.find(`op${i}`)).toBeDefined();
-  for (const i of [0, 5, 11]) expect((await write(b, sizes(i), `op${i}`)).length).toBe(sizes(i).resultBytes);
-});
+])(
+  "a snapshot transfer copies results kept for retries, even if they exceed one message and are %s",
+  async (_, settings) => {
+    const { world, a, b, write } = await start(settings);
+    const sizes = (i: number): Sizes => ({ valueBytes: 1, resultBytes: 3 * MEBIBYTE + i });
+    // Write concurrently, so that the entries are trimmed together.
+    const writes = Array.from({ length: 12 }, (_, i) =>
+      a.driver.write(0, commandOf(sizes(i)), { operationId: `op${i}` }),
+    );
+    await world.within(8_000, Promise.all(writes));
+    await world.run(world.nowMs + 3_000);
+    b.driver.replicaOf(0)!.quarantine(new Error("to be copied"));
+    await world.run(world.nowMs + 20_000, () => b.driver.handoff.transfersFinished > 0);
+    expect(b.driver.handoff.transfersFinished).toBe(1);
+    a.crash({ powerCut: false });
+    await world.run(world.nowMs + 200);
+    for (let i = 0; i < 12; i++) expect(b.driver.replicaOf(0)!.operations.find(`op${i}`)).toBeDefined();
+    for (const i of [0, 5, 11])
+      expect((await write(b, sizes(i), `op${i}`)).length).toBe(sizes(i).resultBytes);
+  },
+);
 
 describe("an oversized payload fails immediately and is counted and logged, and the partition keeps working", () => {
   const bytes = PAYLOAD_BYTES_MAX + 1;
@@ -181,14 +185,14 @@ describe("an oversized payload fails immediately and is counted and logged, and 
     await write(b, { valueBytes: 1 });
   });
 
-  test("for a retry, the outcome stays unknown (R11)", async () => {
+  test("for a retried write, which is reported with an unknown outcome (R11)", async () => {
     const { world, b } = await start();
     const sent = b.driver.write(0, commandOf({ valueBytes: bytes }), { operationId: "again", retry: true });
     await expect(world.within(100, sent)).rejects.toMatchObject({ outcome: "unknown" });
   });
 });
 
-test("the largest topology fits in the messages about it, and so does a digest of all its partitions", () => {
+test("the largest allowed topology fits in one message, and so does a progress report on all its partitions", () => {
   const { members, partitions, replicationFactor, fenced, text } = TOPOLOGY_LIMITS;
   const big = Number.MAX_SAFE_INTEGER;
   // Use the worst case for names and zones. Unlike ids, they are chosen by operators and can contain any character.

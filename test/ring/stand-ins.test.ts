@@ -15,24 +15,24 @@ function standIns(configuration: Configuration, ...away: string[]): string {
   return [...found].map(([target, standIn]) => `${standIn} for ${target}`).join(", ");
 }
 
-describe("a stand-in", () => {
+describe("the node chosen to keep hints for a replica that is down", () => {
   it("is the next node on the ring that is not a replica", () => {
     expect(standIns(STABLE, "a")).toBe("d for a");
     expect(standIns(STABLE, "c")).toBe("d for c");
   });
 
-  it("is always an available node, and covers only one replica", () => {
+  it("is never a node that is down itself, and covers only one replica", () => {
     expect(standIns(STABLE, "a", "d")).toBe("e for a");
     expect(standIns(STABLE, "a", "b")).toBe("d for b, e for a");
   });
 
-  it("is not chosen if no replica is down, or if no node is left", () => {
+  it("does not exist if no replica is down, or if no other node is available", () => {
     expect(standIns(STABLE)).toBe("");
     expect(standIns(STABLE, "a", "d", "e", "f")).toBe("");
     expect(standIns(STABLE, "a", "b", "d", "e")).toBe("f for b");
   });
 
-  it("shares its machine with no replica and no other stand-in (S17)", () => {
+  it("is not on the same machine as a replica or another node that keeps hints (S17)", () => {
     const ring = ["a", "a2", "b", "b2", "c", "c2", "d", "d2", "e"].map((nodeId) => ({
       nodeId,
       machine: nodeId[0]!,
@@ -59,8 +59,8 @@ describe("a stand-in", () => {
   });
 });
 
-describe("the order of the ring", () => {
-  it("lists every member once from each partition's point, and varies between partitions", () => {
+describe("a partition's preference list on the hash ring", () => {
+  it("contains every node once, and starts at different nodes for different partitions", () => {
     const topology = topologyOf(RING, { partitionCount: 16 });
     const order = new RingOrder(topology);
     const orders = Array.from({ length: 16 }, (_, partition) =>

@@ -16,7 +16,7 @@ function withState(state: "active" | "leaving"): Topology {
   return { ...active, members };
 }
 
-it("hasHandedOver is true only for a decommissioned node, because others may hold the only copy of some data", () => {
+it("a removed node counts as having handed over its data only if it was decommissioned, not declared dead", () => {
   expect(hasHandedOver("d", leaving, gone)).toBe(true);
   expect(hasHandedOver("d", active, leaving)).toBe(false);
   expect(hasHandedOver("a", leaving, gone)).toBe(false);

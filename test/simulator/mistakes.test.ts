@@ -59,7 +59,7 @@ function loseForGood(node: SimulatedNode): void {
   node.isGone = true;
 }
 
-describe("a node that starts without its volume", () => {
+describe("a node that starts with an empty data directory because its volume is not mounted", () => {
   async function expectItWaits(node: SimulatedNode, reason: RegExp): Promise<void> {
     const mountAgain = node.unmount();
     void node.start();
@@ -72,7 +72,7 @@ describe("a node that starts without its volume", () => {
     await expectItems();
   }
 
-  test("waits if only its disk has the latest writes", async () => {
+  test("waits for the volume instead of rejoining empty if only that volume has the latest writes", async () => {
     const replicas = await start(6, 3);
     // The system group keeps its majority, so that it could commit the fence.
     const isVoter = ({ nodeId }: SimulatedNode): number => Number(cluster.newest.voters.includes(nodeId));
@@ -85,14 +85,14 @@ describe("a node that starts without its volume", () => {
     await expectItWaits(a!, new RegExp(`last copy of some writes: .* unless ${c!.name} comes back`));
   });
 
-  test("waits if it has the only replica", async () => {
+  test("waits for the volume instead of rejoining empty if it holds a partition's only replica", async () => {
     const [node] = await start(3, 1);
     await writeItems();
     await expectItWaits(node!, /last copy of some writes: 1 partition has no majority without it/);
   });
 });
 
-test("a dead node cannot be removed while another replica has no vote", async () => {
+test("a dead node cannot be removed while another replica of its partition has lost its data", async () => {
   const [a, b] = await start(6, 3);
   await writeItems();
   for (const node of [a!, b!]) node.crash({ powerCut: false });
@@ -122,7 +122,7 @@ describe("a clock that is wrong for some minutes", () => {
     node.skew.errorMs = 0;
   }
 
-  test("deletes no backup", async () => {
+  test("does not cause a backup to be deleted as expired", async () => {
     const [node] = await start(1, 1);
     await enableRecovery();
     await call("DeleteTable", { TableName });
@@ -146,7 +146,7 @@ describe("a clock that is wrong for some minutes", () => {
     expect((BackupExpiryDateTime - slewedSecond) / 86_400).toBeCloseTo(35, 1);
   });
 
-  test("expires no item, but a clock that stays ahead does", async () => {
+  test("makes no item expire by TTL, unless it stays ahead for over ten minutes", async () => {
     const [node] = await start(1, 1);
     await call("UpdateTimeToLive", {
       TableName,
@@ -185,7 +185,7 @@ describe("a clock that is wrong for some minutes", () => {
   });
 
   test.each([WRONG_MS, -WRONG_MS])(
-    "fails only restores to that period when it is off by %d ms",
+    "fails only point-in-time restores to a time within those minutes, when it is off by %d ms",
     async (errorMs) => {
       const [node] = await start(1, 1);
       await enableRecovery();
@@ -221,12 +221,12 @@ describe("a clock that is wrong for some minutes", () => {
   });
 });
 
-describe("a cluster that goes back to an older state", () => {
+describe("a cluster whose data is rolled back to an older state", () => {
   const names = async (): Promise<string[]> =>
     (await listBackups()).map(({ BackupName }: { BackupName: string }) => BackupName).sort();
 
   test.each(["an older store", "no store", "an older directory, unnoticed"])(
-    "finds its backups with %s",
+    "still lists and restores the backups made before the rollback when it restarts with %s",
     async (how) => {
       const [node] = await start(1, 1);
       await enableRecovery();
@@ -271,7 +271,7 @@ describe("a cluster that goes back to an older state", () => {
   );
 
   test.each(["an older store", "no store"])(
-    "reuses no id or position when one of two cores is reset twice to %s",
+    "shows no rows of lost tables in new ones when one of its two nodes is reset twice to %s",
     async (how) => {
       cluster = await startCluster({ nodeCount: 1, machineCount: 1, partitionCount: 4 });
       void cluster.add().start();
@@ -312,7 +312,7 @@ describe("a cluster that goes back to an older state", () => {
     },
   );
 
-  test("takes the object store back from a copy of itself", async () => {
+  test("resumes continuous backups after a clone of the cluster has written to the same backup store", async () => {
     const [node] = await start(1, 1);
     await enableRecovery();
     const store = await within(node!.database.backup.stores.own(signal));
@@ -325,7 +325,7 @@ describe("a cluster that goes back to an older state", () => {
     expect(head!.spans.at(-1)!.to).toBeGreaterThan(nowSecond() - 120);
   });
 
-  describe("because an operator accepts the loss of two stores out of three", () => {
+  describe("because an operator accepts the loss of two of the three nodes' data", () => {
     async function loseTwo(): Promise<SimulatedNode> {
       const [intact, ...emptied] = await start(3, 3);
       await writeItems();
@@ -339,13 +339,13 @@ describe("a cluster that goes back to an older state", () => {
       return intact!;
     }
 
-    test("keeps what the third node has, however late that starts", async () => {
+    test("keeps the data of the third node, even if that node starts late", async () => {
       void (await loseTwo()).start();
       await expectItems();
       await within(cluster.until("all nodes serve", () => cluster.isSettled));
     });
 
-    test("continues after an unsafe recovery, if the third node is gone", async () => {
+    test("can create tables again after a forced recovery, if the third node is gone for good", async () => {
       const gone = [await loseTwo(), cluster.nodesUp[0]!];
       for (const node of gone) loseForGood(node);
       await pass(30_000);
@@ -358,7 +358,7 @@ describe("a cluster that goes back to an older state", () => {
     });
   });
 
-  test("is rebuilt by the nodes that joined later, if the first node loses its store", async () => {
+  test("because its founding node lost its data is rebuilt from the nodes that joined later", async () => {
     const [first] = await start(1, 3);
     for (const node of [cluster.add(), cluster.add()]) void node.start();
     await pass(30_000);

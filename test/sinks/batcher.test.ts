@@ -4,7 +4,7 @@ import { SystemClock } from "../../core/system.js";
 import { Batcher } from "../../sinks/batcher.js";
 import { recordOf } from "./records.js";
 
-it("does not send many concurrent requests to a receiver that has failed", async () => {
+it("stream delivery sends at most 8 concurrent requests to a receiver that has just failed", async () => {
   const shards = Array.from({ length: 50 }, (_, i) => `shard-${i}`);
   let isDown = true;
   let underWay = 0;

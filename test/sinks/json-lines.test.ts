@@ -19,14 +19,14 @@ const eventIds = (bytes: Uint8Array) =>
     .slice(0, -1)
     .map((line) => (JSON.parse(line) as { eventID: string }).eventID);
 
-describe("JSON lines in a folder", () => {
+describe("stream records written as JSON lines to a folder", () => {
   let path: string;
   beforeEach(async () => {
     path = await mkdtemp(join(tmpdir(), "covey-lines-"));
   });
   afterEach(() => rm(path, { recursive: true, force: true }));
 
-  it("produce one file per delivery, even if the delivery is repeated", async () => {
+  it("produce one file per batch, even if the batch is delivered twice", async () => {
     const sink = new JsonLines({ ...source, store: await storeOf(path, undefined, {}) });
     for (let times = 0; times < 2; times++) expect(await sink.deliver(RECORDS, NEVER)).toEqual([]);
     await sink.deliver([recordOf("c", 3)], NEVER);
@@ -38,13 +38,17 @@ describe("JSON lines in a folder", () => {
   });
 });
 
-it("a folder that cannot be created is reported immediately", needs("linux"), async () => {
-  await expect(storeOf("/proc/x/y", undefined, {})).rejects.toThrow(
-    "cannot create the folder /proc/x/y (ENOENT)",
-  );
-});
+it(
+  "a JSON lines sink reports at startup that its output folder cannot be created",
+  needs("linux"),
+  async () => {
+    await expect(storeOf("/proc/x/y", undefined, {})).rejects.toThrow(
+      "cannot create the folder /proc/x/y (ENOENT)",
+    );
+  },
+);
 
-describe("JSON lines in a bucket", () => {
+describe("stream records written as JSON lines to an S3 bucket", () => {
   let receiver: Receiver;
   beforeEach(async () => {
     receiver = await new Receiver().start();
@@ -59,7 +63,7 @@ describe("JSON lines in a bucket", () => {
     return new JsonLines({ ...source, store });
   };
 
-  it("are uploaded with a signature that the store accepts", async () => {
+  it("are uploaded with a valid AWS Signature Version 4", async () => {
     await (await sink()).deliver(RECORDS, NEVER);
     const [request] = receiver.requests as [Received];
     expect(request.method).toBe("PUT");
@@ -68,7 +72,7 @@ describe("JSON lines in a bucket", () => {
     expect(request.headers.authorization).toContain(`Signature=${signatureOf(request, "secret")}`);
   });
 
-  it("are tried again when the store refuses them", async () => {
+  it("fail their delivery, so that it is retried, when S3 refuses the upload", async () => {
     receiver.respond = () => ({ status: 403, body: "AccessDenied" });
     await expect((await sink()).deliver(RECORDS, NEVER)).rejects.toThrow("returned status 403: AccessDenied");
   });

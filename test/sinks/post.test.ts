@@ -11,7 +11,7 @@ import { checkedUrl, post } from "../../sinks/post.js";
 import { S3Store } from "../../storage/objects/s3-store.js";
 import { NEVER } from "./records.js";
 
-it("keeps the secrets in a URL or header out of errors", async () => {
+it("the error for a failed HTTP delivery does not reveal secrets from the URL or the Authorization header", async () => {
   const server = createServer((request, response) => {
     response.writeHead(Number(request.url!.slice(-3)), { location: "/secret", connection: "close" }).end();
   }).listen(0, "127.0.0.1");
@@ -43,7 +43,7 @@ function senders(origin: string, token: string): (() => Promise<unknown>)[] {
   ];
 }
 
-it("keeps secrets out of errors when the receiver quotes the request", async () => {
+it("the error for a failed HTTP delivery hides secrets even if the receiver's response echoes them", async () => {
   const server = createServer(({ url, rawHeaders }, response) => {
     const token = rawHeaders.find((value) => value.includes("secret"))!;
     const echo = `Cannot serve ${url} ${decodeURIComponent(url!)} ${token} ${encodeURIComponent(token)}`;
@@ -62,16 +62,19 @@ it.each([
   // The handshake gets as far as rejecting the untrusted certificate.
   ["ECDHE+AESGCM", /certificate/],
   ["ALL:!AESGCM:!CHACHA20", /handshake failure/],
-])("offers no CBC suites; the receiver has %s", async (ciphers, reason) => {
-  const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
-  const holder = { name: "receiver", privateKey, hosts: ["127.0.0.1"], uri: "test:receiver" };
-  const validity = { fromMs: 0, untilMs: Date.now() + 3_600_000 };
-  const issuer = authorityOf(new ClusterSecret());
-  const cert = leafCertificate(holder, issuer, validity).toString();
-  const key = privateKey.export({ type: "pkcs8", format: "pem" });
-  const server = createTlsServer({ cert, key, ciphers, maxVersion: "TLSv1.2" }).listen(0, "127.0.0.1");
-  onTestFinished(() => void server.close());
-  await once(server, "listening");
-  for (const send of senders(`https://127.0.0.1:${(server.address() as AddressInfo).port}`, "token"))
-    await expect(send()).rejects.toThrow(reason);
-});
+])(
+  "webhook and S3 requests offer no CBC cipher suites (TLS server limited to %s)",
+  async (ciphers, reason) => {
+    const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+    const holder = { name: "receiver", privateKey, hosts: ["127.0.0.1"], uri: "test:receiver" };
+    const validity = { fromMs: 0, untilMs: Date.now() + 3_600_000 };
+    const issuer = authorityOf(new ClusterSecret());
+    const cert = leafCertificate(holder, issuer, validity).toString();
+    const key = privateKey.export({ type: "pkcs8", format: "pem" });
+    const server = createTlsServer({ cert, key, ciphers, maxVersion: "TLSv1.2" }).listen(0, "127.0.0.1");
+    onTestFinished(() => void server.close());
+    await once(server, "listening");
+    for (const send of senders(`https://127.0.0.1:${(server.address() as AddressInfo).port}`, "token"))
+      await expect(send()).rejects.toThrow(reason);
+  },
+);

@@ -5,7 +5,7 @@ import { Receiver } from "../support/receiver.js";
 import { SearchCluster } from "../support/search-cluster.js";
 import { NEVER, recordOf, STREAM_ARN } from "./records.js";
 
-describe("the search index sink", () => {
+describe("the sink that copies a table's stream to a search index", () => {
   let cluster: SearchCluster;
   let sink: SearchIndex;
 
@@ -53,12 +53,12 @@ describe("the search index sink", () => {
     expect([...cluster.documents("things").keys()]).toEqual(["a"]);
   });
 
-  it("is retried while the index cannot accept any writes", async () => {
+  it("fails a delivery, so that it is retried, when the search server returns status 500", async () => {
     cluster.failsWith = 500;
     await expect(sink.deliver([recordOf("a", 1)], NEVER)).rejects.toThrow("returned status 500");
   });
 
-  it("is retried when an error concerns the whole index rather than one document", async () => {
+  it("fails a delivery, so that it is retried, when an error concerns the whole index, not one document", async () => {
     for (const [status, type] of [
       [404, "index_not_found_exception"],
       [403, "cluster_block_exception"],
@@ -69,7 +69,7 @@ describe("the search index sink", () => {
     }
   });
 
-  it("is retried when a different service responds", async () => {
+  it("fails a delivery, so that it is retried, when the response does not come from a search server", async () => {
     const receiver = await new Receiver().start();
     const astray = new SearchIndex({
       streamArn: STREAM_ARN,
@@ -97,7 +97,7 @@ describe("a document sent to a search index", () => {
     expect(documentId(["é".repeat(1_000)])).toMatch(/^[0-9a-f]{64}$/);
   });
 
-  it("has a higher 63-bit version for each later change, even after an unsafe recovery", () => {
+  it("has a higher 63-bit version for each later change, even after a forced recovery from quorum loss", () => {
     const sequence = (recoveryEpoch: number, index: number) =>
       `1${String(recoveryEpoch).padStart(10, "0")}${String(index).padStart(15, "0")}000`;
     const versions = [sequence(0, 9), sequence(0, 10), sequence(3, 1), sequence(1_000_000, 2 ** 42)].map(

@@ -9,7 +9,7 @@ import { createTable } from "../support/tables.js";
 
 const LONG_WAIT = { timeout: 20_000 };
 
-describe("a sink's worker", () => {
+describe("the worker that delivers a table's stream to an external system", () => {
   let cluster: StreamCluster;
   let client: CoveyClient;
   let seen: Sightings;
@@ -55,7 +55,7 @@ describe("a sink's worker", () => {
     await cluster.stop();
   });
 
-  it("delivers the changes of all shards together, and resumes where the last worker stopped", async () => {
+  it("batches the records of all shards together, and resumes where the previous worker stopped", async () => {
     await cluster.write(20, 0, 3);
     const first = await start(sink());
     await expect.poll(() => seen.isComplete(20, 3), LONG_WAIT).toBe(true);
@@ -67,7 +67,7 @@ describe("a sink's worker", () => {
     expect(seen.count).toBe(100);
   }, 60_000);
 
-  it("stores refused records in a table, and continues", async () => {
+  it("stores records that the receiver rejects in a dead-letter table, and continues", async () => {
     await cluster.write(3, 0, 1, { text: { S: "x" } });
     const reasons: number[] = [];
     const deliver = (records: readonly StreamRecord[]) =>
@@ -127,7 +127,7 @@ describe("a sink's worker", () => {
     expect(worker.stats().delivered).toBeLessThan(20);
   }, 60_000);
 
-  it("does not start without a stream that has what the sink needs", async () => {
+  it("refuses to start if the table has no stream, or one with the wrong view type", async () => {
     await createTable(cluster.node, "Plain", "pk:S");
     await expect(start(sink(), { tableName: "Plain" })).rejects.toThrow(
       "table Plain has no stream: enable one with UpdateTable",

@@ -23,7 +23,7 @@ class FastClock extends SystemClock implements Clock {
   }
 }
 
-describe("a webhook", () => {
+describe("a webhook that receives a table's stream records", () => {
   let receiver: Receiver;
   let clock: FastClock;
   const webhook = (options: Partial<WebhookOptions> = {}) =>
@@ -103,14 +103,14 @@ describe("a webhook", () => {
     expect(clock.pausesMs).toEqual([500, 1_000, 2_000]);
   });
 
-  it("delays a delivery by only a few seconds if it refuses every record", async () => {
+  it("that rejects every record of a batch causes only a few seconds of backoff in total", async () => {
     receiver.respond = () => ({ status: 400 });
     const records = Array.from({ length: 8 }, (_, i) => recordOf("a", i));
     expect((await webhook().deliver(records, NEVER)).map(({ record }) => record)).toEqual(records);
     expect(clock.pausesMs).toEqual([500, 1_000, 2_000]);
   });
 
-  it("does not count a redirect as delivered", async () => {
+  it("that responds with a redirect fails the delivery, and the redirect is not followed", async () => {
     receiver.respond = ({ path }) =>
       path === "/login" ? { status: 200 } : { status: 302, headers: { location: "/login" } };
     const delivery = webhook().deliver([recordOf("a", 1)], NEVER);
@@ -118,7 +118,7 @@ describe("a webhook", () => {
     expect(receiver.requests.map(({ path }) => path)).toEqual(["/"]);
   });
 
-  it("is retried by the worker while it is busy, unreachable or denying access", async () => {
+  it("that is busy, unreachable or denies access fails the delivery, so that it is retried", async () => {
     for (const status of [401, 429, 500, 503]) {
       receiver.respond = () => ({ status });
       await expect(webhook().deliver([recordOf("a", 1)], NEVER)).rejects.toThrow(`returned status ${status}`);
@@ -127,7 +127,7 @@ describe("a webhook", () => {
     await expect(nowhere.deliver([recordOf("a", 1)], NEVER)).rejects.toThrow();
   });
 
-  describe("that fails on a record", () => {
+  describe("and returns status 500", () => {
     const records = Array.from({ length: 8 }, (_, i) => recordOf("a", i));
     const accepted: string[] = [];
     let isDown: boolean;
@@ -151,7 +151,7 @@ describe("a webhook", () => {
       return undefined;
     };
 
-    it("has that record dropped after a few minutes in which it accepts others", async () => {
+    it("for one record has that record skipped after a few minutes in which it accepts others", async () => {
       const hook = webhook({ giveUpAfterMinutes: 5 });
       let others = 0;
       const sendOther = () => hook.deliver([recordOf("b", others++)], NEVER);
@@ -165,7 +165,7 @@ describe("a webhook", () => {
       );
     });
 
-    it("has no record dropped while it fails on all of them, even if it recovers briefly", async () => {
+    it("for all records has none of them skipped, even if it recovers briefly in between", async () => {
       const hook = webhook({ giveUpAfterMinutes: 2 });
       isDown = true;
       expect(await tryFor(hook, 60, () => Promise.resolve())).toBeUndefined();
@@ -178,13 +178,13 @@ describe("a webhook", () => {
   });
 
   it.each(["127.0.0.1:19200/hook", "localhost:19200/hook", "http://user:word@localhost/"])(
-    "refuses to start with the URL %s",
+    "cannot be configured with the invalid URL %s",
     (url) => {
       expect(() => webhook({ url })).toThrow(StartError);
     },
   );
 
-  it("has its delivery aborted when the worker stops", async () => {
+  it("has a delivery in progress aborted when the sending worker stops", async () => {
     receiver.respond = () => ({ status: 400 });
     const abort = new AbortController();
     clock = new SystemClock() as FastClock;

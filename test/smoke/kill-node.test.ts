@@ -31,7 +31,7 @@ describe("with one of three nodes killed", () => {
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
   it.each(VICTIMS)(
-    "node %i: clients of the other nodes keep working and lose nothing, and the node catches up when it returns",
+    "clients of the other two lose no write, and the killed node (%i) catches up after a restart",
     async (victim) => {
       const others = [0, 1, 2].filter((i) => i !== victim);
       const sdkClients = others.map((i) => sdkClient(nodes().http[i]!));

@@ -12,7 +12,7 @@ import { makeDirectory, openStore, removeDirectory } from "./rocks-directory.js"
 const key = (i: number): Uint8Array => Buffer.from(`key ${String(i).padStart(5, "0")}`);
 const ROWS = 2_000;
 
-it("reads, scans and snapshot scans of a damaged file fail as corruption, and return no wrong data", async () => {
+it("reads and scans of a damaged SST file fail with a corruption error, and return no wrong data", async () => {
   const directory = await makeDirectory();
   let store: RocksStore | undefined;
   try {

@@ -5,7 +5,7 @@ it.each([
   "block checksum mismatch: stored = 1, computed = 2 in /data/000009.sst offset 16290 size 8140",
   "checksum mismatch  The file /data/MANIFEST-000005 may be corrupted.",
   "SST file is ahead of WALs in CF p3",
-])("classifies as corruption, not as a disk failure: %s", (message) => {
+])("a storage error counts as corruption, not as a disk failure, if it says: %s", (message) => {
   const error = new Error("Batch was not applied", { cause: new Error(message) });
   expect(isCorruption(error)).toBe(true);
   expect(isDiskFailure(error)).toBe(false);
@@ -16,13 +16,13 @@ it.each([
   "While pread offset 0 len 4096: /data/000009.sst: Input/output error",
   "ENOSPC: no space left on device, write",
   "While open a file for appending: /data/000012.log: Read-only file system",
-])("classifies as a disk failure, not as corruption: %s", (message) => {
+])("a storage error counts as a disk failure, not as corruption, if it says: %s", (message) => {
   const error = new Error("Batch was not applied", { cause: new Error(message) });
   expect(isCorruption(error)).toBe(false);
   expect(isDiskFailure(error)).toBe(true);
 });
 
-it("classifies a failed store as neither corruption nor a bug", () => {
+it("the error from a store that has already failed names the cause, but does not count as corruption", () => {
   const error = new StoreFailedError(new Error("block checksum mismatch"));
   expect(isCorruption(error)).toBe(false);
   expect(error.message).toBe("the store failed: block checksum mismatch");

@@ -9,7 +9,7 @@ import { bytes } from "./store-contract.js";
 
 const WRITERS = 16;
 
-describe("a process that was killed", () => {
+describe("a process that is killed while it writes to its store", () => {
   let directory: string;
 
   beforeEach(async () => {
@@ -18,7 +18,7 @@ describe("a process that was killed", () => {
 
   afterEach(() => removeDirectory(directory));
 
-  it("locked its directory while it ran, and lost no acknowledged write", async () => {
+  it("loses no acknowledged write, and holds the lock on its data directory only until it dies", async () => {
     const path = join(directory, "data");
     const child = await runCompiled(join(directory, "program"), "write-until-killed", [path]);
     /** Each writer's latest acknowledged write. */

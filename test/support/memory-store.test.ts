@@ -41,7 +41,7 @@ function gate(): { promise: Promise<void>; open: () => void; fail: (error: Error
   return { promise, open, fail };
 }
 
-describe("a memory store that loses power", () => {
+describe("the in-memory test store, in a simulated power cut", () => {
   it("keeps what was synced, with every write before it, and loses the rest", async () => {
     const store = newStore();
     await store.write([put(0, "a", "1"), put(0, "b", "1")], { sync: "none" });
@@ -65,7 +65,7 @@ describe("a memory store that loses power", () => {
     expect(after.unsyncedWrites).toBe(0);
   });
 
-  it("loses group writes that only the operating system had, but never writes that asked for a sync", async () => {
+  it("with durability set to os, loses ordinary writes but keeps those that demanded a sync", async () => {
     const store = newStore({ durability: "os" });
     await store.write([put(0, "promise", "1")], { sync: "always" });
     await store.write([put(0, "entry", "1")], { sync: "group" });
@@ -80,7 +80,7 @@ describe("a memory store that loses power", () => {
     expect(await textAt(store.crash(), "k")).toBeUndefined();
   });
 
-  it("never settles the dead process's pending or later calls", async () => {
+  it("never completes calls that were pending at the crash or are made after it", async () => {
     const write = gate();
     const store = newStore({ onWrite: () => write.promise });
     let settled = 0;
@@ -95,7 +95,7 @@ describe("a memory store that loses power", () => {
   });
 });
 
-describe("a memory store with a slow or failing disk", () => {
+describe("the in-memory test store, simulating a slow or failing disk", () => {
   it("resolves a durable write only after every earlier write", async () => {
     const gates = [gate(), gate()];
     let next = 0;
@@ -111,7 +111,7 @@ describe("a memory store with a slow or failing disk", () => {
     expect(order).toEqual(["first", "second"]);
   });
 
-  it("tells the hook whether the write is to be durable", async () => {
+  it("tells the test's onWrite callback whether each write must be durable", async () => {
     const seen: boolean[] = [];
     const store = newStore({
       durability: "os",
@@ -147,7 +147,7 @@ describe("a memory store with a slow or failing disk", () => {
     expect(causes).toEqual([cause]);
   });
 
-  it("reads a value only once the read hook has resolved", async () => {
+  it("delays a read until the test's onRead callback resolves, and returns the value as of then", async () => {
     const read = gate();
     const store = newStore({ onRead: () => read.promise });
     const value = store.get(0, bytes("k"));

@@ -160,7 +160,7 @@ test.each([
   ["ListUsers&MaxItems=0", "ValidationError"],
   ["PutUserPermissionsBoundary&UserName=alice", "InvalidAction"],
   ["constructor", "InvalidAction"],
-])("%s is refused and changes nothing (U7)", async (form, errorCode) => {
+])("the invalid IAM request %s is refused and changes nothing (U7)", async (form, errorCode) => {
   const { version } = node.group;
   expect(await node.handle(`Action=${form}`)).toMatchObject({ status: 400, errorCode });
   expect(node.group.version).toBe(version);

@@ -90,7 +90,7 @@ test.each<[string, Request, string]>([
   ["a long value", tagged({ tenant: "v".repeat(257) }), "400 ValidationError"],
   ["51 tags", tagged(manyTags(51)), "400 ValidationError"],
   ["tags that do not fit into a token", tagged(manyTags(10, "é".repeat(256))), "400 PackedPolicyTooLarge"],
-])("refuses %s", async (_name, request, error) => {
+])("AssumeRole with session tags refuses %s", async (_name, request, error) => {
   expect(await outcome(assume("first", request))).toBe(error);
 });
 

@@ -94,7 +94,7 @@ test.each<[Partial<AssumeRoleRequest>, string]>([
   [{ Policy: "" }, "ValidationError"],
   [{ Policy: "{}" }, "MalformedPolicyDocument"],
   [{ PolicyArns: [{ arn: `${ARN}:policy/none` }] }, "MalformedPolicyDocument"],
-])("AssumeRole refuses %j", async (request, code) => {
+])("AssumeRole refuses a request with the parameters %j", async (request, code) => {
   expect(await outcome(assume(request))).toBe(`400 ${code}`);
 });
 

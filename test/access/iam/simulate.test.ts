@@ -40,12 +40,15 @@ test.each([
   [{ IpAddress: { "aws:SourceIp": "10.0.0.0/8" } }, "aws:SourceIp", "10.1.1.1", "11.1.1.1"],
   [{ Bool: { "aws:SecureTransport": true } }, "aws:SecureTransport", "true", "false"],
   [{ StringEquals: { "aws:ResourceTag/Team": "red" } }, "aws:ResourceTag/Team", "red", "blue"],
-])("a simulation evaluates the condition %j against the given context", async (Condition, key, good, bad) => {
-  await node.createUser("ada", allow("dynamodb:GetItem", { Condition }));
-  const type = key.endsWith("Keys") ? "stringList" : "string";
-  expect(await decisions("user/ada", context(key, good, type))).toBe("allowed");
-  expect(await decisions("user/ada", context(key, bad, type))).toBe("implicitDeny");
-});
+])(
+  "an IAM policy simulation evaluates the condition %j against the given context keys",
+  async (Condition, key, good, bad) => {
+    await node.createUser("ada", allow("dynamodb:GetItem", { Condition }));
+    const type = key.endsWith("Keys") ? "stringList" : "string";
+    expect(await decisions("user/ada", context(key, good, type))).toBe("allowed");
+    expect(await decisions("user/ada", context(key, bad, type))).toBe("implicitDeny");
+  },
+);
 
 test("a simulation accepts a role, a resource policy, or a policy that is not stored", async () => {
   await node.iam.createRole({ RoleName: "app", AssumeRolePolicyDocument: trust("root") });

@@ -22,20 +22,20 @@ async function catalogWith(record: object): Promise<IdentityCatalog> {
   return new IdentityCatalog(group);
 }
 
-it("a stored key without isInactive is rejected as malformed, not treated as active", async () => {
+it("a stored access key that lacks its isInactive field is rejected as malformed, not treated as active", async () => {
   await expect(catalogWith({ ...USER, keys: [{ id: "k", wrapped: "", createdAtMs: 0 }] })).rejects.toThrow(
     /record identity\/a is malformed: keys\.0\.isInactive: /,
   );
 });
 
-it("an entity that no node could read back is never committed", async () => {
+it("an IAM user record with an invalid field is refused before it is committed", async () => {
   const group = new LocalSystemGroup();
   const change = new IdentityCatalog(group).change(() => ({ put: { ...USER, createdAtMs: NaN } }));
   await expect(change).rejects.toThrow(/createdAtMs/);
   expect(group.version).toBe(0);
 });
 
-it("an entity keeps the fields that a newer release has added", async () => {
+it("reading a stored IAM user keeps the unknown fields that a newer release has added", async () => {
   const { account } = await catalogWith({ ...USER, boundary: "p" });
   expect(account.byId("User", "a")).toMatchObject({ name: "ann", boundary: "p" });
 });

@@ -15,7 +15,7 @@ const refusal = (caller: Caller, more: Partial<Permission> = {}) =>
 const may = (caller: Caller, more?: Partial<Permission>) => refusal(caller, more) === undefined;
 const valued = (value: ConditionValue) => ({ values: { "x:key": () => value } });
 
-describe("wildcards", () => {
+describe("wildcards in IAM policies", () => {
   const words = (letters: string, length: number): string[] =>
     length === 0
       ? [""]
@@ -37,7 +37,7 @@ describe("wildcards", () => {
     );
   });
 
-  it("refuse a match that could take too long", () => {
+  it("deny the request if matching a long value would take too long", () => {
     const caller = alice([ALL, deny("*", "*", { StringLike: { "x:key": `*${"a?".repeat(500)}b*` } })]);
     expect(may(caller, valued("a".repeat(500)))).toBe(true);
     expect(may(caller, valued("a".repeat(60_000)))).toBe(false);
@@ -50,7 +50,7 @@ describe("wildcards", () => {
   });
 });
 
-describe("conditions", () => {
+describe("IAM policy conditions", () => {
   it.each<[string, unknown, ConditionValue, ConditionValue, boolean]>([
     // Operator, policy values, a matching value, a non-matching value, and whether an absent value matches.
     ["StringEquals", ["a*", "b"], "a*", "ab", false],
@@ -83,12 +83,16 @@ describe("conditions", () => {
     ["ForAllValues:StringNotEquals", ["a", "b"], ["c"], ["c", "b"], true],
     ["ForAnyValue:StringEquals", "a", ["c", "a"], ["c"], false],
     ["ForAnyValue:StringNotEquals", "a", ["a", "c"], ["a"], false],
-  ])("%s %j", (operator, wanted, fit, unfit, whenAbsent) => {
-    const condition = { [operator]: { "X:Key": wanted } };
-    const outcomes = (caller: Caller) => [fit, unfit, undefined, null].map((one) => may(caller, valued(one)));
-    expect(outcomes(alice([allow("*", "*", condition)]))).toEqual([true, false, whenAbsent, false]);
-    expect(outcomes(alice([ALL, deny("*", "*", condition)]))).toEqual([false, true, !whenAbsent, false]);
-  });
+  ])(
+    "evaluate %s %j correctly for a matching, a non-matching and a missing value",
+    (operator, wanted, fit, unfit, whenAbsent) => {
+      const condition = { [operator]: { "X:Key": wanted } };
+      const outcomes = (caller: Caller) =>
+        [fit, unfit, undefined, null].map((one) => may(caller, valued(one)));
+      expect(outcomes(alice([allow("*", "*", condition)]))).toEqual([true, false, whenAbsent, false]);
+      expect(outcomes(alice([ALL, deny("*", "*", condition)]))).toEqual([false, true, !whenAbsent, false]);
+    },
+  );
 
   it("fail closed on a multivalued key without a set operator", () => {
     const condition = { StringEquals: { "x:key": "a" } };
@@ -117,12 +121,12 @@ describe("conditions", () => {
   });
 });
 
-describe("policy decisions", () => {
+describe("IAM policy decisions", () => {
   const naming = (AWS: string, statement = ALL) => ({
     resourcePolicy: policy({ ...statement, Principal: { AWS } }),
   });
 
-  it("give their reason", () => {
+  it("say why a request was denied", () => {
     expect(refusal(alice([]))).toBe(
       `User: ${ALICE} is not authorized to perform: dynamodb:GetItem on resource: ${TABLES}T because no identity-based policy allows the dynamodb:GetItem action`,
     );
@@ -133,7 +137,7 @@ describe("policy decisions", () => {
     expect(refusal(alice([ALL]), { resourcePolicy: "{" })).toMatch(/cannot be read$/);
   });
 
-  it("exempt the administrator", () => {
+  it("allow the administrator's request even if a resource policy denies it", () => {
     expect(may(alice([], { kind: "administrator" }), naming("*", deny("*")))).toBe(true);
   });
 
@@ -148,7 +152,7 @@ describe("policy decisions", () => {
     expect(["AIDA1", "AROA1"].map((arn) => may(caller, except(arn)))).toEqual([true, false]);
   });
 
-  it("let a resource policy grant access to a named principal, but not through the account root", () => {
+  it("accept a resource policy's grant to the caller, but not a grant to the account root alone", () => {
     const caller = alice([]);
     expect(["AIDA1", ROOT, "*", "AROA1"].map((arn) => may(caller, naming(arn)))).toEqual([
       true,
@@ -185,7 +189,7 @@ describe("policy decisions", () => {
   });
 });
 
-describe("malformed policies", () => {
+describe("a malformed IAM policy", () => {
   const when = (condition: object) => policy(allow("*", "*", condition));
   it.each<[string, string, PolicyKind?]>([
     ["Syntax errors", "{"],
@@ -208,7 +212,7 @@ describe("malformed policies", () => {
     ["IP address", when({ IpAddress: { "x:key": "10.0.0.0/33" } })],
     ["Date value", when({ DateEquals: { "x:key": "May 1" } })],
     ["Bool value", when({ Null: { "x:key": "yes" } })],
-  ])("%s", (problem, json, kind = "identity") => {
+  ])("is refused with a message that contains: %s", (problem, json, kind = "identity") => {
     expect(policyProblem(json, kind, DEFAULT_ARN_SCOPE)).toContain(problem);
   });
 });

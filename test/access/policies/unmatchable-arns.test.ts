@@ -14,7 +14,7 @@ function advice(statement: object, attachedTo?: string): string | undefined {
   return problem?.replace(/^.* can never match here: use /, "");
 }
 
-describe("an ARN that can never match", () => {
+describe("the check for policy ARNs that can never match", () => {
   it.each([
     ["arn:aws:dynamodb:us-east-1:123456789012:table/vault", `${TABLES}vault`],
     ["arn:aws:dynamodb:eu-west-1:111111111111:table/vault/index/*", `${TABLES}vault/index/*`],
@@ -30,7 +30,7 @@ describe("an ARN that can never match", () => {
     ["arn:aws:dynamodb:us-east-1:${aws:PrincipalAccount}:table/${aws:username}", `${TABLES}\${aws:username}`],
     ["arn:aws:iam::111111111111:role/admin", `${IAM}role/admin`],
     ["arn:aws:iam:eu-west-1:123456789012:role/admin", `${IAM}role/admin`],
-  ])("is refused as a resource: %s", (arn, correction) => {
+  ])("refuses the resource %s and suggests a correction", (arn, correction) => {
     expect(advice({ Resource: ["*", arn] })).toBe(correction);
     expect(advice({ NotResource: arn })).toBe(correction);
     expect(advice({ Resource: correction })).toBeUndefined();
@@ -45,14 +45,14 @@ describe("an ARN that can never match", () => {
     "arn:aws:dynamodb::123456789012:global-table/a",
     "arn:aws:iam::*:user/${aws:username}",
     "arn:aws:s3:::bucket/*",
-  ])("is not reported for the valid ARN %s", (Resource) => expect(advice({ Resource })).toBeUndefined());
+  ])("accepts the valid ARN %s", (Resource) => expect(advice({ Resource })).toBeUndefined());
 
   it.each([
     ["111111111111", "123456789012"],
     ["arn:aws:iam::111111111111:root", `${IAM}root`],
     ["arn:aws-cn:iam::123456789012:user/a", `${IAM}user/a`],
     ["arn:aws:sts::111111111111:assumed-role/a/b", "arn:aws:sts::123456789012:assumed-role/a/b"],
-  ])("is refused as a principal: %s", (AWS, correction) => {
+  ])("refuses the principal %s", (AWS, correction) => {
     expect(advice({ Resource: "*", Principal: { AWS } })).toBe(correction);
     expect(advice({ Resource: "*", NotPrincipal: { AWS } })).toBe(correction);
     expect(advice({ Resource: "*", Principal: { AWS: correction } })).toBeUndefined();
@@ -67,18 +67,21 @@ describe("an ARN that can never match", () => {
     ["StringEquals", "aws:PrincipalAccount", "${aws:ResourceAccount}", undefined],
     ["Null", "aws:PrincipalAccount", "true", undefined],
     ["StringEquals", "dynamodb:LeadingKeys", "arn:aws:dynamodb:x:1:table/a", undefined],
-  ])("is checked for in a condition with %s on %s: %s", (operator, key, value, correction) => {
-    expect(advice({ Action: "dynamodb:*", Resource: "*", Condition: { [operator]: { [key]: value } } })).toBe(
-      correction,
-    );
-  });
+  ])(
+    "given a %s condition on %s with the value %s, suggests a correction only if one is needed",
+    (operator, key, value, correction) => {
+      expect(
+        advice({ Action: "dynamodb:*", Resource: "*", Condition: { [operator]: { [key]: value } } }),
+      ).toBe(correction);
+    },
+  );
 
-  it("is not reported for a bucket's account, since any account may own a bucket", () => {
+  it("accepts a condition on another account for S3 actions, since any account may own a bucket", () => {
     const Condition = { StringNotEquals: { "aws:ResourceAccount": "111111111111" } };
     expect(advice({ Action: "s3:*", Resource: "*", Condition })).toBeUndefined();
   });
 
-  it("is refused in a resource policy if it is about another resource", () => {
+  it("refuses a resource policy that names a resource other than the one it is attached to", () => {
     const [table, stream] = [`${TABLES}vault`, `${TABLES}vault/stream/2026-01-01T00:00:00.000`];
     const on = (arn: string, ...Resource: string[]) => advice({ Principal: "*", Resource }, arn);
     expect([on(table, `${TABLES}other`), on(table, `${table}/stream/*`)]).toEqual([table, table]);

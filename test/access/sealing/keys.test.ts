@@ -16,7 +16,7 @@ const VALUE = Buffer.from("a value");
 
 afterEach(() => vi.restoreAllMocks());
 
-it("a lookup key matches the test vectors", () => {
+it("deterministic encryption and hashing of item keys match the test vectors", () => {
   const key = new LookupKey(KEY);
   expect(key.seal(Buffer.from("a partition key")).toString("hex")).toBe(
     "6101ca2dcfc4535e368e5037c48ec2fe9dfde28e6427a68d925c79f924a53a",
@@ -25,7 +25,7 @@ it("a lookup key matches the test vectors", () => {
   expect(key.mask(5)).toBe(0x9f5fe1b8);
 });
 
-it("a lookup key decrypts what it has sealed, and detects any tampering", () => {
+it("deterministic encryption of item keys round-trips, and detects any tampering", () => {
   const key = new LookupKey(KEY);
   for (const length of [0, 1, 63, 64, 65, 2_056]) {
     const plain = randomBytes(length);
@@ -34,7 +34,7 @@ it("a lookup key decrypts what it has sealed, and detects any tampering", () => 
   for (const bytes of tampered(key.seal(PLACE))) expect(key.open(bytes)).toBeUndefined();
 });
 
-it("a value key decrypts the test vector and detects any tampering", () => {
+it("the cipher for stored values decrypts the test vector and detects any tampering", () => {
   const key = new ValueKey(5, KEY, kernelRandomBytes);
   const nonce = "000102030405060708090a0b0c0d0e0f1011121314151617";
   const sealed = Buffer.from(`00000005${nonce}246b60f7cf1fa16028657cd0e0379ef7e8fdf3f011bc9c`, "hex");
@@ -43,7 +43,7 @@ it("a value key decrypts the test vector and detects any tampering", () => {
   for (const bytes of tampered(sealed)) expect(key.open(bytes, PLACE)).toBeUndefined();
 });
 
-it("a value key gets each nonce from the kernel, so a restored VM snapshot reuses none (E9)", () => {
+it("the cipher for stored values gets each nonce from the kernel, so a restored VM snapshot reuses none (E9)", () => {
   const key = new ValueKey(5, KEY, kernelRandomBytes);
   expect(key.seal(VALUE, PLACE, 0)).not.toEqual(key.seal(VALUE, PLACE, 0));
   vi.spyOn(sodium, "randombytes_buf").mockImplementation((bytes) => void bytes.fill(0xab));

@@ -8,7 +8,7 @@ const [OLD, NEW] = [new ClusterSecret(), new ClusterSecret()];
 const PLAIN = Buffer.from("a table key");
 
 describe("cluster secrets", () => {
-  it("derive the keys that stored data depends on", () => {
+  it("derive encryption keys that match an independent HKDF implementation", () => {
     // The expected value comes from an independent implementation of RFC 5869.
     expect(new ClusterSecret(Buffer.alloc(32, 1)).key("wrap").toString("hex")).toBe(
       "3f7251b11f61696ba736b6f898cfa43586a727a41be9bdc39af9d9cba78056aa",
@@ -40,7 +40,7 @@ describe("cluster secrets", () => {
     );
   });
 
-  it("seal with the first and open with any", () => {
+  it("encrypt with the first secret in the list, and decrypt with any secret in it", () => {
     const secrets = new ClusterSecrets([OLD, NEW]);
     const sealed = secrets.seal("wrap", PLAIN, "owner");
     expect(sealerOf(sealed)).toBe(OLD.fingerprint);
@@ -50,7 +50,7 @@ describe("cluster secrets", () => {
     expect(secrets.open("wrap", sealed, "owner")).toBeUndefined();
   });
 
-  it("refuse to open data that was altered, truncated or sealed for another purpose", () => {
+  it("refuse to decrypt data that was altered, truncated or encrypted for another purpose", () => {
     const secrets = new ClusterSecrets([OLD]);
     const sealed = secrets.seal("wrap", PLAIN, "owner");
     expect(secrets.open("session", sealed, "owner")).toBeUndefined();
@@ -62,7 +62,7 @@ describe("cluster secrets", () => {
   });
 });
 
-it("the administrator's access key id does not contain the secret's fingerprint", () => {
+it("the administrator's access key id does not reveal the cluster secret's fingerprint", () => {
   const { accessKeyId } = administratorKey(OLD);
   expect(accessKeyId).toMatch(/^AKIA[0-9A-F]{16}$/);
   expect(accessKeyId.toLowerCase()).not.toContain(OLD.fingerprint);

@@ -38,7 +38,7 @@ it.each(["sslserver", "sslclient"])(
   },
 );
 
-it("a certificate names the valid hosts, loopback and the node, and skips invalid hosts (C1)", () => {
+it("a node's certificate lists its valid host names and loopback addresses, and omits invalid names (C1)", () => {
   const hosts = [
     "*.db.svc",
     "10.1.2.3",
@@ -83,7 +83,7 @@ it("a 90-day certificate is renewed after 60 days, or when the clock is set back
   expect(certificates.current.certificate.validFrom).toBe(first.validFrom);
 });
 
-it("refuses a certificate whose issuer only has the authority's name", () => {
+it("refuses a forged certificate that names the cluster's CA as issuer but is signed with another key", () => {
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const forged = leafCertificate(
     { name: "forged", privateKey, hosts: [], uri: "covey:node/a/store-of-a" },

@@ -14,7 +14,7 @@ test.each([
   ["f", "file:///covey/node_modules/@grpc/grpc-js/src/call.js", "@grpc/grpc-js"],
   ["f", "file:///covey/node_modules/rocksdb-native/lib/batch.js", "rocksdb-native"],
   ["f", "file:///elsewhere/a.js", "other"],
-])("function %s in %s is grouped under %s", (functionName, url, group) => {
+])("the CPU profile report counts function %s in %s under the category %s", (functionName, url, group) => {
   expect(groupOf({ functionName, url, lineNumber: 0, columnNumber: 0 }, ROOT)).toBe(group);
 });
 

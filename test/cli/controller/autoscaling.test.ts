@@ -63,7 +63,7 @@ it("autoscaling reaches the number of pods that a load needs within a few hours"
   ]);
 });
 
-it("removes a pod above the maximum at once, without waiting for covey/down-after", async () => {
+it("autoscaling removes a pod above the maximum count at once, without the usual scale-down delay", async () => {
   const cluster = await autoscaled(4);
   Object.assign(cluster.annotations, { "covey/max-pods": "3", "covey/target-disk": "100" });
   cluster.disk = 0.95;
@@ -71,7 +71,7 @@ it("removes a pod above the maximum at once, without waiting for covey/down-afte
   expect(cluster.steps).toEqual(["decommission covey-3"]);
 });
 
-it("adds a pod for a full disk, unless the target is 100 %", async () => {
+it("autoscaling adds a pod when disks fill up, and removes it once the disk usage target is set to 100 %", async () => {
   const cluster = await autoscaled(3);
   cluster.disk = 0.75;
   await cluster.runUntil(() => cluster.members.size === 4);
@@ -80,14 +80,14 @@ it("adds a pod for a full disk, unless the target is 100 %", async () => {
   expect(cluster.steps).toEqual(["scale to 4", "decommission covey-3", "scale to 3"]);
 });
 
-it("never has fewer pods than the replication factor, whatever the minimum", async () => {
+it("autoscaling never goes below the replication factor, even if the configured minimum is lower", async () => {
   const cluster = await autoscaled(5);
   cluster.replicationFactor = 5;
   await cluster.run(HOUR_MS);
   expect([cluster.steps, cluster.status]).toEqual([[], expect.stringMatching(/^nothing to do/)]);
 });
 
-it("adds no pod while a node is down", async () => {
+it("autoscaling adds no pod while a node is down, even under high load", async () => {
   const cluster = await autoscaled(4);
   cluster.work = 20;
   cluster.killMachine(1);
@@ -95,7 +95,7 @@ it("adds no pod while a node is down", async () => {
   expect(cluster.steps).toEqual([]);
 });
 
-it("autoscaling gives up on a pod that has not joined if it would block a rolling restart", async () => {
+it("autoscaling removes a new pod that died before joining, so that a rolling restart can proceed", async () => {
   const cluster = await autoscaled(3);
   cluster.work = 2;
   await cluster.runUntil(() => cluster.pods.size === 4);

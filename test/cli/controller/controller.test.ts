@@ -7,7 +7,7 @@ const HOUR_MS = 60 * MINUTE_MS;
 const REPLACING = { "covey/replace-after": "30m" };
 
 describe("scaling the number of pods", () => {
-  it("starts the pods that form the cluster first, and then the rest", async () => {
+  it("first starts the three pods that bootstrap the cluster, and then the rest", async () => {
     const cluster = new ModelCluster({ "covey/pods": "5" });
     await cluster.settle();
     expect([cluster.steps, cluster.members.size]).toEqual([["scale to 3", "scale to 5"], 5]);
@@ -28,7 +28,7 @@ describe("scaling the number of pods", () => {
     ]);
   });
 
-  it("lets a pod start over if it is wanted again while it is leaving", async () => {
+  it("restarts a pod with an empty volume if the count is raised again while it is being decommissioned", async () => {
     const cluster = await ModelCluster.of(4);
     cluster.annotations["covey/pods"] = "3";
     await cluster.run(POLL_MS);
@@ -67,7 +67,7 @@ describe("scaling the number of pods", () => {
     expect(cluster.steps).toEqual(["scale to 5"]);
   });
 
-  it("comes back from 0 with a pod that had not finished leaving", async () => {
+  it("brings back a half-decommissioned pod too when a cluster scaled to 0 is started again", async () => {
     const cluster = await ModelCluster.of(4);
     cluster.annotations["covey/pods"] = "3";
     await cluster.run(POLL_MS);
@@ -113,18 +113,21 @@ describe("a rolling restart", () => {
     expect(cluster.steps).toEqual(["restart covey-2", "restart covey-1", "restart covey-0"]);
   });
 
-  it.each(BAD_REVISIONS)("stops at the first pod with a %s, which a rollback repairs", async (revision) => {
-    const cluster = await ModelCluster.of(3, REPLACING);
-    cluster.revision = revision;
-    await cluster.run(HOUR_MS);
-    cluster.crash(0);
-    await cluster.run(HOUR_MS);
-    cluster.revision = "1";
-    await cluster.settle();
-    expect(cluster.steps).toEqual(["restart covey-2", "restart covey-2"]);
-  });
+  it.each(BAD_REVISIONS)(
+    "stops at the first pod that fails because of a %s, and repairs that pod after a rollback",
+    async (revision) => {
+      const cluster = await ModelCluster.of(3, REPLACING);
+      cluster.revision = revision;
+      await cluster.run(HOUR_MS);
+      cluster.crash(0);
+      await cluster.run(HOUR_MS);
+      cluster.revision = "1";
+      await cluster.settle();
+      expect(cluster.steps).toEqual(["restart covey-2", "restart covey-2"]);
+    },
+  );
 
-  it("repairs several pods that keep crashing, although their template works for another", async () => {
+  it("applies a new template to crash-looping pods first, and then to the healthy one", async () => {
     const cluster = await ModelCluster.of(3);
     for (const ordinal of [0, 1]) cluster.crash(ordinal, 100 * HOUR_MS);
     cluster.revision = "more memory";
@@ -132,17 +135,20 @@ describe("a rolling restart", () => {
     expect(cluster.steps).toEqual(["restart covey-0", "restart covey-1", "restart covey-2"]);
   });
 
-  it.each(BAD_REVISIONS)("repairs a first installation with a %s", async (revision) => {
-    const cluster = new ModelCluster({ "covey/pods": "3" });
-    cluster.revision = revision;
-    await cluster.run(HOUR_MS);
-    cluster.revision = "2";
-    await cluster.settle();
-    expect(cluster.members.size).toBe(3);
-  });
+  it.each(BAD_REVISIONS)(
+    "repairs a new cluster that never started because of a %s, once the template is fixed",
+    async (revision) => {
+      const cluster = new ModelCluster({ "covey/pods": "3" });
+      cluster.revision = revision;
+      await cluster.run(HOUR_MS);
+      cluster.revision = "2";
+      await cluster.settle();
+      expect(cluster.members.size).toBe(3);
+    },
+  );
 });
 
-describe("a pod whose claim was deleted by mistake", () => {
+describe("a pod whose PersistentVolumeClaim was deleted by mistake", () => {
   it("gets a new volume, one pod at a time", async () => {
     const cluster = await ModelCluster.of(3);
     for (const claim of cluster.claims.values()) claim.isDeleting = true;
@@ -150,15 +156,18 @@ describe("a pod whose claim was deleted by mistake", () => {
     expect(new Set(cluster.steps)).toEqual(new Set([0, 1, 2].map((ordinal) => `restart covey-${ordinal}`)));
   });
 
-  it.each([1, 2])("keeps its volume with a replication factor of %i", async (replicationFactor) => {
-    const cluster = await ModelCluster.of(3);
-    cluster.replicationFactor = replicationFactor;
-    cluster.claims.get(2)!.isDeleting = true;
-    await cluster.run(HOUR_MS);
-    expect([cluster.steps, cluster.status]).toEqual([[], expect.stringContaining("would lose its volume")]);
-  });
+  it.each([1, 2])(
+    "is not restarted, which would lose its volume, if the replication factor is only %i",
+    async (replicationFactor) => {
+      const cluster = await ModelCluster.of(3);
+      cluster.replicationFactor = replicationFactor;
+      cluster.claims.get(2)!.isDeleting = true;
+      await cluster.run(HOUR_MS);
+      expect([cluster.steps, cluster.status]).toEqual([[], expect.stringContaining("would lose its volume")]);
+    },
+  );
 
-  it("keeps its volume if it crashes together with another, although its template has changed", async () => {
+  it("is not restarted for a template change while it and a second such pod are both crashing", async () => {
     const cluster = await ModelCluster.of(3);
     for (const ordinal of [0, 1]) {
       cluster.claims.get(ordinal)!.isDeleting = true;
@@ -171,7 +180,7 @@ describe("a pod whose claim was deleted by mistake", () => {
 });
 
 describe("a pod on a dead machine", () => {
-  it("is replaced after the set time, with its local volume", async () => {
+  it("is recreated with a new volume, but only after the configured delay", async () => {
     const cluster = await ModelCluster.of(3, REPLACING);
     cluster.killMachine(1);
     await cluster.run(30 * MINUTE_MS);
@@ -180,7 +189,7 @@ describe("a pod on a dead machine", () => {
     expect(cluster.steps).toEqual(["force covey-1", "delete data-covey-1", "restart covey-1"]);
   });
 
-  it("keeps its volume if the machine returns after the first step", async () => {
+  it("keeps its volume if the machine returns just after the pod was force-deleted", async () => {
     const cluster = await ModelCluster.of(3, REPLACING);
     cluster.killMachine(1);
     await cluster.run(33 * MINUTE_MS);
@@ -189,7 +198,7 @@ describe("a pod on a dead machine", () => {
     expect(cluster.steps).toEqual(["force covey-1"]);
   });
 
-  it("is replaced while a rolling restart waits for it", async () => {
+  it("is replaced even during a rolling restart that it is blocking", async () => {
     const cluster = await ModelCluster.of(3, REPLACING);
     cluster.killMachine(1);
     cluster.revision = "2";
@@ -202,7 +211,7 @@ describe("a pod on a dead machine", () => {
     ["partitions have no majority", (cluster) => cluster.killMachine(2)],
     ["covey/expect is 1", (cluster) => (cluster.annotations["covey/expect"] = "1")],
     ["covey-0 is catching up", (cluster) => cluster.behind.add(0)],
-  ])("is kept while %s", async (reason, arrange) => {
+  ])("is not replaced while %s", async (reason, arrange) => {
     const cluster = await ModelCluster.of(5, REPLACING);
     cluster.killMachine(1);
     arrange(cluster);
@@ -212,7 +221,7 @@ describe("a pod on a dead machine", () => {
   });
 });
 
-it("takes no unsafe step under random faults and changes, and settles when they end", async () => {
+it("the Kubernetes controller takes no unsafe step under random faults, and converges when they end", async () => {
   for (let seed = 1; seed <= 40; seed++) {
     const cluster = await ModelCluster.of(4, { "covey/replace-after": "5m" }, seed);
     const below = (bound: number): number => nextInteger(cluster.random, bound);

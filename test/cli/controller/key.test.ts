@@ -28,7 +28,7 @@ async function keyOf(pod: string): Promise<Key> {
   return { AccessKeyId: credentials!.accessKeyId, SecretAccessKey: credentials!.secretAccessKey };
 }
 
-it("the controller keeps its access key while it works, and creates another for a new cluster", async () => {
+it("the Kubernetes controller reuses its access key while it is valid, and creates another for a new cluster", async () => {
   const key = await keyOf("a");
   expect(node.find(key)!.secretAccessKey).toBe(key.SecretAccessKey);
   expect(node.permissions(key)).toEqual([]);
@@ -42,7 +42,7 @@ it("a new controller pod keeps the previous pod's access key, and revokes older 
   expect(keys.map((key) => node.find(key) !== undefined)).toEqual([false, true, true]);
 });
 
-it("the controller's user does not block a restore from another cluster that had the same user", async () => {
+it("restoring IAM users from another cluster does not conflict on the controller's user, which both have", async () => {
   await keyOf("a");
   const lost = await node.identities.catalog.read();
   node = new IamNode();
@@ -52,7 +52,7 @@ it("the controller's user does not block a restore from another cluster that had
 });
 
 it.each(["covey-controller", "Covey-Controller"])(
-  "no tenant can take the controller's user name %s",
+  "an IAM user who may manage other users cannot take the controller's reserved user name %s",
   async (name) => {
     const lead = node.iamAs(
       await node.createUser("lead", allow("iam:*", { Resource: `${ARN}:user/team/*` })),

@@ -48,7 +48,7 @@ it("distinguishes a pod on a dead machine from one that fails or cannot be sched
   expect(view.readyHosts).toEqual(["10.0.0.1"]);
 });
 
-it("ignores other workloads' volume claims, and a revision that is out of date", async () => {
+it("the controller ignores other workloads' volume claims, and the revision in a stale StatefulSet status", async () => {
   const claims = ["data-db-1", "data-db-2-0", "backups"].map((name) => ({
     metadata: metadata(name),
     status: {},
@@ -57,7 +57,7 @@ it("ignores other workloads' volume claims, and a revision that is out of date",
   expect((await workloadOf([], [], 1).read()).revision).toBeUndefined();
 });
 
-it("the next lease holder gets the controller's notes, and the former holder can no longer update them", async () => {
+it("state saved in the controller's Lease passes to the next holder, and the former one cannot update it", async () => {
   const server = await KubernetesApi.start({ name: "db", namespace: "shop", replicas: 3 });
   onTestFinished(() => server.stop());
   const clock = new ManualClock();

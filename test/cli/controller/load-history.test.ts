@@ -16,7 +16,7 @@ it.each<[string, Partial<NodeUsage>, number | undefined]>([
   ["all of it when requests are throttled", { uptimeMs: 11_000, requests: 100, requestsThrottled: 2 }, 1],
   ["little when one in a thousand is", { uptimeMs: 11_000, requests: 1_000, requestsThrottled: 1 }, 0],
   ["nothing known after a restart", { uptimeMs: 500, cpuMs: 400 }, undefined],
-])("a node's CPU load is %s", (_what, after, share) =>
+])("the autoscaler's measure of a node's CPU load is %s", (_what, after, share) =>
   expect(cpuShareOf(IDLE, { ...IDLE, ...after })).toBe(share),
 );
 
@@ -24,7 +24,7 @@ it("the CPU load calculation notices a restart even if the new uptime is longer 
   expect(cpuShareOf({ ...IDLE, cpuMs: 900 }, { ...IDLE, uptimeMs: 2_000, cpuMs: 800 })).toBeUndefined();
 });
 
-it("the load history reports an average once its short window is full, and a peak once its long window is", () => {
+it("the load history reports an average only after the scale-up window, and a peak after the scale-down one", () => {
   const history = new LoadHistory({ upAfterMs: 30, downAfterMs: 100 });
   const add = (atMs: number, cpu: number, members = "a,b"): void =>
     history.add({ atMs, cpu, disk: 0.2 }, members);
@@ -41,7 +41,7 @@ it("the load history reports an average once its short window is full, and a pea
   expect(history.load().cpu).toBeUndefined();
 });
 
-it("the load history starts over after a gap", () => {
+it("the load history discards its earlier samples after a long gap between samples", () => {
   const history = new LoadHistory({ upAfterMs: 30, downAfterMs: 100 });
   for (let atMs = 0; atMs <= 100; atMs += 10) history.add({ atMs, cpu: 0.5, disk: 0 }, "a");
   history.add({ atMs: 200, cpu: 0.5, disk: 0 }, "a");

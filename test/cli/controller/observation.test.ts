@@ -35,7 +35,7 @@ async function setAll(topology: StandInTopology): Promise<void> {
   for (const { name } of topology.members) await nodes.set(name, topology);
 }
 
-it("the observer says why it cannot see a cluster", async () => {
+it("the controller reports why it cannot read the cluster's state: not formed yet, or no node replies", async () => {
   await nodes.set("covey-0", { epoch: 0, members: [] });
   const seeing = observer();
   expect(await seeing.observe(SET)).toEqual({ why: "there is no cluster yet: waiting for others" });
@@ -43,7 +43,7 @@ it("the observer says why it cannot see a cluster", async () => {
   expect(await seeing.observe(SET)).toEqual({ why: expect.stringContaining("no reply") as string });
 });
 
-it("trusts the node with the newest topology, whichever it asks first", async () => {
+it("the controller takes the member list from the node with the newest topology, whichever it asks first", async () => {
   await setAll(topology(7, 4, "leaving"));
   // covey-1 has been cut off since before covey-3 joined, and covey-4 has yet to join.
   await nodes.set("covey-1", topology(3, 3));
@@ -55,7 +55,7 @@ it("trusts the node with the newest topology, whichever it asks first", async ()
     });
 });
 
-it("treats a pod as having left only when all of its nodes have left", async () => {
+it("a pod that runs several database nodes counts as having left the cluster only when all of them have", async () => {
   const stateOfPod = async (others: StandInTopology, second: "active" | "leaving") => {
     await setAll({ ...others, members: [...others.members, { name: "covey-3-core2", state: second }] });
     return (await membersSeenBy(observer())).slice(3).map(({ name, state }) => `${name} ${state}`);
@@ -66,7 +66,7 @@ it("treats a pod as having left only when all of its nodes have left", async () 
   expect(await stateOfPod(topology(9, 3), "leaving")).toEqual(["covey-3 leaving"]);
 });
 
-it("counts a node as behind if it lacks what others had committed at the previous poll", async () => {
+it("the controller counts a node as lagging if it lacks what others had committed at the previous poll", async () => {
   await setAll(topology(7, 3));
   const seeing = observer();
   const behindAt = async (...indexes: number[]): Promise<boolean[]> => {

@@ -37,7 +37,7 @@ function decideFor(annotations: Record<string, string>, last: LastPod): Decision
   });
 }
 
-it("does not remove a ready pod just because it is missing from the topology", () => {
+it("scaling down does not remove a ready pod just because it is missing from the cluster's member list", () => {
   expect(decideFor({ "covey/pods": "3" }, { pod: { phase: "ready" } }).kind).toBe("wait");
   expect(decideFor({ "covey/pods": "3" }, { pod: { phase: "running" } }).kind).toBe("setReplicas");
 });
@@ -48,19 +48,22 @@ it.each([
   ["wait", 'persistentvolumeclaim "backups" is being deleted'],
   ["wait", "pod has unbound immediate PersistentVolumeClaims"],
   ["wait", "4 Insufficient cpu"],
-])("decides to %s if the scheduler says: %s", (kind, detail) => {
-  const last = {
-    pod: { phase: "unschedulable", detail },
-    member: { problem: "dead", isDead: true },
-  } as const;
-  expect(decideFor({ "covey/pods": "4", "covey/replace-after": "30m" }, last).kind).toBe(kind);
-});
+])(
+  "for a dead member's unschedulable pod, the controller's action is %s if the scheduler says: %s",
+  (kind, detail) => {
+    const last = {
+      pod: { phase: "unschedulable", detail },
+      member: { problem: "dead", isDead: true },
+    } as const;
+    expect(decideFor({ "covey/pods": "4", "covey/replace-after": "30m" }, last).kind).toBe(kind);
+  },
+);
 
-it("does not restart a pod whose first node has left while its others are still leaving", () => {
+it("the controller does not restart an outdated pod while some of its database nodes are still leaving", () => {
   const last = { pod: { phase: "running", revision: "old" }, member: { state: "leaving" } } as const;
   expect(decideFor({ "covey/pods": "3" }, last).kind).toBe("wait");
 });
 
-it("accepts a covey/up-after above the default of covey/down-after", () => {
+it("a scale-up delay longer than the default scale-down delay raises the scale-down delay to match", () => {
   expect(policyOf({ "covey/pods": "3", "covey/up-after": "1h" }).downAfterMs).toBe(3_600_000);
 });

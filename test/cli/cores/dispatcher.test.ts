@@ -24,7 +24,7 @@ class FakeNode implements Receiver {
   }
 }
 
-it("the dispatcher rotates among the ready nodes, and uses the others only if none is ready", async () => {
+it("a machine's shared port hands connections to its ready nodes in turn, and to others only if none is ready", async () => {
   const nodes = [new FakeNode("a"), new FakeNode("b"), new FakeNode("c")] as const;
   const [a, b, c] = nodes;
   const dispatcher = new Dispatcher(() => nodes);
@@ -50,7 +50,7 @@ it("the dispatcher rotates among the ready nodes, and uses the others only if no
 
 // Only Linux has a second loopback address by default.
 it.runIf(process.platform === "linux")(
-  "the dispatcher keeps room for other client addresses while one floods a busy node",
+  "a machine's shared port still accepts other clients while one address floods it with connections",
   async () => {
     const node = new FakeNode("a");
     const events = new EventEmitter();

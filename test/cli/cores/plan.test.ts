@@ -15,7 +15,7 @@ function plan(cores: number, flags?: ConfigSources["flags"], found: readonly Cor
 
 const member = (core: number): CoreDirectory => ({ core, path: `/data/core-${core}`, hasCluster: true });
 
-describe("each node of a machine with several cores", () => {
+describe("on a machine that runs one node per core, each node", () => {
   it("has its own name, directory and ports, but the machine's name and DynamoDB port", () => {
     const [first, , third] = plan(3, { expect: "3", seeds: "localhost:9000" }).map(({ config }) => config);
     const shared = { machine: "db", httpPort: 8000 };
@@ -39,11 +39,11 @@ describe("each node of a machine with several cores", () => {
     ]);
   });
 
-  it("gets its share of the disk for the backlog of backups", () => {
+  it("gets its share of the disk space for changes that are not backed up yet", () => {
     expect(plan(4, { backupBacklogPercent: "10" })[0]!.config.backupBacklogPercent).toBe(2.5);
   });
 
-  it("still runs after cores was lowered, to hand over its data", () => {
+  it("is still started after the cores setting is lowered, so that it can hand over its data", () => {
     const plans = plan(1, {}, [member(1), member(3)]);
     expect(plans.map(({ core, isSurplus }) => [core, isSurplus])).toEqual([
       [1, false],
@@ -52,7 +52,7 @@ describe("each node of a machine with several cores", () => {
   });
 });
 
-it("a first node that has lost its directory joins the others instead of forming a second cluster", () => {
+it("a machine's first node, after losing its data directory, joins the others instead of forming a new cluster", () => {
   expect(plan(2, {}, [member(2)])[0]!.config).toMatchObject({ expect: 0, seeds: ["127.0.0.1:7947"] });
 });
 
@@ -68,7 +68,7 @@ it.each([
   [{ adminPort: "65534" }, "65536, which is above 65535"],
   [{ gossipPort: "0" }, "need a gossipPort other than 0"],
   [{ name: "n".repeat(60) }, "is too long"],
-])("running four nodes on one machine is refused with %j", (flags, message) => {
+])("running four nodes on one machine is refused with the settings %j", (flags, message) => {
   expect(() => plan(4, flags)).toThrow(message);
 });
 
@@ -80,6 +80,9 @@ it.each([
   [16, 8, {}, 6],
   [16, 64, { memoryBytesMax: "512MiB" }, 3],
   [192, 768, {}, 48],
-])("cores = auto, with %d cores, %d GiB and %j, runs %d nodes", (cores, gib, flags, nodes) => {
-  expect(machineConfig(sources(flags), "auto", { cores, memoryBytes: gib * 2 ** 30 }).cores).toBe(nodes);
-});
+])(
+  "with cores = auto, a machine with %d cores, %d GiB and the settings %j runs %d nodes",
+  (cores, gib, flags, nodes) => {
+    expect(machineConfig(sources(flags), "auto", { cores, memoryBytes: gib * 2 ** 30 }).cores).toBe(nodes);
+  },
+);

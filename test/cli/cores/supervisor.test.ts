@@ -76,12 +76,15 @@ async function startMachine(whenRemoved: "exit" | "wait") {
 it.each([
   [1, 2],
   [2, 1],
-])("lets a machine finish leaving although node %i has already been removed", async (gone, other) => {
-  const machine = await startMachine("exit");
-  expect(await machine.ends(gone, "store-fenced")).toBeUndefined();
-  expect(await machine.becomes(other, "leaving")).toBeUndefined();
-  expect(await machine.ends(other, "removed")).toBe("removed");
-});
+])(
+  "when a machine leaves the cluster, its other node keeps running after node %i has been removed",
+  async (gone, other) => {
+    const machine = await startMachine("exit");
+    expect(await machine.ends(gone, "store-fenced")).toBeUndefined();
+    expect(await machine.becomes(other, "leaving")).toBeUndefined();
+    expect(await machine.ends(other, "removed")).toBe("removed");
+  },
+);
 
 it.each([
   ["exit", "store-fenced"],
@@ -95,7 +98,7 @@ it.each([
   },
 );
 
-it("the supervisor fails if the cluster refuses all its nodes", async () => {
+it("the supervisor of a machine's node processes fails if the cluster refuses to let any of them rejoin", async () => {
   const machine = await startMachine("wait");
   await machine.ends(1, "store-fenced");
   expect(await machine.ends(2, "store-fenced")).toBe("store-fenced");

@@ -9,7 +9,7 @@ const TABLE = tableWithKey("id", "N");
 const put = (id: string, more: Item = {}): Write => ({ PutRequest: { Item: { id: { N: id }, ...more } } });
 const invalid = (message: string): ApiError => new ApiError("ValidationException", message, { status: 400 });
 
-it("resends only the unprocessed writes", async () => {
+it("a batch write resends only the items that came back unprocessed", async () => {
   const sizes: number[] = [];
   const api = apiOf({
     BatchWriteItem: ({ RequestItems }) => {
@@ -24,14 +24,14 @@ it("resends only the unprocessed writes", async () => {
   expect(sizes).toEqual([3, 2, 1]);
 });
 
-it("gives up on a table that accepts no writes", async () => {
+it("a batch write times out if all its items keep coming back unprocessed", async () => {
   const api = apiOf({ BatchWriteItem: ({ RequestItems }) => ({ UnprocessedItems: RequestItems }) });
   await expect(writeBatch(api, "things", [put("1")], { timeoutMs: 0 })).rejects.toMatchObject({
     code: "Timeout",
   });
 });
 
-it("leaves the last valid write of each key, whichever batch the server finishes first", async () => {
+it("with parallel batches, each key ends up with its last valid write, whichever batch finishes first", async () => {
   const line = fc.record({
     id: fc.integer({ min: 0, max: 60 }),
     spelling: fc.constantFrom("", ".0", "e0", ".00E+0"),

@@ -72,18 +72,21 @@ it.each([
   ["no iterator expires", []],
   ["an iterator expires before the first record", [EXPIRED]],
   ["an iterator expires after a record", [undefined, EXPIRED]],
-])("yields each new record once, also from a new shard, if %s", async (_when, failures) => {
-  const open: Shard = { id: "open", parent: "closed", records: ["old2"] };
-  const shards = [{ id: "closed", records: ["old1"], isClosed: true }, open];
-  const onReady = (): void => {
-    open.records.push("1", "2");
-    open.isClosed = true;
-    shards.push({ id: "new", parent: "open", records: ["3"], isClosed: true });
-  };
-  expect(await follow(streamOf(shards, failures), { onReady })).toEqual(["1", "2", "3"]);
-});
+])(
+  "following a stream yields each new record once, across a shard rollover, if %s",
+  async (_when, failures) => {
+    const open: Shard = { id: "open", parent: "closed", records: ["old2"] };
+    const shards = [{ id: "closed", records: ["old1"], isClosed: true }, open];
+    const onReady = (): void => {
+      open.records.push("1", "2");
+      open.isClosed = true;
+      shards.push({ id: "new", parent: "open", records: ["3"], isClosed: true });
+    };
+    expect(await follow(streamOf(shards, failures), { onReady })).toEqual(["1", "2", "3"]);
+  },
+);
 
-it("retries through an outage only if asked to, and returns when the signal aborts", async () => {
+it("following a stream retries after a connection error only if asked to, and stops when aborted", async () => {
   const reset = new ApiError("ECONNRESET", "reset");
   const shards = [{ id: "a", records: ["1"] }];
   await expect(follow(streamOf(shards, [reset]), {})).rejects.toBe(reset);
@@ -102,7 +105,7 @@ async function readRound(reader: StreamReader): Promise<string[]> {
   return seen;
 }
 
-it("resumes from saved progress, which waits at a closed shard until its child is listed", async () => {
+it("a stream reader resumes from its checkpoint, which stays at a closed shard until the child shard appears", async () => {
   const shards: Shard[] = [
     { id: "parent", records: ["old1", "old2"], isClosed: true },
     { id: "other", records: [] },
@@ -126,7 +129,7 @@ it("resumes from saved progress, which waits at a closed shard until its child i
   expect(reader.progress.upToMs).toBeGreaterThanOrEqual(beforeMs);
 });
 
-it("skips expired records only if it no longer needed them", async () => {
+it("a stream reader continues past trimmed records only if it had already read them, and throws otherwise", async () => {
   const trimmed = new ApiError("TrimmedDataAccessException", "trimmed", { status: 400 });
   const readerAt = (upToMs: number, timeMs: number): StreamReader =>
     new StreamReader(streamOf([{ id: "a", records: ["2"] }], [trimmed]), "arn", undefined, {

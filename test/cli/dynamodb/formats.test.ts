@@ -47,7 +47,7 @@ it.each([
   ["not valid UTF-8", Buffer.from('{"id": 1, "v": "\xff"}', "latin1")],
   ["longer than 4 MiB", "x".repeat(5 << 20)],
   ["nested too deeply", `{"id": {"N": "1"}, "v": ${'{"L": ['.repeat(20_000)}${"]}".repeat(20_000)}}`],
-])("reports a line that is refused with: %s", (problem, line) => {
+])("an import reports an invalid line and reads on, for the error: %s", (problem, line) => {
   const input = Buffer.concat([Buffer.from('{"id": 1}\n'), Buffer.from(line), Buffer.from('\n{"id": 1}\n')]);
   expect(read(input)).toEqual([
     [1, ID],
@@ -87,7 +87,7 @@ it("reads CSV with types, and goes on after a malformed record", () => {
 });
 
 it.each(["dynamodb-json", "jsonl", "csv"] as const)(
-  "reads back any strings that it wrote as %s",
+  "items with arbitrary strings survive being written and read back as %s",
   (format) => {
     const columns = ["id", "__proto__", "constructor", 'a,"\n'];
     const text = fc.string({ unit: fc.constantFrom(...'a ,"\r\n\\=é😀\ufeff') });
@@ -116,7 +116,7 @@ it("keeps U+FEFF at the start of a CSV record", () => {
   expect(read(file, { ...options, table: tableWithKey("id", "S") })).toEqual([[2, items[0]]]);
 });
 
-it("neutralizes formulas only when asked, and never drops an attribute from a CSV", () => {
+it("a CSV export escapes spreadsheet formulas only when asked, and fails rather than drop an attribute", () => {
   const items = [{ id: { N: "-1" }, "@a": { S: "=1+1" } }];
   const csv = (options: WriteOptions): string => formatHeader(options) + formatItems(items, options);
   expect(csv({ format: "csv", columns: ["id", "@a"] })).toBe("id,@a\n-1,=1+1\n");

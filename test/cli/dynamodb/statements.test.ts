@@ -16,7 +16,7 @@ await createTable(node, "chat", "p:S s:N", { globalIndexes: ["by-user user:S - A
 const table = (await node.run("DescribeTable", { TableName: "chat" }))["Table"] as TableDescription;
 const plan = (text: string): string => planOf(parseStatement(text).statement, table);
 
-describe("the plan of a statement", () => {
+describe("the CLI's query plan for a PartiQL statement", () => {
   it.each([
     ["SELECT * FROM chat WHERE p = 'a' AND s = 1", "get"],
     ["SELECT * FROM chat WHERE s IN [?] AND 'a' = p", "get"],
@@ -28,11 +28,11 @@ describe("the plan of a statement", () => {
     ["SELECT * FROM chat WHERE p = 'a' OR s = 1", "scan"],
     ["SELECT * FROM chat", "scan"],
     ["DELETE FROM chat WHERE p = 'a' AND s = 1", "write"],
-  ])("%s is a %s", (text, expected) => {
+  ])("classifies %s as a %s", (text, expected) => {
     expect(plan(text)).toBe(expected);
   });
 
-  it("is a scan exactly when the server scans", () => {
+  it("agrees with the server on whether a random WHERE clause needs a scan", () => {
     const { condition } = fc.letrec<{ condition: string }>((tie) => ({
       condition: fc.oneof(
         { maxDepth: 3 },
@@ -70,14 +70,14 @@ describe("the plan of a statement", () => {
   });
 });
 
-describe("a syntax error in a statement", () => {
+describe("a syntax error in a PartiQL statement", () => {
   const text = "SELECT *\nFROM chat WHERE p = 2 zz";
 
   it("is detected without a request to the server", () => {
     expect(readStatement(text)).toMatchObject({ span: { start: 31, end: 33 } });
   });
 
-  it("has its position beside the message in the server's response", async () => {
+  it("is returned by the server with its line, column and length", async () => {
     const error = await node.run("ExecuteStatement", { Statement: text }).catch((thrown: unknown) => thrown);
     expect(JSON.parse(errorResponse(error as CoveyError).body.toString())).toEqual({
       __type: "com.amazon.coral.validate#ValidationException",
@@ -87,7 +87,7 @@ describe("a syntax error in a statement", () => {
   });
 });
 
-describe("statement completion", () => {
+describe("PartiQL autocompletion", () => {
   it.each([
     ["se|", ["SELECT"]],
     ["SELECT * FROM |", ["chat", '"my-carts"', '"order"']],
@@ -99,7 +99,7 @@ describe("statement completion", () => {
     ["SELECT * FROM chat WHERE m.|", []],
     ["SELECT * FROM chat WHERE p = 'be|", []],
     ["SELECT * FROM chat -- be|", []],
-  ])("at %s offers %j", (marked, expected) => {
+  ])("for the input %s suggests %j", (marked, expected) => {
     const known = { tableNames: ["chat", "my-carts", "order"], table, attributes: ['be "x"'] };
     const { candidates } = completionsAt(marked.replace("|", ""), marked.indexOf("|"), known);
     expect(candidates.map(({ text }) => text)).toEqual(expected);

@@ -139,7 +139,7 @@ describe("a local cluster that starts successfully", () => {
     expect(JSON.parse(marker)).toEqual({ format: 1, nodes: 2, initialMembers: 1 });
   });
 
-  it("starts a new cluster of another size once all nodes are deleted", async () => {
+  it("may have a different size than before once all its nodes' data directories are deleted", async () => {
     const opts = await options();
     mkdirSync(opts.data);
     writeFileSync(join(opts.data, "local-cluster.json"), '{"format":1,"nodes":1}');

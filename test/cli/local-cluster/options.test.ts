@@ -56,7 +56,7 @@ describe("the flags of the local cluster", () => {
     [["--http-port", "0x10"], /argument '0x10' is invalid/],
     [["--htpp-port", "1"], /unknown option '--htpp-port' \(Did you mean --http-port\?\)/],
     [["extra"], /too many arguments/],
-  ])("%j are refused in one line", async (flags, message) => {
+  ])("are refused with a one-line error if they are %j", async (flags, message) => {
     const printed = await parse(...flags);
     expect(printed).toMatch(message);
     expect(printed).toMatch(/^covey: [^\n]*\n$/);

@@ -51,7 +51,7 @@ describe("batchGetAll", () => {
     expect(keys.next().done).toBe(true);
   });
 
-  it("connects with an unlimited timeout", async () => {
+  it("does not arm a timer with an infinite delay when timeoutMs is Infinity", async () => {
     const timers = vi.spyOn(globalThis, "setTimeout");
     onTestFinished(() => timers.mockRestore());
     await collect(cluster.chat.getAll(messages(1), { timeoutMs: Infinity }));

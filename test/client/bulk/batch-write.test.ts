@@ -36,13 +36,13 @@ function processOnly(count: (request: number) => number): void {
 }
 
 describe("batchWriteAll", () => {
-  it("splits by count", async () => {
+  it("splits the writes into batches by item count", async () => {
     expect(await cluster.chat.putAll(messages(60), { concurrency: 1 })).toEqual({ writtenCount: 60 });
     expect(batchSizes()).toEqual([25, 25, 10]);
     expect(await stored()).toEqual(messages(60));
   });
 
-  it("splits by encoded size", async () => {
+  it("splits the writes into batches by encoded size", async () => {
     // Each control character takes one byte in the item and six in JSON.
     const large = messages(5).map((message) => ({ ...message, text: "\x01".repeat(40_000) }));
     await cluster.chat.putAll(large, { concurrency: 1 });
@@ -127,7 +127,7 @@ describe("batchWriteAll", () => {
     expect(batchSizes()).toHaveLength(1 + ATTEMPTS_MAX);
   });
 
-  it("reports an uncertain batch, and sends no later write to its keys", async () => {
+  it("reports a batch whose outcome is unknown, and sends no later write to its keys", async () => {
     cluster.intercept("BatchWriteItem", (_input, run, count) =>
       count === 1 ? run() : Promise.reject(unknownOutcome(0, "the leader died")),
     );
@@ -139,7 +139,7 @@ describe("batchWriteAll", () => {
     expect(JSON.stringify(cluster.requests("BatchWriteItem"))).not.toContain("later");
   });
 
-  it("stays uncertain if the retry of an uncertain batch is rejected", async () => {
+  it("still reports a batch's outcome as unknown if the retry of that batch is rejected", async () => {
     cluster.intercept("BatchWriteItem", async (_input, run, count) => {
       if (count > 1) throw validationError("a new index rejects one of the items");
       await run();
@@ -160,7 +160,7 @@ describe("batchWriteAll", () => {
     expect(await stored()).toEqual([]);
   });
 
-  it("names a value that cannot be stored, and accounts for the writes before it", async () => {
+  it("names a value that cannot be stored in its error, and lists the writes that were not made", async () => {
     const error = await failureOf(cluster.chat.putAll([...messages(26), { chat: "a", number: NaN }]));
     expect(error.message).toContain("writes[26].putRequest.item.number is NaN");
     expect(indexes(error.notWritten)).toEqual([25, 26]);

@@ -116,7 +116,7 @@ describe("a parallel scan", () => {
     await expect(collect(pages)).rejects.toBe("enough");
   });
 
-  it("rejects counts that would scan nothing", () => {
+  it("rejects a segment count or a concurrency of zero", () => {
     expect(() => cluster.chat.paginateParallelScan({ totalSegments: 0 })).toThrow(RangeError);
     expect(() => cluster.chat.paginateParallelScan({ totalSegments: 2 }, { concurrency: 0 })).toThrow(
       RangeError,

@@ -11,7 +11,7 @@ function create(createTable: () => Promise<never>): Promise<void> {
   return createKeyTable({ client, clock: new SystemClock(), tableName: "leases", key: "name" });
 }
 
-it("retries CreateTable when its node dies, and accepts the table from the first attempt", async () => {
+it("creating the lease table is retried after a lost response, and succeeds if the table now exists", async () => {
   const exists = new CoveyError("ResourceInUseException", "Table already exists: leases");
   const createTable = vi.fn().mockRejectedValueOnce(LOST).mockRejectedValue(exists);
   await create(createTable);
@@ -21,7 +21,7 @@ it("retries CreateTable when its node dies, and accepts the table from the first
 it.each([
   ["an outcome that stays unknown", LOST, 5],
   ["a refusal", new CoveyError("AccessDeniedException", "denied"), 1],
-])("reports %s", async (_what, error, attempts) => {
+])("creating the lease table throws after %s", async (_what, error, attempts) => {
   const createTable = vi.fn().mockRejectedValue(error);
   await expect(create(createTable)).rejects.toBe(error);
   expect(createTable).toHaveBeenCalledTimes(attempts);

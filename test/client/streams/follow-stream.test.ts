@@ -37,7 +37,7 @@ describe("followStream", () => {
     await following;
   });
 
-  it("starts after the last record, or at a given position", async () => {
+  it("can start at the end of the stream, or resume from saved shard positions", async () => {
     await cluster.write(1, 0, 2);
     const client = cluster.connect();
     const positions: Record<string, string> = {};
@@ -109,7 +109,7 @@ describe("followStream", () => {
 });
 
 describe("the client's stream operations", () => {
-  it("accept and return plain values", async () => {
+  it("accept and return native JavaScript values instead of DynamoDB JSON", async () => {
     const cluster = await StreamCluster.start();
     try {
       const streamArn = await cluster.createTable();

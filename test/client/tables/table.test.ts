@@ -35,7 +35,7 @@ describe("a typed table", () => {
     expect(await collect(index.paginateParallelScan({ totalSegments: 2 }).items())).toEqual([tagged]);
   });
 
-  it("keeps call options out of the request", async () => {
+  it("honors an abort signal, and does not send the signal or the timeout as request fields", async () => {
     await cluster.chat.get(key, {
       consistentRead: true,
       timeoutMs: 60_000,

@@ -37,7 +37,7 @@ function open(inCluster = false, clock = new SystemClock()): Promise<BootstrapDr
 }
 
 it.each(["", "null", "{", "[]", "{}", '{"promised":{"round":1}}', '{"version":2}'])(
-  "a damaged bootstrap record (%s) is left as it is, and fails the start with one line that names the file",
+  "a node with a damaged bootstrap.json (%s) fails to start with a one-line error, and keeps the file",
   async (text) => {
     await writeFile(file, text);
     const error = await open().catch((caught: unknown) => caught);
@@ -51,7 +51,7 @@ it.each(["", "null", "{", "[]", "{}", '{"promised":{"round":1}}', '{"version":2}
   },
 );
 
-it("refuses a bootstrap record without a version", async () => {
+it("a bootstrap.json without a format version is refused as damaged", async () => {
   await writeFile(file, JSON.stringify(BOOTSTRAP_RECORD_NONE));
   await expect(open()).rejects.toThrow(/is damaged \(version/);
 });

@@ -63,7 +63,7 @@ describe("an unsafe recovery with one survivor of three", () => {
   const plan = planned([survivor(topology, "c")], ["a", "b"]);
   const after = recovered(topology, plan);
 
-  it("lets the survivor continue alone in every group, with the data that it has", () => {
+  it("makes the survivor the only voter of every consensus group, with the data that it has", () => {
     expect(plan.system).toEqual({ survivor: "c", lastIndex: 20, commitIndex: 19, lost: ["a", "b"] });
     expect(plan.partitions).toHaveLength(8);
     for (const { survivor: chosen, lost } of plan.partitions)
@@ -73,7 +73,7 @@ describe("an unsafe recovery with one survivor of three", () => {
       expect(partition).toEqual({ epoch: 2, replicas: ["c"], phase: "stable", recoveredAt: 2 });
   });
 
-  it("fences the lost nodes permanently, and starts a new topology lineage", () => {
+  it("bans the lost nodes permanently, and records the recovery in all later topologies", () => {
     expect(after.fenced.toSorted()).toEqual(["store-a", "store-b"]);
     expect(memberOf(after, "a")?.state).toBe("leaving");
     expect(after.lineage).toEqual({ id: "lineage-1", epoch: after.epoch, lost: ["a", "b"] });
@@ -82,7 +82,7 @@ describe("an unsafe recovery with one survivor of three", () => {
   });
 });
 
-it("an unsafe recovery counts as newer than any earlier one, even if its partitions have lower epochs", () => {
+it("a second unsafe recovery is ordered after the first, even if both give their partitions the same epoch", () => {
   const { partitions, ...topology } = topologyOf(["a", "b", "c"]);
   // In the first recovery only partition 0 has lost its majority. In the second, only partition 1 has.
   const at = (places: readonly (readonly string[])[]): Topology => ({
@@ -128,7 +128,7 @@ describe("an unsafe recovery after two of five nodes are lost", () => {
   const after = recovered(topology, plan);
   const isLost = (nodeId: string): boolean => nodeId === "a" || nodeId === "b";
 
-  it("touches only partitions that have lost their majority, and plans three replicas for all", () => {
+  it("forces a new configuration only on partitions without a majority, and plans three replicas for all", () => {
     const touched = plan.partitions.map(({ partition }) => partition);
     expect(touched.length).toBeGreaterThan(0);
     for (const [partition, { replicas }] of topology.partitions.entries()) {
@@ -172,7 +172,7 @@ describe("choosing a partition's copy in an unsafe recovery", () => {
     expect(chosen({ d: copy(9, 99, { complete: false }), e: copy(2, 3) })).toBe("e");
   });
 
-  it("adds the other survivors back as learners, and moves the partition toward its placement", () => {
+  it("adds the other survivors back as learners that are to become replicas", () => {
     const states = [
       survivor(five, "d", { copies: { 0: copy(3, 9) } }),
       survivor(five, "e", { copies: { 0: copy(2, 90) } }),
@@ -183,7 +183,7 @@ describe("choosing a partition's copy in an unsafe recovery", () => {
     expect(partition!.target).toEqual(partition!.next);
   });
 
-  it("may pick an old or a new replica of a move, but a learner only if no voter is left", () => {
+  it("during a replica move, may pick an old or a new voter, but a learner only if no voter is left", () => {
     const before = topologyOf(["a", "b", "c", "d", "e", "f"], { partitionCount: 1 });
     const replicas = before.partitions[0]!.replicas;
     const others = ["a", "b", "c", "d", "e", "f"].filter((nodeId) => !replicas.includes(nodeId));
@@ -206,20 +206,20 @@ describe("an unsafe recovery of a partition without a complete copy", () => {
   const topology = topologyOf(["a", "b", "c", "d"], { partitionCount: 4 });
   const away = topology.partitions.findIndex(({ replicas }) => !replicas.includes("d"));
 
-  it("restarts it empty on a survivor that has none of its rows, and lists it in the plan", () => {
+  it("recreates the partition empty on a survivor that has none of its rows, and reports that in the plan", () => {
     const plan = planned([survivor(topology, "d")], ["a", "b", "c"]);
     expect(plan.emptied).toEqual([{ partition: away, survivor: "d" }]);
     expect(recovered(topology, plan).partitions[away]).toMatchObject({ replicas: ["d"], phase: "stable" });
   });
 
-  it("leaves it unchanged if every survivor has an incomplete copy", () => {
+  it("leaves the partition unchanged if every survivor has an incomplete copy", () => {
     const plan = planned([survivor(topology, "d", { leftovers: [away] })], ["a", "b", "c"]);
     expect(plan).toMatchObject({ emptied: [], stuck: [away] });
     expect(recovered(topology, plan).partitions[away]!.replicas).not.toContain("d");
   });
 });
 
-it("an unsafe recovery is an ordinary topology change while the system group has its majority", () => {
+it("an unsafe recovery leaves the metadata group's voters unchanged if that group still has its majority", () => {
   const topology = topologyOf(["a", "b", "c", "d", "e"], { partitionCount: 32 });
   expect(topology.voters).toEqual(["a", "b", "c"]);
   const states = ["a", "b", "c"].map((nodeId) => survivor(topology, nodeId));

@@ -28,7 +28,7 @@ describe("a node that wants to join", () => {
     expect(after.partitions.some(({ target }) => target?.includes("e"))).toBe(true);
   });
 
-  it("waits while the cluster knows its machine under another name (S17)", () => {
+  it("is not admitted while a member on the same machine is still registered under an old machine name (S17)", () => {
     const renamed = { name: "new", zone: "", machine: "new" };
     const runningAs = (nodeId: string) => (nodeId === "a" ? renamed : undefined);
     expect(admission(describeMember("e", { machine: "new" }), { runningAs })).toMatchObject({
@@ -48,7 +48,7 @@ describe("a node that wants to join", () => {
     expect(admission(describeMember("a"))).toEqual([]);
   });
 
-  it("replaces the dead member with the same name, whose store is fenced", () => {
+  it("replaces a dead member with the same name, whose data directory is then banned from the cluster", () => {
     const changes = admission(describeMember("e", { name: "name-b" }), { dead: ["b"] });
     if ("kind" in changes) throw new Error(changes.reason);
     const after = changed(topology, ...changes);
@@ -59,7 +59,7 @@ describe("a node that wants to join", () => {
     }
   });
 
-  it("takes the place of a replacement that died before it had finished", () => {
+  it("takes over the partitions of a dead member whose first replacement also died before catching up", () => {
     const replace = (before: typeof topology, nodeId: string, dead: string[]) => {
       const member = describeMember(nodeId, { name: "name-b", machine: nodeId });
       const changes = admissionOf(before, member, context({ dead }));
@@ -82,7 +82,7 @@ describe("a node that wants to join", () => {
     expect(admission(describeMember("e", { name: "name-b" }), options)).toMatchObject({ kind: "refused" });
   });
 
-  it("is refused permanently if its store is fenced", () => {
+  it("is refused permanently if it has the data directory of a removed node", () => {
     const without = changed(topology, { kind: "removeDead", nodeId: "d" });
     const again = admissionOf(without, describeMember("e", { storeId: "store-d" }), context({}));
     expect(again).toMatchObject({ kind: "refused", code: "storeFenced" });

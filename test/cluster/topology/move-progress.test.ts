@@ -20,7 +20,7 @@ function moving(): Topology {
   );
 }
 
-it("move progress reports each move's phase, how much is copied and the time remaining", () => {
+it("rebalancing progress reports each partition move's phase, the amount copied and the time remaining", () => {
   const topology = moving();
   const progress = new MoveProgress();
   progress.observe(topology, sizes, 0);
@@ -53,7 +53,7 @@ it("move progress reports each move's phase, how much is copied and the time rem
   });
 });
 
-it("move progress counts finished moves until none is left, and starts over with the next plan", () => {
+it("rebalancing progress counts finished partition moves, and resets for the next rebalancing", () => {
   const learners = moving();
   const joint = changed(learners, { kind: "enterJoint", partition: 0, epoch: 2 });
   const done = changed(joint, { kind: "finishMove", partition: 0, epoch: 3 });
@@ -75,7 +75,7 @@ it("move progress counts finished moves until none is left, and starts over with
   expect(progress.view(90, () => 0)).toMatchObject({ partitionsDone: 0, partitionsLeft: 2, bytesDone: 0 });
 });
 
-it("move progress does not count canceled moves", () => {
+it("rebalancing progress does not count canceled partition moves", () => {
   const progress = new MoveProgress();
   const topology = moving();
   progress.observe(topology, sizes, 0);

@@ -19,7 +19,7 @@ function plan(
 }
 
 describe("an operator's topology request", () => {
-  it("shows what would move, and that nothing is left on a node that leaves", () => {
+  it("to decommission a node yields a plan that moves every replica off that node", () => {
     const shown = plan({ change: "decommission", node: "name-b" });
     if (shown.kind !== "plan") throw new Error(shown.reason);
     expect(shown.basedOn).toBe(topology.epoch);
@@ -27,14 +27,14 @@ describe("an operator's topology request", () => {
     expect(shown.bytes).toBe(10 * shown.moves.filter(({ to }) => to !== undefined).length);
   });
 
-  it("names a node by its id or its name", () => {
+  it("can name a node by its id or its name", () => {
     expect(plan({ change: "decommission", node: "b" })).toEqual(
       plan({ change: "decommission", node: "name-b" }),
     );
     expect(plan({ change: "decommission", node: "nobody" })).toMatchObject({ code: "unknownMember" });
   });
 
-  it("removes or fences a node only if it is dead, not if it is merely unreachable from this node", () => {
+  it("removes or bans a node only if it is dead, not if it is merely unreachable from this node", () => {
     const request = { change: "removeDead", node: "b" } as const;
     expect(plan(request)).toMatchObject({ kind: "refused", code: "wrongState" });
     expect(plan(request, ["b"], [])).toMatchObject({ kind: "refused", code: "wrongState" });
@@ -52,7 +52,7 @@ describe("an operator's topology request", () => {
     });
   });
 
-  it("replaces a member with a waiting node, and fences the old store only if its node is dead", () => {
+  it("replaces a member with a node waiting to join, and bans the old member only if it is dead", () => {
     const request = { change: "replace", node: "b", successor: "name-e" } as const;
     expect(plan(request)).toMatchObject({ changes: [{ kind: "replace", nodeId: "b", fence: false }] });
     expect(plan(request, ["b"])).toMatchObject({ changes: [{ kind: "replace", fence: true }] });

@@ -61,7 +61,7 @@ describe("the first topology after an unsafe recovery", () => {
     return group;
   }
 
-  it("is written to the system group once, with its related records, even if no change is requested", async () => {
+  it("is committed to the cluster metadata exactly once, even if no further change is requested", async () => {
     const group = await groupWithOldRecord();
     const writer = writerOver(group, recovered);
     expect(await writer.change(() => [])).toEqual({ kind: "changed", topology: recovered });

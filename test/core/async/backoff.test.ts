@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { backoffMs } from "../../../core/async/backoff.js";
 
-it("the pause between attempts doubles up to its bound and is between a half and the whole of that", () => {
+it("the retry delay doubles up to its maximum, with jitter between 50 % and 100 % of that delay", () => {
   const bounds = { minMs: 50, maxMs: 2_000 };
   const ceilings = [50, 100, 200, 400, 800, 1_600, 2_000, 2_000];
   ceilings.forEach((ceiling, i) => {

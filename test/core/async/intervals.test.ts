@@ -23,7 +23,7 @@ function noted(phaseMs = 0) {
 }
 
 describe("interval timers", () => {
-  it("fire on shared wake-ups, whenever they were added", async () => {
+  it("fire at multiples of their period, so that timers added at different times share wake-ups", async () => {
     const { world, intervals, wakes } = noted();
     const calls: string[] = [];
     intervals.add(100, () => calls.push(`short ${world.nowMs}`));
@@ -36,7 +36,7 @@ describe("interval timers", () => {
     expect(wakes).toEqual([100, 200, 300, 400, 500, 600]);
   });
 
-  it("are all shifted by the same phase", async () => {
+  it("all fire with the same configured time offset", async () => {
     const { world, intervals, wakes } = noted(1_030);
     intervals.add(100, () => undefined);
     intervals.add(200, () => undefined);

@@ -21,7 +21,7 @@ it("singleFlight joins the run in progress, and starts a new one after it ends o
   expect(await run()).toBe(3);
 });
 
-it("sharedRuns gives calls that arrive during a run the next run", async () => {
+it("sharedRuns makes all calls that arrive during a run share one new run after it", async () => {
   const run = sharedRuns(counter());
   const first = run();
   await Promise.resolve();

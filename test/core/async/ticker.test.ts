@@ -3,7 +3,7 @@ import { Ticker } from "../../../core/async/ticker.js";
 import { SimulatedClock, Skew } from "../../simulator/world/clock.js";
 import { World } from "../../simulator/world/world.js";
 
-describe("the ticker", () => {
+describe("the adaptive polling timer", () => {
   let world: World;
   let ticker: Ticker;
   let ticks: number;
@@ -44,7 +44,7 @@ describe("the ticker", () => {
     expect(await ticksIn(10_000)).toBe(20);
   });
 
-  it("speeds up when a slow tick finds work", async () => {
+  it("switches to the fast rate when an idle-rate tick finds work in progress", async () => {
     isBusy = true;
     await ticksIn(500);
     expect(await ticksIn(1_000)).toBeGreaterThanOrEqual(20);

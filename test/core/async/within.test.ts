@@ -11,14 +11,14 @@ function manualClock() {
   return { timers, after };
 }
 
-it("settles like work that ends in time, and cancels its timer", async () => {
+it("the timeout wrapper passes on the result or error of work that ends in time, and cancels its timer", async () => {
   const clock = manualClock();
   expect(await within(clock, 10, async () => "done")).toBe("done");
   await expect(within(clock, 10, () => Promise.reject(new Error("failed")))).rejects.toThrow("failed");
   expect(clock.timers.size).toBe(0);
 });
 
-it("resolves to undefined at the timeout, and ignores a later error", async () => {
+it("the timeout wrapper resolves to undefined at the timeout, and ignores a later error", async () => {
   const clock = manualClock();
   let fail!: (error: Error) => void;
   const result = within(clock, 10, () => new Promise((_, reject) => (fail = reject)));
@@ -27,7 +27,7 @@ it("resolves to undefined at the timeout, and ignores a later error", async () =
   expect(await result).toBeUndefined();
 });
 
-it("starts its timer before the work, so that it fires before an equal timer of the work", async () => {
+it("the timeout wrapper starts its timer before it starts the work", async () => {
   const clock = manualClock();
   expect(await within(clock, 10, async () => clock.timers.size)).toBe(1);
 });

@@ -6,7 +6,7 @@ import { exchange, send } from "../../../core/connections/http-request.js";
 const NEVER = new AbortController().signal;
 
 it.each(["content-length: 1000000", "connection: close"])(
-  "aborts a response with %j that trickles in for longer than the time limit",
+  "an HTTP request times out if a response with the header %j trickles in for too long",
   async (header) => {
     const server = createServer((socket) => {
       socket.write(`HTTP/1.1 200 OK\r\n${header}\r\n\r\n`);

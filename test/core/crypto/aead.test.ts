@@ -28,7 +28,7 @@ it.each([
   [7, 1],
   [8_192, 11],
 ])(
-  "refuses %i bytes that were altered, truncated, extended or sealed for another purpose",
+  "refuses to decrypt a %i-byte message that was altered, truncated, extended or meant for another purpose",
   (length, step) => {
     const sealed = aead.seal(Buffer.alloc(length), ROW, NONCE, 0);
     const forgeries = [...tampered(sealed, step), Buffer.concat([sealed, Buffer.of(0)])];

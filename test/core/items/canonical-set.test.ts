@@ -32,6 +32,6 @@ describe("sortSet", () => {
   });
 });
 
-it("unionSets puts the members of both in order", () => {
+it("unionSets returns the sorted union of two sets", () => {
   expect(unionSets("NS", ["1", "10"], ["9", "1", "-3"])).toEqual(["-3", "1", "9", "10"]);
 });

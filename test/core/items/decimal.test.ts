@@ -138,7 +138,7 @@ describe("normalizing a number", () => {
     );
   });
 
-  it("formats what it parses", () => {
+  it("gives back the same text after parsing and formatting a normalized number", () => {
     fc.assert(
       fc.property(canonicalNumber, (number) => {
         expect(formatDecimal(parseDecimal(number))).toBe(number);
@@ -147,7 +147,7 @@ describe("normalizing a number", () => {
   });
 });
 
-describe("comparing and adding", () => {
+describe("decimal arithmetic", () => {
   it("agrees with comparing the numbers as scaled integers", () => {
     fc.assert(
       fc.property(canonicalNumber, canonicalNumber, (a, b) => {

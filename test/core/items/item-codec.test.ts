@@ -70,7 +70,7 @@ describe("bringing an item into canonical form", () => {
     expect(Object.getPrototypeOf(item)).toBe(Object.prototype);
   });
 
-  it("ignores unknown types and null members", () => {
+  it("ignores unknown or null type fields in an attribute value, but requires one valid type", () => {
     expect(canonicalValue({ X: 1, S: "a", N: null })).toEqual({ S: "a" });
     expect(failure(() => canonicalValue({ X: "a" }))).toEqual(["ValidationException", NO_TYPE]);
     expect(failure(() => canonicalValue(null))).toEqual(["ValidationException", NO_TYPE]);
@@ -103,7 +103,7 @@ describe("bringing an item into canonical form", () => {
   });
 });
 
-describe("refusing an invalid value", () => {
+describe("validation of attribute values", () => {
   it.each<[unknown, string]>([
     [{}, NO_TYPE],
     [{ a: "" }, NO_TYPE],
@@ -123,7 +123,7 @@ describe("refusing an invalid value", () => {
     [{ SS: ["a", "a"] }, `${INVALID}Input collection ["a", "a"] contains duplicates.`],
     [{ BS: ["Yg==", "Yg=="] }, `${INVALID}Input collection ["Yg==","Yg=="]of type BS contains duplicates.`],
     [{ SS: [null] }, `${INVALID}An string set may not have a null string as a member`],
-  ])("%j: %s", (value, message) => {
+  ])("refuses %j with the message: %s", (value, message) => {
     const text = JSON.stringify(value);
     expect(failure(() => canonicalValue(value))).toEqual(["ValidationException", message]);
     expect(failure(() => canonicalItem({ ok: { S: "a" }, bad: JSON.parse(text) }))[1]).toBe(message);
@@ -151,7 +151,7 @@ describe("refusing an invalid value", () => {
   });
 });
 
-describe("refusing wrong JSON types", () => {
+describe("validation of the JSON types in an item", () => {
   const MAP =
     "Unrecognized collection type java.util.Map<java.lang.String, com.amazonaws.dynamodb.v20120810.AttributeValue>";
   const STRUCTURE = "Start of structure or map found where not expected";
@@ -190,7 +190,7 @@ describe("refusing wrong JSON types", () => {
     [{ M: "a" }, "Unexpected field type"],
     [{ M: [] }, MAP],
     [{ M: { a: 1 } }, "Unexpected value type in payload"],
-  ])("%j: %s", (value, message) => {
+  ])("refuses %j with the SerializationException: %s", (value, message) => {
     expect(failure(() => canonicalValue(value))).toEqual(["SerializationException", message]);
     expect(failure(() => checkItemShape({ a: value }))).toEqual(["SerializationException", message]);
   });

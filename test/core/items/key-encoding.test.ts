@@ -22,7 +22,7 @@ describe("encoding a key value", () => {
     );
   });
 
-  it("orders numbers of neighbouring digits, signs and exponents", () => {
+  it("keeps the order of numbers that differ only slightly in digits, sign or exponent", () => {
     const numbers = ["-1e125", "-12.5", "-12", "-10.5", "-10", "-1", "-0.12", "-0.1", "-1e-130", "0"]
       .concat(
         "1e-130",

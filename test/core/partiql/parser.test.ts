@@ -121,7 +121,7 @@ describe("the parser of PartiQL", () => {
     "INSERT INTO t VALUE {'a': «<<»>>}",
     "UPDATE «t».i SET a = 1",
     "DELETE FROM t WHERE a = 1 «RETURNING» ALL NEW *",
-  ])("points at the marked token of %s", (marked) => {
+  ])("reports a syntax error at the token between the guillemets in %s", (marked) => {
     const span = { start: marked.indexOf("«"), end: marked.indexOf("»") - 1 };
     expect(() => parseStatement(marked.replace(/[«»]/g, ""))).toThrow(expect.objectContaining({ span }));
   });

@@ -70,7 +70,7 @@ async function startNode(tuning: Partial<ArchiveTuning> = {}) {
 }
 
 describe("point-in-time recovery", () => {
-  it("restores each second, using either the cluster's record or the head in the store", async () => {
+  it("reads a table as of a given second, using the metadata in either the cluster or the object store", async () => {
     const t = await startNode();
     await t.put("a", "0");
     await t.enable();
@@ -85,7 +85,7 @@ describe("point-in-time recovery", () => {
     expect(await t.read(pointIn(head!.spans, { from: second, to: second })!)).toEqual(["a=2"]);
   });
 
-  it("runs a round every five seconds under writes, and once a minute when idle", async () => {
+  it("archives changes every five seconds under writes, and once a minute when idle", async () => {
     const t = await startNode();
     await t.enable();
     const roundsIn = async (seconds: number, work?: () => Promise<unknown>): Promise<number> => {
@@ -103,7 +103,7 @@ describe("point-in-time recovery", () => {
     expect(await roundsIn(120)).toBe(2);
   });
 
-  it("catches up in several rounds after a store outage, and leaves no gap", async () => {
+  it("catches up in several uploads after an object store outage, and leaves no gap in the restorable period", async () => {
     const t = await startNode({ roundBytesMax: 100 });
     await t.enable();
     t.node.objects.isAway = true;
@@ -118,7 +118,7 @@ describe("point-in-time recovery", () => {
     expect(t.objects("/log/").length).toBeGreaterThan(1);
   });
 
-  it("keeps up with a partition that has more changes than one round takes", async () => {
+  it("keeps up with a partition whose changes exceed the size limit of one upload", async () => {
     const t = await startNode({ roundBytesMax: 10 });
     await t.enable();
     for (let i = 0; i < 40; i++) {
@@ -128,7 +128,7 @@ describe("point-in-time recovery", () => {
     expect(t.clock.nowMs / 1000 - t.archives.end).toBeLessThan(7);
   });
 
-  it("reports a gap where change rows were dropped, and resumes when the store is back", async () => {
+  it("reports a gap if changes were dropped during an object store outage, and resumes after the outage", async () => {
     const t = await startNode();
     await t.put("a", "0");
     await t.enable();
@@ -152,7 +152,7 @@ describe("point-in-time recovery", () => {
     });
   });
 
-  it("starts a new window when it is turned off and on again", async () => {
+  it("starts a new restorable period when it is turned off and on again", async () => {
     const t = await startNode();
     await t.enable();
     const before = await t.now();
@@ -163,7 +163,7 @@ describe("point-in-time recovery", () => {
 });
 
 describe("a backup without point-in-time recovery", () => {
-  it("has the writes before the call and none after it, and its archive then ends", async () => {
+  it("contains only the writes made before the request, and stops capturing changes once it is stored", async () => {
     const t = await startNode();
     await t.put("a", "0");
     t.node.objects.isAway = true;
@@ -210,10 +210,10 @@ describe("many concurrent backup requests", () => {
   });
 });
 
-describe("garbage collection", () => {
+describe("garbage collection of backup data", () => {
   const QUICK = { secondsPerDay: 20, garbagePollMs: 2_000 };
 
-  it("keeps the window and pinned points, and deletes the rest", async () => {
+  it("keeps what the restorable period and on-demand backups need, and deletes the rest", async () => {
     const t = await startNode(QUICK);
     await t.put("a", "pinned");
     await t.enable(1);
@@ -239,7 +239,7 @@ describe("garbage collection", () => {
     expect([...t.objects("/log/"), ...t.objects("/base/")]).toEqual([]);
   });
 
-  it("deletes the log after a pinned point, although the pin keeps the only base", async () => {
+  it("deletes change logs newer than an on-demand backup once point-in-time recovery is turned off", async () => {
     const t = await startNode(QUICK);
     await t.put("a", "pinned");
     await t.enable();
@@ -260,7 +260,7 @@ describe("garbage collection", () => {
     expect(listed.filter((name) => /base|log\//.test(name.replace("catalog/", "")))).toEqual([]);
   });
 
-  it("does not mistake other files in the folder for newer heads", async () => {
+  it("does not mistake stray files, such as Thumbs.db, for backup metadata", async () => {
     const t = await startNode(QUICK);
     await t.enable();
     for (const name of ["a.partial", "b.partial", "desktop.ini", "Thumbs.db"])
@@ -269,7 +269,7 @@ describe("garbage collection", () => {
     expect(await readHead(await t.stores.own(signal), signal)).toMatchObject({ damaged: [] });
   });
 
-  it("stores the head and the catalog again if they are lost", async () => {
+  it("uploads the backup metadata again if it disappears from the object store", async () => {
     const t = await startNode(QUICK);
     await runThrough(t.clock, t.archiver.pinNow("backup", t.table()));
     await runFor(t.clock, 20_000);
@@ -282,7 +282,7 @@ describe("garbage collection", () => {
     }
   });
 
-  it("keeps the window when the clocks jump far ahead", async () => {
+  it("keeps recent points in time restorable when the clocks jump far ahead", async () => {
     const t = await startNode({ ...QUICK, secondsPerDay: 100 });
     await t.put("a", "0");
     await t.enable(1);

@@ -16,14 +16,14 @@ function metricsOf(node: BackupNode): () => Promise<string> {
 }
 
 describe("the backup status", () => {
-  it("does not touch the store before the first backup", async () => {
+  it("reports no lag and does not contact the object store before the first backup", async () => {
     const node = await BackupNode.start();
     node.objects.before = () => expect.unreachable();
     expect(await metricsOf(node)()).toContain("covey_backup_lag_seconds 0\n");
     expect(await node.database.backup.stores.problemWith(undefined, signal)).toBe("");
   });
 
-  it("shows an outage as lag, then as a gap with a failed backup, and then as a closed gap", async () => {
+  it("reports an object store outage as lag, then as a gap in the restorable times that ends with the outage", async () => {
     const node = await BackupNode.start();
     const [status, metrics] = [node.database.backupStatus, metricsOf(node)];
     await node.enableRecovery();
@@ -56,7 +56,7 @@ describe("the backup status", () => {
     await expect.poll(metrics).toContain("covey_backup_store_unusable 0\n");
   });
 
-  it("reports a damaged object that a restore, a verification or the daily check has found, for a day", async () => {
+  it("reports for a day that a restore, a verification or the daily check found a backup object missing", async () => {
     const node = await BackupNode.start();
     const status = node.database.backupStatus;
     await node.put("a");
@@ -79,10 +79,10 @@ describe("the backup status", () => {
   });
 });
 
-describe("adopting a store (B18)", () => {
+describe("switching to a new object store after the old one was lost (B18)", () => {
   const adopt = (node: BackupNode) => runThrough(node.clock, adoptStore(node.database.backup, signal));
 
-  it("forgets the contents of the lost store, and archives the table again", async () => {
+  it("forgets the backups in the lost store, and backs the table up again", async () => {
     const node = await BackupNode.start();
     const { backupStatus: status, backup } = node.database;
     await node.put("a");
@@ -106,7 +106,7 @@ describe("adopting a store (B18)", () => {
     expect(tables).toMatchObject([{ name: TableName }]);
   });
 
-  it("changes nothing unless the store is empty", async () => {
+  it("is refused if the new store is not empty, or if no store was in use", async () => {
     const node = await BackupNode.start();
     await expect(adopt(node)).rejects.toThrow("has not used an object store");
     await node.backUp();

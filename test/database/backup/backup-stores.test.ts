@@ -56,7 +56,7 @@ async function listed(store: BackupStore, after?: string): Promise<string[]> {
 }
 
 describe("backup objects", () => {
-  it("stay readable if the cluster lost its record, and made new keys while the volume was not mounted", async () => {
+  it("stay readable if the cluster forgot its encryption keys and made new ones while the store was unmounted", async () => {
     await write(node());
     const volume = new Map(files);
     files.clear();
@@ -67,7 +67,7 @@ describe("backup objects", () => {
     expect(await read(successor(OLD).of("first", NEVER))).toBe(TEXT);
   });
 
-  it("are compressed and sealed, and have names relative to the cluster's folder", async () => {
+  it("are compressed and encrypted, and have names relative to the cluster's folder", async () => {
     const stored = await write(node());
     await write(node(), "a/c");
     const file = Buffer.from(files.get("first/a/b")!);
@@ -80,7 +80,7 @@ describe("backup objects", () => {
   });
 
   it.each([true, false])(
-    "fail by name after any change to their bytes (cluster has a secret: %s)",
+    "fail to read if any byte was changed, and the error names the object (cluster has a secret: %s)",
     async (hasSecret) => {
       const stores = node(hasSecret ? {} : { secrets: undefined });
       await write(stores);
@@ -101,20 +101,20 @@ describe("backup objects", () => {
   );
 });
 
-describe("archive keys", () => {
-  it("are the same for nodes that create them at the same time", async () => {
+describe("the encryption keys for backups", () => {
+  it("are created only once when several nodes write their first backup object at the same time", async () => {
     await Promise.all(["x", "y", "z"].map((name) => write(node(), name)));
     expect([named("first/id/").length, named("first/keys/")]).toEqual([1, [`first/keys/${OLD.fingerprint}`]]);
     for (const name of ["x", "y", "z"])
       expect(await read(successor(OLD).of("first", NEVER), name)).toBe(TEXT);
   });
 
-  it("are read back from the store after an unsafe recovery has lost their record", async () => {
+  it("are read back from the object store if the cluster has lost its own copy", async () => {
     await write(node());
     expect(await read(node({ group: new LocalSystemGroup() }).own(NEVER))).toBe(TEXT);
   });
 
-  it("are stored again within an hour if someone deletes them", async () => {
+  it("are written to the object store again within an hour if someone deletes them there", async () => {
     const stores = node();
     await write(stores);
     files.delete(named("first/keys/")[0]!);
@@ -123,7 +123,7 @@ describe("archive keys", () => {
     expect(await read(successor(OLD).of("first", NEVER))).toBe(TEXT);
   });
 
-  it("keep the old secret in use until the store has them under the new one (K2)", async () => {
+  it("stay wrapped by the old cluster secret until the object store has them wrapped by the new one (K2)", async () => {
     const stores = node();
     await write(stores);
     cluster.secrets!.replace([NEW, OLD]);
@@ -141,7 +141,7 @@ describe("archive keys", () => {
     });
   });
 
-  it("are succeeded by a confidential key when a cluster gets its first secret", async () => {
+  it("are replaced for new backups when a cluster gets its first secret, as the old key was stored in the clear", async () => {
     await write(node({ secrets: undefined }));
     const copied = new Map(files);
     await write(node(), "later");
@@ -153,11 +153,11 @@ describe("archive keys", () => {
   });
 });
 
-describe("someone who can write to the store", () => {
+describe("an attacker who can write to the backup store", () => {
   const planted = ArchiveKeys.generate("first", kernelRandomBytes);
 
   it.each([NO_SECRET, OLD.fingerprint])(
-    "cannot choose a cluster's keys by planting keys/%s",
+    "cannot make a cluster use the attacker's encryption key by planting the file keys/%s",
     async (name) => {
       files.set(`first/keys/${name}`, planted.wrap(undefined));
       const refusal = name === NO_SECRET ? "not sealed with a cluster secret" : "is damaged";
@@ -166,7 +166,7 @@ describe("someone who can write to the store", () => {
     },
   );
 
-  it("cannot forge identities with the key from before the cluster had a secret", async () => {
+  it("cannot forge backed-up users and roles with an old encryption key that was stored in the clear", async () => {
     await write(node({ secrets: undefined }), "catalog/forged");
     await write(node(), "catalog/real");
     const store = successor(OLD).of("first", NEVER);
@@ -174,7 +174,7 @@ describe("someone who can write to the store", () => {
     await expect(read(store, "catalog/forged")).rejects.toThrow("a key that anyone could read");
   });
 
-  it("cannot make a node read a huge or invalid object", async () => {
+  it("cannot make a node accept an oversized or malformed backup object", async () => {
     files.set(`first/keys/${NO_SECRET}`, planted.wrap(undefined));
     files.set("first/huge", Buffer.alloc(OBJECT_BYTES_MAX + 1));
     files.set("first/invalid", planted.seal("invalid", Buffer.from("not gzip")));
@@ -184,8 +184,8 @@ describe("someone who can write to the store", () => {
   });
 });
 
-describe("the store's id (B18)", () => {
-  it("prevents writes to a volume that has vanished, and its objects are not reported as missing", async () => {
+describe("checking that the backup store is the expected one (B18)", () => {
+  it("an unmounted volume counts as unreachable, not as empty, and nothing is written to it", async () => {
     await write(node());
     const store = await node().own(NEVER);
     files.clear();
@@ -203,7 +203,7 @@ describe("the store's id (B18)", () => {
     expect(files.size).toBe(0);
   });
 
-  it("must be visible to every member before it is recorded or requests are accepted", async () => {
+  it("backup requests are refused unless every node sees the same store", async () => {
     let theirs = new MemoryObjectStore();
     const stores = node({
       membersWithout: async (id) => {
@@ -223,15 +223,15 @@ describe("the store's id (B18)", () => {
     await expect(stores.requireEverywhere(NEVER)).rejects.toMatchObject(refusal);
   });
 
-  it("is required for requests, whose errors say if the store is unset or unreachable", async () => {
+  it("backup requests fail with a clear error if the store is unconfigured or unreachable", async () => {
     await expect(node({ objects: undefined }).requireEverywhere(NEVER)).rejects.toThrow("set objectStore");
     objects.isAway = true;
     await expect(node().requireEverywhere(NEVER)).rejects.toMatchObject({ code: UNAVAILABLE });
   });
 });
 
-describe("other clusters in the store", () => {
-  it("are found by listing the folders that have keys", async () => {
+describe("other clusters' backups in a shared object store", () => {
+  it("are found by listing the folders that contain encryption keys", async () => {
     objects.missingBuckets.add("backups");
     expect(await node().others(NEVER)).toEqual([]);
     objects.missingBuckets.clear();

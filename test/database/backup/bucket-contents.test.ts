@@ -4,7 +4,7 @@ import { ArchivedNode, TableName } from "./archived-node.js";
 
 const MARKER = "marker-Zq7xK2";
 
-it("the backup bucket shows no item, key or table name", async () => {
+it("the backup bucket contains no item data or table name in plaintext", async () => {
   const node = await ArchivedNode.start([{ pk: { S: MARKER }, [MARKER]: { S: MARKER } }]);
   await node.put({ pk: { S: `${MARKER}2` } });
   await node.call("CreateBackup", { TableName, BackupName: MARKER });

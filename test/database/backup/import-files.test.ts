@@ -39,7 +39,7 @@ function zstdBomb(windowByte: string, blocks: number): Buffer {
 describe.each(["GZIP", "ZSTD"] as const)("an import file compressed with %s", (type) => {
   const file = FILES[type];
 
-  it("may consist of several compressed files", async () => {
+  it("may be a concatenation of several compressed files", async () => {
     const parts = type === "ZSTD" ? [file, SKIPPABLE_FRAME, file] : [file, file];
     expect((await textOf(type, Buffer.concat(parts))) === TEXT + TEXT).toBe(true);
   });
@@ -52,7 +52,7 @@ describe.each(["GZIP", "ZSTD"] as const)("an import file compressed with %s", (t
     await expect(textOf(type, changed)).rejects.toThrow(InvalidInput);
   });
 
-  it("is not reported as invalid when the store fails", async () => {
+  it("is not reported as invalid when it is the object store that fails", async () => {
     const error = new ObjectStoreError("unreachable", "away");
     await expect(textOf(type, file.subarray(0, 30), error)).rejects.toBe(error);
   });
@@ -72,11 +72,11 @@ describe.each(["GZIP", "ZSTD"] as const)("an import file compressed with %s", (t
   });
 });
 
-it("refuses a Zstandard frame that asks for a window of 1 GiB", async () => {
+it("an import refuses a Zstandard file that needs a decompression window of 1 GiB", async () => {
   await expect(textOf("ZSTD", zstdBomb("a0", 1))).rejects.toThrow("window of more than 32 MiB");
 });
 
-it("interrupts input that would keep the event loop busy for minutes", async () => {
+it("an import aborts decoding a crafted file that would block the event loop for minutes", async () => {
   // Which error it is depends on how busy the machine is.
   const interrupted = /took too long|too busy/;
   // One block with 98,047 matches of 64 KiB each.
@@ -88,7 +88,7 @@ it("interrupts input that would keep the event loop busy for minutes", async () 
   expect(() => ion.parse(symbols)).toThrow(interrupted);
 });
 
-it("interrupts a short line of Ion that makes the library loop forever", async () => {
+it("an import aborts parsing a line of Amazon Ion that sends the parser into an endless loop", async () => {
   const hasty: LazyFormats = { ...LAZY_FORMATS, within: (_limitMs, work) => LAZY_FORMATS.within(50, work) };
   const ion = await newLineParser({ name: "ION", delimiter: "", header: undefined, keys: [] }, hasty);
   // The outer limit makes this test fail instead of hang.

@@ -48,8 +48,8 @@ async function start(options: ConstructorParameters<typeof SingleNode>[0] = {}, 
 
 const parsed = (json: Uint8Array | undefined): unknown => json && JSON.parse(Buffer.from(json).toString());
 
-describe("a single write", () => {
-  it("writes no change row and no clock if the table has no archive", async () => {
+describe("the change log for backups, on a single write", () => {
+  it("records nothing if the table is not being backed up", async () => {
     const { node, allChanges, clocks, changes } = await start();
     await node.run("PutItem", put("a").Put);
     expect(await allChanges()).toEqual([]);
@@ -57,27 +57,33 @@ describe("a single write", () => {
     expect(changes.latestChangeSecond()).toBe(0);
   });
 
-  it.each([true, false])("records the new and the old item (encrypted: %s)", async (encryptAtRest) => {
-    // With pages of one byte, a page would end between the two rows of every change.
-    const { node, allChanges, now, changes } = await start({ encryptAtRest, backup: { pageBytes: 1 } }, true);
-    await node.run("PutItem", put("a", 1).Put);
-    await node.run("PutItem", put("a", 1).Put);
-    node.clock.advance(1_000);
-    await node.run("UpdateItem", add("a", 1).Update);
-    await node.run("DeleteItem", keyOf("a"));
-    expect(
-      (await allChanges()).map(({ second, old, item }) => [second, parsed(old!.item), parsed(item)]),
-    ).toEqual([
-      [now, undefined, account("a", 1)],
-      [now + 1, account("a", 1), account("a", 2)],
-      [now + 1, account("a", 2), undefined],
-    ]);
-    expect(changes.latestChangeSecond()).toBe(now + 1);
-    const rows = (await node.partitions.rows(0)).filter(({ key }) => key[0] === RecordKind.change);
-    expect(rows.some(({ value }) => Buffer.from(value).includes("balance"))).toBe(!encryptAtRest);
-  });
+  it.each([true, false])(
+    "records the item as it was before and after the write (encrypted: %s)",
+    async (encryptAtRest) => {
+      // With pages of one byte, a page would end between the two rows of every change.
+      const { node, allChanges, now, changes } = await start(
+        { encryptAtRest, backup: { pageBytes: 1 } },
+        true,
+      );
+      await node.run("PutItem", put("a", 1).Put);
+      await node.run("PutItem", put("a", 1).Put);
+      node.clock.advance(1_000);
+      await node.run("UpdateItem", add("a", 1).Update);
+      await node.run("DeleteItem", keyOf("a"));
+      expect(
+        (await allChanges()).map(({ second, old, item }) => [second, parsed(old!.item), parsed(item)]),
+      ).toEqual([
+        [now, undefined, account("a", 1)],
+        [now + 1, account("a", 1), account("a", 2)],
+        [now + 1, account("a", 2), undefined],
+      ]);
+      expect(changes.latestChangeSecond()).toBe(now + 1);
+      const rows = (await node.partitions.rows(0)).filter(({ key }) => key[0] === RecordKind.change);
+      expect(rows.some(({ value }) => Buffer.from(value).includes("balance"))).toBe(!encryptAtRest);
+    },
+  );
 
-  it("is never timestamped before an earlier write or a mark (B1, B5)", async () => {
+  it("never gets a timestamp before an earlier write's, or in a period already closed for backup (B1, B5)", async () => {
     const { node, allChanges, now, changes } = await start({}, false);
     await node.run("PutItem", put("a", 1).Put);
     node.clock.advance(-60_000);
@@ -93,8 +99,8 @@ describe("a single write", () => {
   });
 });
 
-describe("a transaction", () => {
-  it("gives all its changes in a partition the same second, even if time passes during evaluation", async () => {
+describe("the change log for backups, on a transaction", () => {
+  it("gives all changes in a partition the same timestamp, even if the clock advances meanwhile", async () => {
     const { node, allChanges } = await start({}, false);
     vi.spyOn(node.clock, "wallMs").mockImplementation(() => (node.clock.nowMs += 1_000));
     await node.run("TransactWriteItems", { TransactItems: IDS.map((id) => put(id)) });
@@ -102,7 +108,7 @@ describe("a transaction", () => {
     expect(seconds).toEqual(IDS.map(() => seconds[0]));
   });
 
-  it("takes the highest clock of its partitions, and each reports its lowest lock meanwhile (B2, B6)", async () => {
+  it("uses the latest clock of the partitions involved, which report when their oldest lock was taken (B2, B6)", async () => {
     const { node, allChanges, clocks, now, changes } = await start({ partitionCount: 2 }, false);
     for (const ahead of [0, 1]) {
       const second = now + 10 + ahead;
@@ -118,14 +124,14 @@ describe("a transaction", () => {
     }
   });
 
-  it("advances the clocks even if it has only condition checks and the table has no archive (B3)", async () => {
+  it("advances each partition's logical clock even for mere condition checks on a table without backups (B3)", async () => {
     const { node, clocks, now } = await start({ partitionCount: 2 });
     for (const id of IDS) await node.run("PutItem", put(id).Put);
     await node.run("TransactWriteItems", { TransactItems: IDS.map((id) => check(id)) });
     expect((await clocks()).map(({ clock }) => clock)).toEqual([now, now]);
   });
 
-  it("is archived in full even if the table was deleted after its prepare", async () => {
+  it("records every change even if the table is deleted between prepare and commit", async () => {
     const { node, allChanges } = await start({ partitionCount: 2 }, false);
     const TransactItems = IDS.map((id) => put(id));
     const finish = await holdBeforeDecision({ node }, () =>
@@ -138,7 +144,7 @@ describe("a transaction", () => {
   });
 });
 
-it("deletes change rows below a mark, and tells readers that they are gone (B8)", async () => {
+it("trimming a partition's change log deletes the older changes, and tells readers where it now starts (B8)", async () => {
   const { node, now, changes } = await start({}, true);
   for (const id of IDS) {
     await node.run("PutItem", put(id).Put);
@@ -152,7 +158,7 @@ it("deletes change rows below a mark, and tells readers that they are gone (B8)"
   expect((await node.partitions.rows(0)).filter(({ key }) => key[0] === RecordKind.change)).toEqual([]);
 });
 
-it("scans items in pages, with the same keys as their change rows, until the table is closed", async () => {
+it("a backup's scan of a partition returns all items in pages, and fails once the table is being deleted", async () => {
   const { node, allChanges, changes, tableId } = await start({ backup: { pageBytes: 1_000 } }, false);
   for (let i = 0; i < 100; i++) await node.run("PutItem", put(`${i}`).Put);
   const pages = [await changes.scanItems(0, tableId)];
@@ -165,7 +171,7 @@ it("scans items in pages, with the same keys as their change rows, until the tab
   await expect(changes.scanItems(0, tableId)).rejects.toMatchObject({ code: "ResourceNotFoundException" });
 });
 
-it("drops the backlog of change rows only above its limit, and keeps accepting writes", async () => {
+it("changes waiting for backup are discarded only when they exceed the size limit, and writes continue", async () => {
   const { node, allChanges, clocks, now } = await start({ partitionCount: 2 }, false);
   const { jobs } = node.database;
   const runner = jobs.runnerOf(jobs.backlog);

@@ -87,8 +87,8 @@ async function problemsOf(
   return inspection.findings.problems;
 }
 
-describe("reading an archive of any random history", () => {
-  it("the reader returns the items as of a given second, and can resume after any page", async () => {
+describe("reading the continuous backup of a random history of writes", () => {
+  it("returns the items as of a given second, and can resume after any page", async () => {
     const property = fc.asyncProperty(scenarios, async (scenario) => {
       const { archive, point, expected, options } = await build(scenario);
       const pages = await collect(readPoint(archive.store, point, options));
@@ -108,7 +108,7 @@ describe("reading an archive of any random history", () => {
     await fc.assert(property, RUNS);
   });
 
-  it("the reader returns each item at two seconds, with the time of its last change", async () => {
+  it("returns each item as of the start and the end of a period, with the time of its last change", async () => {
     const property = fc.asyncProperty(scenarios, async (scenario) => {
       const { archive, from, point, options } = await build(scenario);
       const [before, after] = [archive.itemsAt(from), archive.itemsAt(point.second)];
@@ -129,7 +129,7 @@ describe("reading an archive of any random history", () => {
     await fc.assert(property, RUNS);
   });
 
-  it("a damaged object never changes the result, and an inspection finds it exactly if the reader does", async () => {
+  it("gives the right items or fails if an object is damaged, and verification reports the same damage", async () => {
     let failures = 0;
     const damages = fc.constantFrom("delete", "flip", "swap");
     const property = fc.asyncProperty(scenarios, damages, fc.nat(), async (scenario, how, choice) => {
@@ -155,7 +155,7 @@ describe("reading an archive of any random history", () => {
   });
 });
 
-describe("reading an archive with a change in every second", () => {
+describe("reading a continuous backup (a snapshot plus a change log)", () => {
   const span = { start: 2, end: 2, validFrom: 2, logFrom: 0 };
 
   async function archiveOf(options = {}) {
@@ -164,14 +164,17 @@ describe("reading an archive with a change in every second", () => {
     return { archive, point: archive.pointAt(await archive.writeBase(span), 25) };
   }
 
-  it.each([0, 10, 20])("fails with the name of the missing segment from second %i (B14)", async (from) => {
-    const { archive, point } = await archiveOf();
-    const name = segmentName("archive", from, from + 5);
-    archive.damage(name, "delete");
-    await expect(read(archive, point)).rejects.toThrow(`the backup object ${name} is missing`);
-  });
+  it.each([0, 10, 20])(
+    "fails and names the file if the log segment starting at second %i is missing (B14)",
+    async (from) => {
+      const { archive, point } = await archiveOf();
+      const name = segmentName("archive", from, from + 5);
+      archive.damage(name, "delete");
+      await expect(read(archive, point)).rejects.toThrow(`the backup object ${name} is missing`);
+    },
+  );
 
-  it("an inspection reports every gap", async () => {
+  it("reports every missing log segment when verifying, not only the first", async () => {
     const { archive, point } = await archiveOf();
     const names = [segmentName("archive", 5, 10), segmentName("archive", 15, 20)];
     for (const name of names) archive.damage(name, "delete");
@@ -180,20 +183,20 @@ describe("reading an archive with a change in every second", () => {
     );
   });
 
-  it("fails if an object of the base was sealed again with other content", async () => {
+  it("fails if a snapshot file was replaced by a validly encrypted file with other content", async () => {
     const { archive, point } = await archiveOf();
     const name = archive.names().find((one) => one.includes("/base/") && !one.endsWith(".list"))!;
     await archive.store.put(name, new Uint8Array(), signal);
     await expect(read(archive, point)).rejects.toMatchObject({ objectName: name });
   });
 
-  it("fails if a change that the scan may have seen cannot be undone (B10)", async () => {
+  it("fails if the snapshot may contain a later write that the log has no old item to undo (B10)", async () => {
     const { archive, point } = await archiveOf({ oldItemsUntil: 0 });
     const early = { ...point, base: { ...point.base, end: 9 }, second: 3 };
     await expect(read(archive, early)).rejects.toThrow(/has a change without its old item/);
   });
 
-  it("a comparison detects a base that does not match the previous base plus the log", async () => {
+  it("detects, when verifying, a snapshot that differs from the previous snapshot plus the log", async () => {
     const { archive, point } = await archiveOf();
     const problemsAfterScanAt = async (second: number) => {
       const base = await archive.writeBase({ start: 20, end: 20, validFrom: 20, logFrom: 20 }, () => second);
@@ -205,7 +208,7 @@ describe("reading an archive with a change in every second", () => {
     expect(await problemsAfterScanAt(19)).toEqual([expect.stringContaining(point.base.list)]);
   });
 
-  it("uses temporary files only if it must, and deletes them when the caller stops early", async () => {
+  it("uses temporary files only when short of memory, and deletes them if the caller stops early", async () => {
     const { archive, point } = await archiveOf();
     await read(archive, point);
     expect(archive.scratch.writeCount).toBe(0);
@@ -219,7 +222,7 @@ describe("reading an archive with a change in every second", () => {
     expect(archive.scratch.files.size).toBe(0);
   });
 
-  it("stops with a CoveyError when its signal is aborted", async () => {
+  it("stops with ServiceUnavailable when the caller aborts it", async () => {
     const { archive, point } = await archiveOf();
     const stop = new AbortController();
     const pages = readPoint(archive.store, point, { ...archive.options, signal: stop.signal });
@@ -229,7 +232,7 @@ describe("reading an archive with a change in every second", () => {
   });
 });
 
-it("writers split many large items into JSON lines objects of at most 16 MiB", async () => {
+it("backup snapshots and change logs split large data into JSON Lines files of at most 16 MiB", async () => {
   const archive = new TestArchive([]);
   const item = Buffer.from(JSON.stringify({ text: { S: "x".repeat(2 * MEBIBYTE) } }));
   const segment = new SegmentWriter(archive.store, "archive", 0, archive.newId);
@@ -249,7 +252,7 @@ it("writers split many large items into JSON lines objects of at most 16 MiB", a
   expect(items).toBe(14);
 });
 
-it("a base writer's state stays small, and a reader that continues skips the objects before its cursor", async () => {
+it("a backup snapshot of 600 files keeps its checkpoint small, and a resumed read skips the files already read", async () => {
   const archive = new TestArchive([]);
   const writer = new BaseWriter(archive.store, "archive", 0, archive.newId);
   for (let token = 0; token < 600; token++) {

@@ -53,8 +53,8 @@ function stallOnce(node: ArchivedNode): () => void {
   return resume;
 }
 
-describe("verifying a table's window", () => {
-  it("passes if intact, and names any object that is corrupted or deleted", async () => {
+describe("verifying a table's point-in-time recovery data", () => {
+  it("passes if it is intact, and names any backup object that is corrupted or deleted", async () => {
     const node = await startNode();
     const names = [
       ...node.backupObjects("/base/"),
@@ -81,7 +81,7 @@ describe("verifying a table's window", () => {
     expect(node.group.list("archive/pin/")).toEqual([]);
   });
 
-  it("detects a change missing from an undamaged log by comparing the two newest bases", async () => {
+  it("detects a write missing from the change log by comparing the two newest snapshots", async () => {
     const node = await startNode();
     const { archiveId, bases } = node.window()[0]!;
     const segment = parseName(node.backupObjects("/log/")[1]!) as { from: number; to: number };
@@ -105,7 +105,7 @@ describe("verifying a table's window", () => {
     await runUntil(node.clock, () => node.backupObjects("/base/").length === 0);
   });
 
-  it("waits out a store outage instead of reporting damage", async () => {
+  it("waits out an object store outage instead of reporting damage", async () => {
     const node = await startNode();
     const { verifications } = node.database.backup;
     node.objects.isAway = true;
@@ -128,7 +128,7 @@ describe("verifying a table's window", () => {
 });
 
 describe("verifying a backup", () => {
-  it("names a damaged manifest, base or log, and ignores other objects", async () => {
+  it("names a damaged manifest, snapshot or log file, and ignores files that the backup does not need", async () => {
     const node = await startNode();
     const backupArn = await createBackup(node);
     const [older, newer] = node.window()[0]!.bases;
@@ -148,7 +148,7 @@ describe("verifying a backup", () => {
     expect(await verify(node, { backupArn })).toMatchObject({ state: "passed", objects: 2 });
   });
 
-  it("keeps the backup from being deleted meanwhile", async () => {
+  it("blocks DeleteBackup until the verification has ended", async () => {
     const node = await ArchivedNode.start();
     const backupArn = await createBackup(node);
     const resume = stallOnce(node);
@@ -163,7 +163,7 @@ describe("verifying a backup", () => {
   });
 });
 
-it("the daily check reports missing objects until they are back", async () => {
+it("the daily check of the backup store reports missing objects until they are back", async () => {
   const node = await startNode();
   await createBackup(node);
   const { verifications } = node.database.backup;

@@ -69,7 +69,7 @@ function expectLimit({ admitted }: { admitted: number }, limit = 100): void {
 describe.each([
   ["an on-demand maximum", 100],
   ["a spent burst of 300 s", 30_000],
-])("a capacity limit with %s", (_, burstUnits) => {
+])("a table's throughput limit, shared among nodes (%s)", (_, burstUnits) => {
   function busy(rates: readonly number[]): Nodes {
     const nodes = new Nodes(rates.length, burstUnits);
     nodes.request(1, burstUnits);
@@ -78,30 +78,30 @@ describe.each([
   }
 
   it.each([[[0, 400, 0]], [[200, 200, 200]], [[5, 400, 30]], [Array<number>(24).fill(20)]])(
-    "holds however the requests are spread: %j",
+    "is enforced however the requests are spread over the nodes: %j",
     (rates) => expectLimit(busy(rates).run(5, rates)),
   );
 
-  it("holds for requests that cost much more than their initial charge", () => {
+  it("is enforced for requests that turn out to cost much more than was charged on admission", () => {
     expectLimit(busy([50, 50, 50]).run(60, [50, 50, 50], 128));
   });
 
-  it("refuses nothing below the limit, however uneven the load", () => {
+  it("throttles nothing while the total load is below it, however uneven the load", () => {
     const nodes = busy([2, 50, 10]);
     expect(nodes.run(30, [2, 50, 10]).refused).toBe(0);
   });
 
-  it("follows the load to another node", () => {
+  it("stays fully usable when the load moves to another node", () => {
     expectLimit(busy([0, 400, 0]).run(10, [0, 0, 400]));
   });
 
-  it("keeps the last granted rates while the keeper is silent", () => {
+  it("is enforced with each node's last share while the coordinating node is unreachable", () => {
     const nodes = busy([0, 300, 30]);
     nodes.delayMs = () => undefined;
     expectLimit(nodes.run(20, [0, 300, 30]));
   });
 
-  it("admits the full rate again a second after a frozen keeper resumes", () => {
+  it("is fully usable again a second after the coordinating node resumes from a freeze", () => {
     const nodes = busy([0, 200, 200]);
     const thawMs = nodes.clock.nowMs + 20_000;
     nodes.delayMs = () => Math.max(STEP_MS, thawMs - nodes.clock.nowMs);
@@ -109,21 +109,21 @@ describe.each([
     expectLimit(nodes.run(3, [0, 200, 200]));
   });
 
-  it.each(["restarts", "is replaced"])("gives no new burst when the keeper %s", (change) => {
+  it.each(["restarts", "is replaced"])("allows no extra burst when the coordinating node %s", (change) => {
     const nodes = busy([0, 200, 200]);
     if (change === "restarts") nodes.exchanges[0] = nodes.started(0);
     else nodes.keeper = 2;
     expectLimit(nodes.run(10, [0, 200, 200]));
   });
 
-  it("follows a raised limit", () => {
+  it("admits the higher rate once it is raised", () => {
     const nodes = busy([400, 400, 400]);
     nodes.limit = { ...nodes.limit, rate: { unitsPerSecond: 300, burstUnits: 3 * burstUnits } };
     expectLimit(nodes.run(5, [400, 400, 400]), 300);
   });
 });
 
-it("lets one node use the burst capacity that all nodes have saved, and no more", () => {
+it("one node can use all the burst capacity that a table has saved across the cluster, and no more", () => {
   const nodes = new Nodes(3, 30_000);
   nodes.run(3, [50, 0, 20]);
   expect(nodes.run(10, [0, 400, 0], 7).refused).toBe(0);
@@ -132,12 +132,12 @@ it("lets one node use the burst capacity that all nodes have saved, and no more"
   expect(Math.abs(admitted * 10 - 4_000)).toBeLessThan(1_200);
 });
 
-it("admits a batch at a node that has no grant yet", () => {
+it("a node admits a batch of requests before it has been given its share of a table's throughput limit", () => {
   const nodes = new Nodes(12, 100);
   expect(Array.from({ length: 25 }, () => nodes.request(5))).not.toContain(0);
 });
 
-it("sends a few messages a second under a flood, and none once it is over", () => {
+it("nodes exchange few messages to share a throughput limit under overload, and none when idle", () => {
   const nodes = new Nodes(3, 100);
   nodes.run(10, [500, 500, 500]);
   expect(nodes.sent / 10).toBeLessThan(30);
@@ -147,7 +147,7 @@ it("sends a few messages a second under a flood, and none once it is over", () =
   expect(nodes.sent).toBe(0);
 });
 
-it("rejects a malformed message", () => {
+it("a node rejects a malformed message about its share of a throughput limit", () => {
   const bytes = Buffer.from('{"kind":"grant","key":"1//write","number":1,"level":null,"share":1}');
   expect(() => new Nodes(1, 100).exchanges[0]!.receive("1", bytes)).toThrow(FormatError);
 });

@@ -91,16 +91,19 @@ describe("an on-demand maximum of 24 units", () => {
     ["ExecuteStatement", update, "Write", 4],
     ["BatchExecuteStatement", { Statements: [update] }, "Write", 4],
     ["ExecuteTransaction", { TransactStatements: [update] }, "Write", 2],
-  ])("throttles %s (%#) when its units are spent", async (operation, input, direction, admitted) => {
-    const node = await nodeWith(maxima(24, 24));
-    await node.run("PutItem", put(item("a", 6)));
-    // However long the pause, only one second's worth is saved up.
-    node.clock.advance(60_000);
-    expect(await untilThrottled(node, operation, input)).toEqual({
-      admitted,
-      ...refusal(`Table${direction}`),
-    });
-  });
+  ])(
+    "throttles %s (case %#) once the units for that second are used up",
+    async (operation, input, direction, admitted) => {
+      const node = await nodeWith(maxima(24, 24));
+      await node.run("PutItem", put(item("a", 6)));
+      // However long the pause, only one second's worth is saved up.
+      node.clock.advance(60_000);
+      expect(await untilThrottled(node, operation, input)).toEqual({
+        admitted,
+        ...refusal(`Table${direction}`),
+      });
+    },
+  );
 
   it("limits concurrent requests, writes nothing when it throttles, and is removed by UpdateTable", async () => {
     const node = await nodeWith(maxima(24, 24));
@@ -114,7 +117,7 @@ describe("an on-demand maximum of 24 units", () => {
 describe("throttled batches", () => {
   const writes = range(10).map((i) => ({ PutRequest: { Item: key(i) } }));
 
-  it("return what was refused as unprocessed", async () => {
+  it("return the throttled items as unprocessed", async () => {
     const node = await nodeWith(maxima(2, 6));
     const written = await node.run("BatchWriteItem", { RequestItems: { Things: writes, Free: writes } });
     expect(written.UnprocessedItems).toEqual({ Things: writes.slice(6) });
@@ -127,7 +130,7 @@ describe("throttled batches", () => {
     );
   });
 
-  it("are admitted whole or have an unknown outcome when they are retried", async () => {
+  it("are, on a retry, either admitted whole or failed with an unknown outcome, never partly unprocessed", async () => {
     const node = await nodeWith(maxima(2, 6));
     const batch = { RequestItems: { Free: writes, Things: writes } };
     expect((await node.run("BatchWriteItem", batch, RETRY)).UnprocessedItems).toEqual({});
@@ -143,7 +146,7 @@ describe("provisioned capacity", () => {
     for (const i of range(5)) await node.run("PutItem", put(item(i, 300)));
   });
 
-  it("saves up to 300 seconds of burst capacity, and throttles until a debt is repaid", async () => {
+  it("saves up to 300 seconds of burst capacity, and after overuse throttles until the excess is made up", async () => {
     const node = await nodeWith(TABLE, { enforceProvisioned: true });
     expect(await untilThrottled(node, "PutItem", put(item("a", 80)))).toEqual({
       admitted: 4,
@@ -159,7 +162,7 @@ describe("provisioned capacity", () => {
     expect(await untilThrottled(node, "PutItem", put(item("b")))).toMatchObject({ admitted: 3 });
   });
 
-  it("cancels a whole transaction, but fails only the throttled table's statement in a batch", async () => {
+  it("when exceeded, cancels a whole transaction, but fails only that table's statement in a batch", async () => {
     const node = await nodeWith(TABLE, { enforceProvisioned: true });
     const transaction = (id: string) => ({
       ClientRequestToken: id,
@@ -229,7 +232,7 @@ describe("a global index", () => {
   });
 });
 
-it("charges a local index's capacity to its table", async () => {
+it("writes to a local index count against its table's throughput limit", async () => {
   const node = new SingleNode();
   await createTable(node, TableName, "pk:S sk:S", {
     localIndexes: ["byColor color:S ALL"],
@@ -240,7 +243,7 @@ it("charges a local index's capacity to its table", async () => {
   expect(await node.error("PutItem", write("3"))).toEqual(refusal("TableWrite"));
 });
 
-it("expires items without consuming capacity, even while the table is throttled", async () => {
+it("TTL deletes expired items without consuming capacity, even while the table is throttled", async () => {
   const node = await nodeWith(maxima(5, 1));
   const expiry = { id: FIRST_DERIVED_ID, attribute: "due", state: "active" } as const;
   await node.tables.change(TableName, ({ table }) =>

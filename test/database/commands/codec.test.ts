@@ -177,7 +177,7 @@ function plain(value: unknown): unknown {
   return Object.fromEntries(members.map(([name, content]) => [name, plain(content)]));
 }
 
-describe("the command codec", () => {
+describe("the binary encoding of commands sent to partitions", () => {
   it("round-trips commands", () => {
     fc.assert(
       fc.property(command, (one) => {
@@ -202,7 +202,7 @@ describe("the command codec", () => {
     );
   });
 
-  it("refuses unknown kinds and truncated input", () => {
+  it("refuses to decode an unknown command type or truncated input", () => {
     expect(() => decodeCommand(Uint8Array.of(99))).toThrow("unknown database command");
     expect(() => decodeReadRequest(Uint8Array.of(99))).toThrow("unknown read request");
     expect(() => decodeWriteResult(Uint8Array.of(99))).toThrow("unknown write result");

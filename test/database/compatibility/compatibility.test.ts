@@ -118,8 +118,8 @@ function pathsOf(operation: string, members: Members, parent: readonly string[] 
   });
 }
 
-describe("the operations of the SDK", () => {
-  it("are each listed once, and marked as working exactly if they are implemented", () => {
+describe("the DynamoDB operations in the AWS SDK", () => {
+  it("are each listed once on the compatibility page, which marks only the implemented ones as working", () => {
     const rows = rowsUnder("Operations");
     expect(rows.map(([name]) => name).sort()).toEqual([...SDK_REQUESTS.keys()].sort());
     expect(rows.flatMap(([name, state]) => (state === "works" ? [name] : [])).sort()).toEqual(
@@ -127,7 +127,7 @@ describe("the operations of the SDK", () => {
     );
   });
 
-  it("are refused unless they are implemented", async () => {
+  it("fail with UnknownOperationException if they are not implemented", async () => {
     const node = new SingleNode();
     for (const name of [...SDK_REQUESTS.keys()].filter((one) => !BUILT.includes(one)))
       expect((await node.error(name, {})).code).toBe("UnknownOperationException");
@@ -135,7 +135,7 @@ describe("the operations of the SDK", () => {
 });
 
 describe.each(BUILT)("the parameters of %s", (operation) => {
-  it("have samples that are valid and deterministic", async () => {
+  it("are tested with sample requests that are valid and give the same result every time", async () => {
     for (const sample of samplesWith(operation, [])) {
       const { error, observed } = await outcomeOf(sample);
       expect(error?.message ?? "").toMatch(
@@ -187,13 +187,13 @@ function missingFrom(known: unknown, json: unknown, path = ""): readonly string[
 describe.each(Object.keys(databaseMethods) as UnaryOperation[])("%s over gRPC", (operation) => {
   const { request, response } = conversionOf(operation);
 
-  it("maps every request field to a member that the operation reads", () => {
+  it("maps every protobuf request field to a parameter that the operation knows", () => {
     const type = (service.get(operation) as protobuf.Method).resolvedRequestType!;
     const { shape } = OPERATIONS.find(({ name }) => name === operation)!;
     expect(unknownMembers(shape, request.toJson(filled(type)))).toEqual([]);
   });
 
-  it("has a field for every member of its responses", () => {
+  it("has a protobuf field for everything in its JSON responses", () => {
     for (const sample of samplesWith(operation, [])) {
       const json = outcomes.get(sample)!.response ?? {};
       expect(missingFrom(response.toJson(response.fromJson(json)), json)).toEqual([]);

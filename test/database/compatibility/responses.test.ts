@@ -18,14 +18,14 @@ beforeEach(async () => {
   await createTable(node, TableName, "p:S", { globalIndexes: ["gall g:S - ALL"] });
 });
 
-it("refuses an incomplete ShardFilter", async () => {
+it("DescribeStream refuses a ShardFilter that lacks its Type or ShardId", async () => {
   for (const ShardFilter of [{ Type: "CHILD_SHARDS" }, { ShardId: "s".repeat(40) }])
     expect(await message("DescribeStream", { StreamArn: "x", ShardFilter })).toMatch(
       /must have a Type and a ShardId/,
     );
 });
 
-it("validates a transaction's expressions before its tables, and adds no prefix to the error", async () => {
+it("a transaction reports an unused expression attribute name before a missing table, in DynamoDB's words", async () => {
   const [missing, ExpressionAttributeNames] = [{ TableName: "missing", Key }, { "#n": "n" }];
   const unused = { TableName, Key, ExpressionAttributeNames };
   const expected = "Value provided in ExpressionAttributeNames unused in expressions: keys: {#n}";
@@ -35,18 +35,18 @@ it("validates a transaction's expressions before its tables, and adds no prefix 
   expect(await message("TransactGetItems", { TransactItems: reads })).toBe(expected);
 });
 
-it("refuses to delete a table while an index is being built", async () => {
+it("DeleteTable is refused while an index is being built", async () => {
   await node.database.stop();
   await node.run("UpdateTable", { ...NEW_INDEX, AttributeDefinitions: [H] });
   expect((await node.error("DeleteTable", { TableName })).code).toBe("ResourceInUseException");
 });
 
-it("leaves the schema out of the response to DeleteTable", async () => {
+it("the response to DeleteTable leaves out the table's key schema and indexes", async () => {
   const { TableDescription } = await node.run("DeleteTable", { TableName });
   expect(Object.keys(TableDescription).join()).not.toMatch(/Creation|KeySchema|Definitions|Indexes/);
 });
 
-it("reports an update that sets an index key to an empty value", async () => {
+it("UpdateItem refuses to set an index key to an empty string, with DynamoDB's message", async () => {
   const update = {
     TableName,
     Key,
@@ -58,7 +58,7 @@ it("reports an update that sets an index key to an empty value", async () => {
   );
 });
 
-it("names the policy's revision in the error", async () => {
+it("DeleteResourcePolicy with a wrong ExpectedRevisionId names the actual revision in its error", async () => {
   const ResourceArn = (await node.run("DescribeTable", { TableName })).Table.TableArn;
   const refusal = (ExpectedRevisionId: string) =>
     message("DeleteResourcePolicy", { ResourceArn, ExpectedRevisionId });
@@ -74,21 +74,21 @@ it("names the policy's revision in the error", async () => {
   );
 });
 
-it("quotes the invalid start key of a Query that can match only one item", async () => {
+it("a Query on a table without a sort key refuses an ExclusiveStartKey, and quotes it in the error", async () => {
   const query = { TableName, KeyConditionExpression: "p = :p", ExpressionAttributeValues: { ":p": Key.p } };
   expect(await message("Query", { ...query, ExclusiveStartKey: Key })).toBe(
     "The provided exclusive start key is invalid: ExclusiveStartKey: {p=AttributeValue: {S:a}}",
   );
 });
 
-it("refuses an attribute that is defined twice", async () => {
+it("CreateTable and UpdateTable refuse an attribute that appears twice in AttributeDefinitions", async () => {
   const twice = { AttributeDefinitions: [H, { ...H, AttributeType: "N" }] };
   const expected = "Attribute Name is duplicated: h";
   expect(await message("CreateTable", { ...tableRequest("two", "h:S"), ...twice })).toBe(expected);
   expect(await message("UpdateTable", { ...NEW_INDEX, ...twice })).toBe(expected);
 });
 
-it("accepts and refuses the same SELECTs as DynamoDB", async () => {
+it("unusual PartiQL SELECTs, such as on a multi-attribute index key, are accepted or refused as in DynamoDB", async () => {
   await createTable(node, "two", "p:S s:S", {
     globalIndexes: ["keys h:S - KEYS_ONLY", "multi h:S,i:S - ALL"],
   });
@@ -107,7 +107,7 @@ it.each([
   ["{'q': 2e126}", "supported range under root.q"],
   ["[1, 2e126]", "supported range under root[1]"],
   ["<<'x', 'x'>>", "Input collection [x, x] contains duplicates."],
-])("refuses the literal %s with DynamoDB's message", async (value, end) => {
+])("a PartiQL INSERT refuses the invalid literal %s with DynamoDB's message", async (value, end) => {
   const Statement = `INSERT INTO one VALUE {'p': 'a', 'v': ${value}}`;
   expect((await message("ExecuteStatement", { Statement })).slice(-end.length)).toBe(end);
 });
@@ -116,15 +116,18 @@ it.each([
   ["2e2147483648", /^The parameter cannot be converted to a numeric value: 2e2147483648$/],
   ["1e2147483647", /Number underflow/],
   ["1e2147483646", /Number overflow/],
-])("refuses the PartiQL parameter %s with DynamoDB's message", async (N, expected) => {
-  for (const value of [{ N }, { L: [{ NS: [N] }] }]) {
-    const statement = { Statement: "INSERT INTO one VALUE {'p': 'a', 'v': ?}", Parameters: [value] };
-    expect(await message("ExecuteStatement", statement)).toMatch(expected);
-    expect(await message("ExecuteTransaction", { TransactStatements: [statement] })).toMatch(expected);
-  }
-});
+])(
+  "a PartiQL statement refuses the invalid number parameter %s with DynamoDB's message",
+  async (N, expected) => {
+    for (const value of [{ N }, { L: [{ NS: [N] }] }]) {
+      const statement = { Statement: "INSERT INTO one VALUE {'p': 'a', 'v': ?}", Parameters: [value] };
+      expect(await message("ExecuteStatement", statement)).toMatch(expected);
+      expect(await message("ExecuteTransaction", { TransactStatements: [statement] })).toMatch(expected);
+    }
+  },
+);
 
-it("uses the older messages for values in BatchWriteItem", async () => {
+it("BatchWriteItem refuses an empty number with the wording that DynamoDB uses for that operation", async () => {
   const RequestItems = { one: [{ PutRequest: { Item: { ...Key, n: { N: "" } } } }] };
   expect(await message("BatchWriteItem", { RequestItems })).toBe(
     "The parameter cannot be converted to a numeric value",

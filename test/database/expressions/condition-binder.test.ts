@@ -12,7 +12,7 @@ const PARENTHESES = "The expression has redundant parentheses;";
 const N = { N: "1" };
 const S = { S: "a" };
 
-describe("refusing a condition", () => {
+describe("an invalid condition expression", () => {
   it.each<[text: string, message: string, attributes?: Attributes]>([
     // Empty and oversized expressions
     ["", "The expression can not be empty;"],
@@ -146,17 +146,17 @@ describe("refusing a condition", () => {
     // The first invalid predicate is reported, regardless of the kind of error
     ["contains(a) OR b = :undefined", `${OPERAND_COUNT}contains, number of operands: 1`],
     ["contains(a, a) OR contains(b)", `${DISTINCT}contains, first operand: [a]`],
-  ])("%s", (text, message, attributes) => {
+  ])("is refused with DynamoDB's message: %s", (text, message, attributes) => {
     expect(refusal(() => condition(text, attributes))).toBe(INVALID + message);
   });
 
-  it("names the kind of expression", () => {
+  it("gets an error that names the parameter it came from, such as FilterExpression", () => {
     expect(refusal(() => parseCondition("a =", "FilterExpression"))).toMatch(
       /^Invalid FilterExpression: Syntax error;/,
     );
   });
 
-  it("fails cleanly on thousands of parentheses", () => {
+  it("with thousands of nested parentheses is refused without a stack overflow", () => {
     expect(refusal(() => condition("(".repeat(4096)))).toContain("Invalid ConditionExpression");
     expect(refusal(() => condition("a(".repeat(2048)))).toContain("Invalid ConditionExpression");
     expect(refusal(() => condition(`${"(".repeat(2000)}a=b${")".repeat(2000)}`))).toContain(
@@ -165,7 +165,7 @@ describe("refusing a condition", () => {
   });
 });
 
-describe("accepting a condition", () => {
+describe("a valid condition expression", () => {
   it.each([
     "a = b",
     "(a = b)",
@@ -183,11 +183,11 @@ describe("accepting a condition", () => {
     "a1.b_2[0][1].c<>d",
     "attribute_exists ( a )",
     "contains(a, b) or begins_with(c, d)",
-  ])("%s", (text) => {
+  ])("is accepted: %s", (text) => {
     expect(refusal(() => condition(text))).toBe("accepted");
   });
 
-  it("allows 4,096 bytes, 300 operators and 100 IN operands", () => {
+  it("may have 4,096 bytes, 300 operators and 100 IN operands", () => {
     const name = "n".repeat(4096 - " = b".length);
     expect(refusal(() => condition(`${name} = b`))).toBe("accepted");
     const operators = `${Array.from({ length: 150 }, () => "a<b").join(" OR ")}`;
@@ -207,7 +207,7 @@ describe("accepting a condition", () => {
     expect(holds("NOT (one = :v AND three = :v)", item, { values: { ":v": N } })).toBe(true);
   });
 
-  it("lists every path it reads", () => {
+  it("lists every attribute path that it reads", () => {
     const bound = condition("#a.b[1] = :v AND NOT contains(c, size(d))", {
       names: { "#a": "x.y" },
       values: { ":v": N },

@@ -83,7 +83,7 @@ describe("evaluating a condition", () => {
     ["size(:v) = :w", true, { ":v": { S: "é𝄞" }, ":w": { N: "3" } }],
     ["size(s) = :v", false, { ":v": { S: "5" } }],
     ["NOT q = n AND (n = n2 OR s <> z)", true],
-  ])("%s is %s", (text, expected, values) => {
+  ])("the expression %s evaluates to %s on a sample item", (text, expected, values) => {
     expect(holds(text, item, { ...(values && { values }) })).toBe(expected);
   });
 
@@ -101,7 +101,7 @@ describe("evaluating a condition", () => {
     expect(holds("attribute_exists(m.#c)", { m: { M: {} } }, { names: { "#c": "toString" } })).toBe(false);
   });
 
-  it("agrees with a slow, obvious interpreter on random conditions and items", () => {
+  it("agrees with a simple reference interpreter on random conditions and items", () => {
     const path = fc
       .array(fc.oneof(fc.constantFrom("a", "b", "c", "d"), fc.nat(2)), { maxLength: 2 })
       .chain((rest) => fc.constantFrom("a", "b", "c", "d").map((first) => [first, ...rest]));

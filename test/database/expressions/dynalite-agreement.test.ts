@@ -158,8 +158,8 @@ function compare(member: string, text: string, bind: (substitutions: Substitutio
   expect(response, text).toBe(theirs(member, text));
 }
 
-describe("agreeing with dynalite", () => {
-  it("on conditions", () => {
+describe("expression validation agrees with dynalite, a DynamoDB emulator,", () => {
+  it("on random condition expressions", () => {
     fc.assert(
       fc.property(condition, (text) =>
         compare("ConditionExpression", text, (substitutions) =>
@@ -170,7 +170,7 @@ describe("agreeing with dynalite", () => {
     );
   });
 
-  it("on updates", () => {
+  it("on random update expressions", () => {
     fc.assert(
       fc.property(update, (text) =>
         compare("UpdateExpression", text, (substitutions) => bindUpdate(parseUpdate(text), substitutions)),
@@ -179,7 +179,7 @@ describe("agreeing with dynalite", () => {
     );
   });
 
-  it("on projections", () => {
+  it("on random projection expressions", () => {
     fc.assert(
       fc.property(projection, (text) =>
         compare("ProjectionExpression", text, (substitutions) =>

@@ -36,7 +36,7 @@ describe("a key condition expression", () => {
       "pk = :p AND sk BETWEEN :1 AND :2",
       { partition: [a], sort: [{ operator: "between", low: one, high: two }] },
     ],
-  ])("%s", (text, expected) => {
+  ])("is split into its partition key and sort key conditions: %s", (text, expected) => {
     expect(keyConditionOf(keyTermsOf(keyCondition(text, used(text))), schema)).toEqual(expected);
   });
 
@@ -75,7 +75,7 @@ describe("a key condition expression", () => {
       "pk = :p AND sk > :1 AND sk < :2",
       "Invalid KeyConditionExpression: KeyConditionExpressions must only contain one condition per key",
     ],
-  ])("refuses %s for every table", (text, message) => {
+  ])("is refused whatever the table's key schema: %s", (text, message) => {
     const attributes = used(text);
     const given = text.includes(":s") ? { values: { ":s": { S: "S" } } } : attributes;
     expect(refusal(() => keyTermsOf(keyCondition(text, given)))).toBe(message);
@@ -98,18 +98,18 @@ describe("a key condition expression", () => {
       "pk = :p AND sk = :p",
       "One or more parameter values were invalid: Condition parameter type does not match schema type",
     ],
-  ])("refuses %s for this table", (text, message) => {
+  ])("is refused if it does not fit the table's key schema: %s", (text, message) => {
     expect(refusal(() => keyConditionOf(keyTermsOf(keyCondition(text, used(text))), schema))).toBe(message);
   });
 
-  it("refuses a second condition where there is no sort key", () => {
+  it("is refused if it has two conditions and the table has no sort key", () => {
     const terms = keyTermsOf(keyCondition("pk = :p AND sk = :1", used(":p :1")));
     expect(refusal(() => keyConditionOf(terms, { ...schema, sort: [] }))).toBe(
       "The number of query conditions (2) exceeds the number of key attributes defined in the schema (1)",
     );
   });
 
-  it("reports expression errors before key errors", () => {
+  it("reports syntax and operand errors before it is checked against the key schema", () => {
     expect(refusal(() => keyCondition("pk = "))).toBe(
       'Invalid KeyConditionExpression: Syntax error; token: "<EOF>", near: "="',
     );
@@ -122,8 +122,8 @@ describe("a key condition expression", () => {
   });
 });
 
-describe("KeyConditions", () => {
-  it("produce the same key condition as an expression", () => {
+describe("legacy KeyConditions", () => {
+  it("produce the same key condition as the equivalent KeyConditionExpression", () => {
     const terms = keyTermsFromConditions({
       sk: { ComparisonOperator: "BETWEEN", AttributeValueList: [{ N: "1.0" }, two] },
       pk: { ComparisonOperator: "EQ", AttributeValueList: [a] },
@@ -151,7 +151,7 @@ describe("KeyConditions", () => {
       },
       "One or more parameter values were invalid: ComparisonOperator BEGINS_WITH is not valid for N AttributeValue type",
     ],
-  ])("%j: %s", (conditions, message) => {
+  ])("refuse %j with the message: %s", (conditions, message) => {
     expect(refusal(() => keyConditionOf(keyTermsFromConditions(conditions), schema))).toBe(message);
   });
 });

@@ -116,7 +116,7 @@ describe("the legacy Expected parameter", () => {
     expect(refusal(() => expected({ a: condition }))).toBe(INVALID + message);
   });
 
-  it("refuses bounds in the wrong order", () => {
+  it("refuses BETWEEN bounds in the wrong order", () => {
     expect(refusal(() => compared("a", "BETWEEN", { S: "b" }, { S: "a" }))).toBe(
       "The BETWEEN condition was provided a range where the lower bound is greater than the upper bound",
     );
@@ -135,7 +135,7 @@ describe("QueryFilter and ScanFilter", () => {
     expect(bound.paths).toEqual([["s"], ["x"]]);
   });
 
-  it("refuse types that have no order", () => {
+  it("refuse ordering comparisons on types that have no order", () => {
     const filter = { s: { ComparisonOperator: "LT", AttributeValueList: [{ BOOL: true }] } };
     expect(refusal(() => conditionFromFilter(filter, "AND"))).toBe(
       `${INVALID}ComparisonOperator LT is not valid for BOOL AttributeValue type`,
@@ -144,7 +144,7 @@ describe("QueryFilter and ScanFilter", () => {
 });
 
 describe("AttributeUpdates", () => {
-  it("puts, adds and deletes", () => {
+  it("supports the actions PUT, ADD and DELETE", () => {
     const update = updateFromAttributeUpdates({
       n: { Action: "ADD", Value: { N: "1.50" } },
       l: { Action: "ADD", Value: { L: [{ N: "2" }] } },
@@ -161,7 +161,7 @@ describe("AttributeUpdates", () => {
     });
   });
 
-  it("creates a missing item even with no updates, but not with only deletions", () => {
+  it("creates a missing item if it is empty, but not if it has only DELETE actions", () => {
     const key: Item = { pk: { S: "k" } };
     expect(applyUpdate(updateFromAttributeUpdates({}), undefined, key).item).toEqual(key);
     expect(
@@ -208,7 +208,7 @@ describe("mixing expressions with legacy parameters", () => {
     legacy: ["AttributesToGet", "QueryFilter", "ConditionalOperator", "KeyConditions"],
   };
 
-  it("is refused with an error that names both", () => {
+  it("is refused with an error that names the parameters of both kinds", () => {
     expect(
       refusal(() =>
         refuseMixedParameters({ ProjectionExpression: "a", QueryFilter: {}, AttributesToGet: [] }, query),
@@ -222,7 +222,7 @@ describe("mixing expressions with legacy parameters", () => {
     ).toContain("Non-expression parameters: {KeyConditions} Expression parameters: {KeyConditionExpression}");
   });
 
-  it("is allowed for KeyConditions with other expressions, and for members that are null", () => {
+  it("is allowed for KeyConditions with a FilterExpression, and for legacy parameters that are null", () => {
     expect(refusal(() => refuseMixedParameters({ FilterExpression: "a", KeyConditions: {} }, query))).toBe(
       "accepted",
     );
@@ -232,7 +232,7 @@ describe("mixing expressions with legacy parameters", () => {
   });
 });
 
-it("evaluates every condition of a list that is long enough to overflow the stack", () => {
+it("a very long list of legacy conditions is evaluated in full without a stack overflow", () => {
   const many = Object.fromEntries(Array.from({ length: 30_000 }, (_, i) => [`a${i}`, { Exists: false }]));
   expect([expected(many), expected({ ...many, n: { Exists: false } })]).toEqual([true, false]);
 });

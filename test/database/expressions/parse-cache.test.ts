@@ -3,7 +3,7 @@ import { parseCondition, parseKeyCondition, parseUpdate } from "../../../databas
 import { ParseCache } from "../../../database/expressions/parse-cache.js";
 
 describe("the cache of parsed expressions", () => {
-  it("gives every request with the same text the same tree", () => {
+  it("returns the same syntax tree for every request with the same expression text", () => {
     expect(parseUpdate("SET a = :v")).toBe(parseUpdate("SET a = :v"));
     expect(parseCondition("a = :v", "ConditionExpression")).toBe(
       parseCondition("a = :v", "ConditionExpression"),

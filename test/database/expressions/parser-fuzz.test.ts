@@ -86,13 +86,13 @@ function runAll(source: string, item: Item): void {
   mayRefuse(() => project(bindProjection(parseProjection(source), substitutions()), item));
 }
 
-describe("fuzzing the parsers", () => {
-  it("either parses or cleanly refuses any text", () => {
+describe("the expression parsers", () => {
+  it("either parse random text or refuse it with a proper error", () => {
     fc.assert(fc.property(text, arbitraryItem, runAll), runsFor(60_000, 4_000));
     expect(accepted).toBeGreaterThan(100);
   });
 
-  it("takes linear time on hostile input", () => {
+  it("finish quickly on 4 KB of hostile, repetitive input", () => {
     for (const part of [
       "(",
       "NOT ",

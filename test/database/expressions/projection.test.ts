@@ -7,7 +7,7 @@ const item: Item = JSON.parse(
     "l":{"L":[{"M":{"x":{"N":"0"},"y":{"N":"0"}}},{"M":{"x":{"N":"1"}}},{"S":"z"}]},"__proto__":{"S":"p"},"s":{"S":"scalar"}}`,
 ) as Item;
 
-describe("projecting an item", () => {
+describe("a ProjectionExpression", () => {
   it.each<[text: string, part: string, names?: Record<string, string>]>([
     ["a", '{"a":{"M":{"b":{"S":"bb"},"d":{"M":{"e":{"S":"ee"}}}}}}'],
     ["pk, nothing", '{"pk":{"S":"k"}}'],
@@ -18,7 +18,7 @@ describe("projecting an item", () => {
     ["l[1].y, l[1].x, l[7]", '{"l":{"L":[{"M":{"x":{"N":"1"}}}]}}'],
     ["#p, #c", '{"__proto__":{"S":"p"}}', { "#p": "__proto__", "#c": "constructor" }],
     ["#a", "{}", { "#a": "a.b" }],
-  ])("%s", (text, part, names) => {
+  ])("returns only the named parts of a sample item: %s", (text, part, names) => {
     expect(JSON.stringify(projected(text, item, { ...(names && { names }) }))).toBe(part);
   });
 
@@ -49,7 +49,7 @@ describe("projecting an item", () => {
       "l[0], l.x",
       "Two document paths conflict with each other; must remove or rewrite one of these paths; path one: [l, [0]], path two: [l, x]",
     ],
-  ])("refuses %s", (text, message, names) => {
+  ])("is refused if invalid: %s", (text, message, names) => {
     expect(refusal(() => projected(text, item, { ...(names && { names }) }))).toBe(
       `Invalid ProjectionExpression: ${message}`,
     );

@@ -54,7 +54,7 @@ describe("expression attribute names and values", () => {
     );
   });
 
-  it("are checked for wrong JSON types first", () => {
+  it("report a wrong JSON type before any other validation error", () => {
     for (const values of [
       { b: {}, ":c": { S: 1 } },
       { ":a": { SS: [] }, ":c": { S: 1 } },
@@ -70,7 +70,7 @@ describe("expression attribute names and values", () => {
     expect(() => new Substitutions({ "#a": 1 })).toThrow("NUMBER_VALUE cannot be converted to String");
   });
 
-  it("have their values normalized", () => {
+  it("have their numbers normalized, such as 1e2 to 100", () => {
     expect(new Substitutions(undefined, { ":a": { N: "1e2" } }).values).toEqual({ ":a": { N: "100" } });
   });
 
@@ -89,7 +89,7 @@ describe("expression attribute names and values", () => {
     expect(refusal(() => substitutions.assertAllUsed())).toBe("accepted");
   });
 
-  it("bind the same way from trusted maps, which skip validation", () => {
+  it("give the same expression when already validated ones are reused without validation", () => {
     const checked = new Substitutions({ "#a": "a" }, { ":v": { N: "1.0" } });
     const trusted = Substitutions.trusted(checked.names, checked.values);
     const expression = parseCondition("#a = :v AND size(b) BETWEEN :v AND c", "ConditionExpression");
@@ -100,7 +100,7 @@ describe("expression attribute names and values", () => {
 });
 
 describe("reserved words", () => {
-  it("include all 573 words, and match case-insensitively", () => {
+  it("include all 573 of DynamoDB's, and match case-insensitively", () => {
     expect(RESERVED_WORDS.size).toBe(573);
     for (const word of ["ABORT", "status", "Name", "ttl", "ZONE", "_id"]) {
       expect(isReservedWord(word), word).toBe(word !== "_id");

@@ -30,7 +30,7 @@ function overlap(one: string, two: string): string {
   return `Two document paths overlap with each other; must remove or rewrite one of these paths; path one: ${one}, path two: ${two}`;
 }
 
-describe("refusing an update expression", () => {
+describe("an invalid update expression", () => {
   const V: Attributes = { values: { ":v": n(1) } };
 
   it.each<[text: string, message: string, attributes?: Attributes]>([
@@ -106,7 +106,7 @@ describe("refusing an update expression", () => {
       `SET ${Array.from({ length: 301 }, (_, i) => `a${i}=b+c`).join(",")}`,
       "The expression contains too many operators; operator count: 301",
     ],
-  ])("%s", (text, message, attributes) => {
+  ])("is refused with DynamoDB's message: %s", (text, message, attributes) => {
     expect(refusal(() => update(text, undefined, attributes))).toBe(INVALID + message);
   });
 });
@@ -228,7 +228,7 @@ describe("updating an item", () => {
       { a: { M: { n: n(2) } }, l: list(3) },
       { ":v": n(2) },
     ],
-  ])("%s: %s", (_what, text, before, after, values) => {
+  ])("%s (update expression: %s)", (_what, text, before, after, values) => {
     const item = { ...key, ...before };
     const copy = structuredClone(item);
     expect(update(text, item, { ...(values && { values }) }).item).toEqual({ ...key, ...after });
@@ -298,7 +298,7 @@ describe("updating an item that does not exist", () => {
     });
   });
 
-  it("creates no item if the update only removes", () => {
+  it("creates no item if the expression has only REMOVE or DELETE actions", () => {
     for (const text of ["REMOVE a", "REMOVE x.y, z[0]"]) {
       const { item, updatedOld, updatedNew } = update(text, undefined);
       expect([item, updatedOld(), updatedNew()]).toEqual([undefined, undefined, undefined]);
@@ -306,7 +306,7 @@ describe("updating an item that does not exist", () => {
     expect(update("DELETE a :v", undefined, { values: { ":v": { SS: ["a"] } } }).item).toBeUndefined();
   });
 
-  it("sees only the key attributes", () => {
+  it("lets the expression read the key attributes, but no others", () => {
     const [name] = Object.keys(key);
     expect(update(`SET a = ${name}`, undefined).item).toEqual({ ...key, a: key[name!] });
     expect(update(`SET a = if_not_exists(a, ${name})`, undefined).item).toEqual({ ...key, a: key[name!] });
@@ -315,7 +315,7 @@ describe("updating an item that does not exist", () => {
   });
 });
 
-describe("the updated attributes that an update returns", () => {
+describe("the attributes returned for UPDATED_OLD and UPDATED_NEW", () => {
   const item: Item = { ...key, a: { M: { b: { S: "dog" }, c: list(1, 2, 3) } }, d: { S: "cat" } };
 
   function shown(text: string, values?: Record<string, unknown>): [Item | undefined, Item | undefined] {
@@ -323,7 +323,7 @@ describe("the updated attributes that an update returns", () => {
     return [updated.updatedOld(), updated.updatedNew()];
   }
 
-  it("include only the parts that its paths refer to", () => {
+  it("include only the parts of the item that the update expression names", () => {
     expect(shown("SET d = :v, e = :v", { ":v": n(1) })).toEqual([{ d: { S: "cat" } }, { d: n(1), e: n(1) }]);
     expect(shown("SET a.c[1] = :v, a.b = :v", { ":v": n(8) })).toEqual([
       { a: { M: { c: list(2), b: { S: "dog" } } } },
@@ -333,14 +333,14 @@ describe("the updated attributes that an update returns", () => {
     expect(shown("REMOVE d")).toEqual([{ d: { S: "cat" } }, undefined]);
   });
 
-  it("use the old list indexes on the new list, as DynamoDB does", () => {
+  it("are picked by the list indexes in the expression even if elements have shifted, as in DynamoDB", () => {
     expect(shown("SET a.c[100] = :v", { ":v": n(9) })).toEqual([undefined, undefined]);
     expect(shown("REMOVE a.c[1]")).toEqual([{ a: { M: { c: list(2) } } }, { a: { M: { c: list(3) } } }]);
     expect(shown("REMOVE a.c[1], a.c[3]")[0]).toEqual({ a: { M: { c: list(2) } } });
   });
 });
 
-it("refuses an oversized update before it has evaluated all its actions", () => {
+it("an update that makes the item too large is refused early, before all its actions are evaluated", () => {
   const copies = Array.from({ length: 100 }, (_, i) => `b${i} = list_append(a, a)`);
   const bound = bindUpdate(
     parseUpdate(`SET ${copies.join()}, c = nothere`),

@@ -27,7 +27,7 @@ async function withItems(count: number): Promise<SingleNode> {
   return node;
 }
 
-it("refuses a filter or condition that needs too much work for one item", async () => {
+it("a filter or condition is refused if evaluating it on one item exceeds the CPU work limit", async () => {
   const node = await withItems(1);
   const write = { TableName, Key: keyOf(0), ConditionExpression: `NOT ${comparing(100)}` };
   for (const [operation, input] of [
@@ -41,7 +41,7 @@ it("refuses a filter or condition that needs too much work for one item", async 
   expect(await node.run("Scan", { TableName, Select: "COUNT" })).toMatchObject({ Count: 1 });
 });
 
-it("ends a page early when its work budget is spent", async () => {
+it("Query and Scan end a page early when their filter has used up the request's CPU work limit", async () => {
   const node = await withItems(4);
   const page = { ScannedCount: 2, LastEvaluatedKey: keyOf(1) };
   expect(await node.run("Query", query(20))).toMatchObject(page);
@@ -50,7 +50,7 @@ it("ends a page early when its work budget is spent", async () => {
   expect(scanned).toHaveProperty("LastEvaluatedKey");
 });
 
-it("shares one budget among the writes of a transaction or batch", async () => {
+it("the conditions of all writes in a transaction or batch share one CPU work limit", async () => {
   const node = await withItems(2);
   const deletion = (i: number): object => ({
     TableName,
@@ -77,7 +77,7 @@ async function withValue(count: number, a: object): Promise<SingleNode> {
   return node;
 }
 
-it("cancels a transaction that has to parse too many values in one partition", async () => {
+it("a transaction is canceled if its conditions would parse too many attribute values in one partition", async () => {
   const node = await withValue(3, { L: Array(50_000).fill({ NULL: true }) });
   const deleting = (count: number, more: object): object => ({
     TransactItems: range(count).map((i) => ({ Delete: { TableName, Key: keyOf(i), ...more } })),
@@ -89,14 +89,14 @@ it("cancels a transaction that has to parse too many values in one partition", a
   await node.run("TransactWriteItems", deleting(2, parsing));
 });
 
-it("accepts a transaction on 4 MB of text with many commas", async () => {
+it("a transaction that checks 4 MB of strings full of commas stays within the CPU work limit", async () => {
   const node = await withValue(10, { S: "a,".repeat(200_000) });
   const check = { TableName, ConditionExpression: "NOT contains(a, id)" };
   const TransactItems = range(10).map((i) => ({ ConditionCheck: { ...check, Key: keyOf(i) } }));
   await node.run("TransactWriteItems", { TransactItems });
 });
 
-it("stops copying lists as soon as the new values exceed the item size limit", async () => {
+it("an update with many list_append calls stops as soon as the new values exceed the item size limit", async () => {
   const node = await withValue(1, { L: Array(110_000).fill({ NULL: true }) });
   const copies = range(100).map((i) => `b${i} = list_append(a,a)`);
   const concat = vi.spyOn(Array.prototype, "concat");
@@ -106,22 +106,25 @@ it("stops copying lists as soon as the new values exceed the item size limit", a
   expect(concat.mock.results.filter(({ value }) => value.length > 100_000)).toHaveLength(1);
 });
 
-it.each(["ADD", "DELETE"])("charges the members of sets to the work budget in %s", async (action) => {
-  const NS = range(40_000).map(String);
-  const node = await withValue(1, { NS });
-  const update = {
-    TableName,
-    Key: keyOf(0),
-    UpdateExpression: `${action} a :v`,
-    ExpressionAttributeValues: { ":v": { NS } },
-  };
-  const others = range(99).map((i) => ({ Delete: { TableName, Key: keyOf(i + 1) } }));
-  const error = await node.error("TransactWriteItems", { TransactItems: [{ Update: update }, ...others] });
-  expect(JSON.stringify(error.details)).toMatch(TOO_MUCH);
-  await node.run("UpdateItem", update);
-});
+it.each(["ADD", "DELETE"])(
+  "%s on a large set counts each member against the request's CPU work limit",
+  async (action) => {
+    const NS = range(40_000).map(String);
+    const node = await withValue(1, { NS });
+    const update = {
+      TableName,
+      Key: keyOf(0),
+      UpdateExpression: `${action} a :v`,
+      ExpressionAttributeValues: { ":v": { NS } },
+    };
+    const others = range(99).map((i) => ({ Delete: { TableName, Key: keyOf(i + 1) } }));
+    const error = await node.error("TransactWriteItems", { TransactItems: [{ Update: update }, ...others] });
+    expect(JSON.stringify(error.details)).toMatch(TOO_MUCH);
+    await node.run("UpdateItem", update);
+  },
+);
 
-it("refuses a SELECT that would compute too many key ranges", async () => {
+it("a PartiQL SELECT is refused if its IN lists expand to too many key ranges", async () => {
   const node = await withItems(0);
   const ids = range(50).map((i) => `'${i}'`);
   const Statement = `SELECT * FROM things WHERE id IN (${ids}) AND n IN (${range(100)}) AND n = 1`;
@@ -146,7 +149,7 @@ it.each<[string, object, number]>([
   ["BatchExecuteStatement", { Statements: selects("a.L[0]") }, 2],
   ["BatchExecuteStatement", { Statements: selects("*") }, 0],
 ])(
-  "yields to other work between items that are slow to parse: %s (%#)",
+  "a request yields to the event loop between items that are slow to parse: %s (case %#)",
   async (operation, input, perTurn) => {
     const node = await withValue(4, { M: { L: { L: [{ S: "slow" }] } } });
     const expected = await node.run(operation, structuredClone(input));

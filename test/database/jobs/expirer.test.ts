@@ -20,7 +20,7 @@ const PARTITIONS = 2;
 
 type Writer = Pick<Partitions, "write">;
 
-describe("the expirer", () => {
+describe("the TTL deletion job", () => {
   let node: SingleNode;
   let nowSecond: number;
   let reads: number;
@@ -82,7 +82,7 @@ describe("the expirer", () => {
     await expiringTable(TableName);
   });
 
-  it("deletes what is due and nothing else", async () => {
+  it("deletes expired items, but not those whose TTL is in the future, over five years old or not a number", async () => {
     await put(1, { N: String(nowSecond) });
     await put(2, { N: String(nowSecond + 1) });
     await put(3, { N: String(nowSecond - 5 * YEAR + 1) });
@@ -95,13 +95,13 @@ describe("the expirer", () => {
     expect(one.job.expiredItems).toBe(2);
   });
 
-  it("deletes all due items in one round, however many there are", async () => {
+  it("deletes all expired items in one pass, however many there are", async () => {
     for (let id = 0; id < 300; id++) await put(id, { N: String(nowSecond - id) });
     await expirer().poll();
     expect(await left()).toEqual([]);
   });
 
-  it("skips a partition that refuses commands until the next round", async () => {
+  it("leaves a partition that throttles its deletions until the next pass", async () => {
     for (let id = 0; id < 300; id++) await put(id, { N: String(nowSecond - 1) });
     let refused = 0;
     node.partitions.intercept = (kind, partition) => {
@@ -119,7 +119,7 @@ describe("the expirer", () => {
     expect(await left()).toEqual([]);
   });
 
-  it("retries throttled deletions when it is asked to expire items now", async () => {
+  it("retries throttled deletions when it is run on demand", async () => {
     node.database.jobs.start();
     onTestFinished(() => node.database.jobs.stop());
     await put(1, { N: String(nowSecond - 1) });
@@ -137,7 +137,7 @@ describe("the expirer", () => {
     expect(node.logged).toMatchObject([{ job: "expiry", code: "ThrottlingException" }]);
   });
 
-  it("continues with other tables when one is refused, such as when its indexes are behind", async () => {
+  it("continues with other tables when one table's deletions are throttled", async () => {
     await expiringTable("Others");
     const tableId = node.tables.usable(TableName).id;
     const Item = (id: number) => ({ pk: { S: `${id}` }, ttl: { N: String(nowSecond) } });
@@ -160,7 +160,7 @@ describe("the expirer", () => {
   const itemsIn = async (partition: number) =>
     (await node.partitions.rows(partition)).filter(({ key }) => key[0] === RecordKind.item).length;
 
-  it("sends few commands to a partition without a majority, and does not hold up the others", async () => {
+  it("sends few deletions to a partition that has lost its quorum, and continues with the others", async () => {
     for (const name of ["More", "Others"]) await expiringTable(name);
     for (const name of [TableName, "More", "Others"])
       for (let id = 0; id < 100; id++) {
@@ -191,7 +191,7 @@ describe("the expirer", () => {
     expect(await itemsIn(0)).toBe(0);
   });
 
-  it("keeps few commands in flight, and pauses for as long as they took", async () => {
+  it("limits its concurrent deletions, and rests after each batch for as long as the batch took", async () => {
     for (let id = 0; id < 300; id++) await put(id, { N: String(nowSecond) });
     let nowMs = 0;
     let underWay = 0;
@@ -219,13 +219,13 @@ describe("the expirer", () => {
     expect(most).toBe(64);
   });
 
-  it("reads nothing if no table has expiry, or if another replica is responsible", async () => {
+  it("reads nothing if no table has TTL enabled, or if another replica is responsible", async () => {
     await expirer({ isFirstReplica: () => false }).poll();
     await expirer({ tables: { expiring: () => [] } as never }).poll();
     expect(reads).toBe(0);
   });
 
-  it("begins a round every 10 s until it is stopped", async () => {
+  it("runs every 10 s until it is stopped", async () => {
     await put(1, { N: String(nowSecond - 1) });
     const one = expirer({ clock: node.clock });
     node.clock.advance(9_999);

@@ -7,7 +7,7 @@ import { StreamRemover } from "../../../database/jobs/stream-remover.js";
 import { StreamTrimmer } from "../../../database/jobs/stream-trimmer.js";
 import { HOUR_MS, StreamClient } from "../operations/streams/stream-client.js";
 
-describe("the trimmer of streams", () => {
+describe("the job that trims old stream records", () => {
   let client: StreamClient;
   let arn: string;
   const put = (n: number) => client.put("Things", "a", { n: { N: String(n) } });
@@ -62,7 +62,7 @@ describe("the trimmer of streams", () => {
     expect(next.Records).toHaveLength(12);
   });
 
-  it("goes by the partition's agreed time, not its own clock", async () => {
+  it("judges a record's age by the partition's replicated time, not by the node's own clock", async () => {
     await put(1);
     const ahead = Object.assign(Object.create(client.node.clock), {
       wallMs: () => client.node.clock.wallMs() + 48 * HOUR_MS,
@@ -72,7 +72,7 @@ describe("the trimmer of streams", () => {
     expect(await valuesLeft()).toEqual([1]);
   });
 
-  it("trims at a follower only when the leader is an hour late", async () => {
+  it("runs on a follower only when the leader is an hour overdue with trimming", async () => {
     await put(1);
     client.node.partitions.isProposing = false;
     client.node.clock.advance(24.5 * HOUR_MS);
@@ -83,7 +83,7 @@ describe("the trimmer of streams", () => {
     expect(await valuesLeft()).toEqual([]);
   });
 
-  it("reports unreadable records to their replica, and continues with the other partitions", async () => {
+  it("reports a corrupt read to the affected replica, and continues with the other partitions", async () => {
     for (const pk of ["a", "b", "c", "d", "e", "f"]) await client.put("Things", pk);
     client.node.clock.advance(25 * HOUR_MS);
     const { partitions } = client.node;
@@ -107,7 +107,7 @@ describe("the trimmer of streams", () => {
     expect(recordsIn.filter((count) => count > 0).length).toBeGreaterThan(1);
   });
 
-  it("forgets a disabled stream after 24 hours, when no partition feeds it any more", async () => {
+  it("removes a disabled stream after 24 hours, once no partition writes to it any more", async () => {
     await put(1);
     await client.node.run("UpdateTable", {
       TableName: "Things",

@@ -80,7 +80,7 @@ const puts = (keys: string[]): object[] =>
 const recolor = { UpdateExpression: "SET color = :c", ExpressionAttributeValues: { ":c": { S: "green" } } };
 const batch = { RequestItems: { Things: MANY.map((pk) => ({ PutRequest: { Item: item(pk, "green") } })) } };
 
-describe("a write to a table with synchronous indexes", () => {
+describe("a write to a table whose global indexes are updated synchronously", () => {
   // The item "a" is red before each request.
   it.each<[string, string, object, number, number]>([
     ["PutItem", "one item", { TableName, Item: item("a", "green") }, 0, 1],
@@ -92,19 +92,22 @@ describe("a write to a table with synchronous indexes", () => {
     ["ExecuteStatement", "one item", insert("b"), 1, 1],
     ["BatchExecuteStatement", "many items", { Statements: MANY.map(insert) }, 1, 25],
     ["ExecuteTransaction", "several partitions", { TransactStatements: MANY.map(insert) }, 1, 25],
-  ])("waits once for its rows: %s with %s", async (operation, _, input, red, green) => {
-    await start("synchronous");
-    await put("a", "red");
-    const release = hold();
-    const request = node.run(operation, input);
-    expect(await completes(request)).toBe(false);
-    release();
-    await request;
-    expect([await count("red"), await count("green")]).toEqual([red, green]);
-    expect(node.database.indexWaits).toEqual({ waits: 2, timeouts: 0 });
-  });
+  ])(
+    "responds only after the index is updated, and waits only once: %s with %s",
+    async (operation, _, input, red, green) => {
+      await start("synchronous");
+      await put("a", "red");
+      const release = hold();
+      const request = node.run(operation, input);
+      expect(await completes(request)).toBe(false);
+      release();
+      await request;
+      expect([await count("red"), await count("green")]).toEqual([red, green]);
+      expect(node.database.indexWaits).toEqual({ waits: 2, timeouts: 0 });
+    },
+  );
 
-  it("waits until the old row is deleted, when the new row is in another partition", async () => {
+  it("waits until the item's old index row is deleted, even if its new row is in another partition", async () => {
     await start("synchronous");
     await put("a", "red");
     const release = hold([await partitionOfRow()]);
@@ -116,7 +119,7 @@ describe("a write to a table with synchronous indexes", () => {
     expect(await count("red")).toBe(0);
   });
 
-  it("waits for an earlier write if it changes nothing itself or is a retry", async () => {
+  it("waits for the index update of an earlier write, even if it is itself a no-op or a retry", async () => {
     await start("synchronous");
     const release = hold();
     const transaction = { TransactItems: puts(MANY), ClientRequestToken: "token" };
@@ -137,7 +140,7 @@ describe("a write to a table with synchronous indexes", () => {
     expect(node.database.indexWaits).toEqual({ waits: 5, timeouts: 0 });
   });
 
-  it("succeeds after the wait if an index partition is unavailable, and then stops waiting for it", async () => {
+  it("succeeds after a timeout if an index partition is unavailable, and later writes do not wait for it", async () => {
     await start("synchronous");
     await put("a", "red");
     const release = hold([await partitionOfRow()]);
@@ -162,7 +165,7 @@ describe("a write to a table with synchronous indexes", () => {
     expect(node.database.indexWaits.timeouts).toBe(2);
   });
 
-  it("waits for rows that the feed has not loaded, because their partition is far behind", async () => {
+  it("still waits for its index update when that is queued behind a large backlog of other updates", async () => {
     await start("synchronous");
     const release = hold();
     const Item = (i: number): object => ({ ...item(`k${i}`, "red"), text: { S: "x".repeat(300_000) } });
@@ -176,7 +179,7 @@ describe("a write to a table with synchronous indexes", () => {
     expect(node.database.indexWaits.timeouts).toBe(0);
   });
 
-  it("responds before a short deadline", async () => {
+  it("stops waiting for the index in time to respond before the request's deadline", async () => {
     await start("synchronous");
     hold();
     const request = put("a", "red", { deadlineMs: node.clock.monotonicMs() + 100 });
@@ -196,7 +199,7 @@ describe("a write to a table with synchronous indexes", () => {
     expect(node.database.indexWaits).toEqual({ waits: 1, timeouts: 1 });
   });
 
-  it("sends no extra request if the table has no global index", async () => {
+  it("makes no request to check on index updates if the table has no global index", async () => {
     await start(undefined, "synchronous");
     await createTable(node, "Plain", "pk:S");
     const read = vi.spyOn(node.partitions, "read");
@@ -205,14 +208,14 @@ describe("a write to a table with synchronous indexes", () => {
   });
 });
 
-describe("the tag covey:indexes", () => {
+describe("the table tag covey:indexes, which makes index updates synchronous or asynchronous", () => {
   it.each<[string | undefined, IndexMode, boolean]>([
     [undefined, "asynchronous", false],
     [undefined, "synchronous", true],
     ["asynchronous", "synchronous", false],
     ["synchronous", "asynchronous", true],
   ])(
-    "with the value %s and the default %s makes indexes synchronous: %s",
+    "overrides the node's default if set (tag: %s, default: %s, synchronous: %s)",
     async (tag, mode, isSynchronous) => {
       await start(tag, mode);
       const read = vi.spyOn(node.partitions, "read");
@@ -247,7 +250,7 @@ describe("the tag covey:indexes", () => {
     expect(node.database.indexWaits.waits).toBe(1);
   });
 
-  it("rejects any other value", async () => {
+  it("is refused with a value other than synchronous or asynchronous", async () => {
     await start(undefined);
     const Tags = tags("sync");
     const error = {

@@ -143,7 +143,7 @@ function asFilter(node: Condition, values: Record<string, Value>): string {
 }
 
 describe("SELECT and Scan", () => {
-  it("find the same items", async () => {
+  it("return the same items for equivalent random conditions", async () => {
     let run = 0;
     await fc.assert(
       fc.asyncProperty(

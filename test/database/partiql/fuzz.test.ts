@@ -57,7 +57,7 @@ describe("fuzzing statements", () => {
     await createTable(node, "Things", "pk:S sk:N", { globalIndexes: ["by-group group:S - ALL"] });
   });
 
-  it("either runs or cleanly refuses any statement", async () => {
+  it("a random statement either runs or fails with a client error, never with an internal error", async () => {
     let ran = 0;
     await fc.assert(
       fc.asyncProperty(statement, parameters, async (Statement, values) => {
@@ -76,7 +76,7 @@ describe("fuzzing statements", () => {
     expect(ran).toBeGreaterThan(RUNS / 50);
   });
 
-  it("takes linear time on hostile input", async () => {
+  it("8 KB statements of deeply nested or repeated tokens are refused without hanging the parser", async () => {
     for (const part of [
       "(",
       "NOT ",

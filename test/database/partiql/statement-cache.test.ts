@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { cachedStatement } from "../../../database/partiql/statement-cache.js";
 
-it("parses each statement once", () => {
+it("the statement cache returns the same parsed statement for the same PartiQL text", () => {
   const text = "SELECT * FROM users";
   expect(cachedStatement(text)).toBe(cachedStatement(text));
 });

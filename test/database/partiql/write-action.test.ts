@@ -56,11 +56,11 @@ describe("converting a write statement to a transaction action", async () => {
         },
       },
     ],
-  ])("%s", (text, action) => {
+  ])("produces the equivalent TransactWriteItems action for %s", (text, action) => {
     expect(actionOf(text)).toEqual(action);
   });
 
-  it("asks for the item when its condition fails", () => {
+  it("passes ReturnValuesOnConditionCheckFailure on to the action", () => {
     expect(actionOf("DELETE FROM Things WHERE pk = 'a' AND sk = 1", "ALL_OLD")).toEqual({
       Delete: { TableName: "Things", Key: key, ReturnValuesOnConditionCheckFailure: "ALL_OLD" },
     });

@@ -30,7 +30,7 @@ describe("storage keys", () => {
     );
   });
 
-  it("order a collection by the index's sort key, then by the table's", () => {
+  it("of a local index sort an item collection by the index's sort key, then by the table's", () => {
     fc.assert(
       fc.property(indexAddress, bytes, bytes, (entry, indexSortKey, sortKey) => {
         const other = { ...entry, indexSortKey, sortKey };
@@ -41,7 +41,7 @@ describe("storage keys", () => {
     );
   });
 
-  it("fall within the key range of their own token and table, and no other", () => {
+  it("fall only within the key ranges of their own table and their own partition key hash", () => {
     fc.assert(
       fc.property(address, uint32, uint32, (item, a, b) => {
         const [first, last] = a < b ? [a, b] : [b, a];

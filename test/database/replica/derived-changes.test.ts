@@ -29,7 +29,7 @@ const DERIVED: DerivedData = {
   expiry: { id: FIRST_DERIVED_ID + 2, attribute: "ttl", state: "active" },
 };
 
-describe("a table's derived data", () => {
+describe("the index rows and stream records derived from a write", () => {
   let node: SingleNode;
   const put = (Item: object) => node.run("PutItem", { TableName: "Things", Item });
   const rowsOf = async (kind: number) => {
@@ -44,7 +44,7 @@ describe("a table's derived data", () => {
     await node.tables.change("Things", ({ table }) => ({ ...table, derived: DERIVED }));
   });
 
-  it("has a global index row while the item has all index keys, and loses it when one is removed", async () => {
+  it("include a global index row only while the item has all of the index's key attributes", async () => {
     const keys = { color: { S: "red" }, size: { N: "1" }, day: { S: "monday" } };
     await put(thing({ ...keys, more: { S: "x" } }));
     await node.feed();
@@ -58,7 +58,7 @@ describe("a table's derived data", () => {
     expect(await rowsOf(RecordKind.outbox)).toEqual([]);
   });
 
-  it("gets a stream record for each change of value, but none if attributes are only reordered", async () => {
+  it("include a stream record if the item changed, but not if its attributes were only reordered", async () => {
     await put(thing({ a: { N: "1" }, b: { N: "2" } }));
     await put(thing({ b: { N: "2" }, a: { N: "1" } }));
     await node.run("DeleteItem", { TableName: "Things", Key: thing({}) });
@@ -71,7 +71,7 @@ describe("a table's derived data", () => {
     ]);
   });
 
-  it("has an expiry row for the item's current expiry time", async () => {
+  it("include one TTL index row per item, which is removed when the TTL attribute stops being a number", async () => {
     await put(thing({ ttl: { N: "1800000000" } }));
     await put(thing({ ttl: { N: "1900000000" } }));
     expect(await rowsOf(RecordKind.expiry)).toHaveLength(1);
@@ -79,7 +79,7 @@ describe("a table's derived data", () => {
     expect(await rowsOf(RecordKind.expiry)).toEqual([]);
   });
 
-  it("is not written by a partition that has not adopted it", async () => {
+  it("include no TTL index row until the partition has applied the table's new TTL setting", async () => {
     await createTable(node, "Others", "pk:S");
     const other = (more: object) => node.run("PutItem", { TableName: "Others", Item: thing(more) });
     await other({ ttl: { N: "1" } });

@@ -9,7 +9,7 @@ import { createTable } from "../../support/tables.js";
 
 const TableName = "Things";
 
-it("a partition that lost its record of adopting a stream feeds it again on the next write", async () => {
+it("a partition that lost the log entry that enabled a stream resumes writing stream records on the next write", async () => {
   const node = new SingleNode({ partitionCount: 1 });
   const put = (value: string) =>
     node.run("PutItem", { TableName, Item: { pk: { S: "a" }, v: { S: value } } });

@@ -19,7 +19,7 @@ const TableName = "Things";
 const Key = { pk: { S: "a" } };
 const EXPIRY = FIRST_DERIVED_ID;
 
-describe("an expired item", () => {
+describe("an item that TTL is about to delete", () => {
   let node: SingleNode;
   let nowSecond: number;
   const put = (second: string) => node.run("PutItem", { TableName, Item: { ...Key, ttl: { N: second } } });
@@ -47,7 +47,7 @@ describe("an expired item", () => {
     await attach("active");
   });
 
-  it("leaves a change row in a table with an archive", async () => {
+  it("has its deletion recorded in the backup change log if the table has continuous backups", async () => {
     await put(`${nowSecond}`);
     await node.tables.change(TableName, ({ table }) =>
       withDerivedData(table, { ...derivedDataOf(table), archive: { id: "a", hasOldItems: false } }),
@@ -62,7 +62,7 @@ describe("an expired item", () => {
     expect(changes).toMatchObject([{ token, second: nowSecond, item: undefined }]);
   });
 
-  it("is deleted with its expiry row, and the stream attributes the deletion to the service", async () => {
+  it("is deleted with its TTL index row, and the stream attributes the deletion to the service", async () => {
     await put(String(nowSecond - 1));
     expect(await expire(nowSecond - 1)).toBe("written");
     expect(await isThere()).toBe(false);
@@ -74,25 +74,25 @@ describe("an expired item", () => {
     expect(heads.map(({ byService }) => byService)).toEqual([false, true]);
   });
 
-  it("is deleted in the second that its fractional expiry time falls in", async () => {
+  it("is deleted even if its expiry time has a fraction of a second", async () => {
     await put(`${nowSecond - 1}.75`);
     expect(await expire(nowSecond - 1)).toBe("written");
   });
 
-  it("stays when its time was extended meanwhile (X15)", async () => {
+  it("is kept if a write has extended its expiry time in the meantime (X15)", async () => {
     await put(String(nowSecond + 60));
     expect(await expire(nowSecond - 1)).toBe("conditionFailed");
     expect(await isThere()).toBe(true);
   });
 
-  it("stays until the agreed time reaches its expiry time (X16)", async () => {
+  it("is kept until the cluster's clock reaches its expiry time (X16)", async () => {
     await put(String(nowSecond + 1));
     expect(await expire(nowSecond + 1)).toBe("refused");
     node.clock.nowMs += 1_000;
     expect(await expire(nowSecond + 1)).toBe("written");
   });
 
-  it("stays if its table's expiry was disabled or replaced meanwhile", async () => {
+  it("is kept if the table's TTL was disabled or reconfigured in the meantime", async () => {
     await put(String(nowSecond - 1));
     expect(await expire(nowSecond - 1, EXPIRY + 2)).toBe("conditionFailed");
     await attach("closing");
@@ -100,7 +100,7 @@ describe("an expired item", () => {
     expect(await isThere()).toBe(true);
   });
 
-  it("is deleted once", async () => {
+  it("is deleted only once if the delete command is sent twice", async () => {
     await put(String(nowSecond - 1));
     await expire(nowSecond - 1);
     expect(await expire(nowSecond - 1)).toBe("conditionFailed");

@@ -24,7 +24,7 @@ async function nodeWithItems(count: number, bytes: number): Promise<SingleNode> 
 
 afterEach(() => vi.restoreAllMocks());
 
-it("a page with a high Limit does not read that many large rows", async () => {
+it("a Scan with a high Limit over large items fetches few more rows from storage than fit in a 1 MB page", async () => {
   const node = await nodeWithItems(300, 20_000);
   const scan = vi.spyOn(MemoryStore.prototype, "scan");
   const { ScannedCount } = await node.run("Scan", { TableName, Limit: 2_000, ConsistentRead: true });
@@ -32,7 +32,7 @@ it("a page with a high Limit does not read that many large rows", async () => {
   expect(scan.mock.calls.map(([, { limit }]) => limit)).toEqual([100]);
 });
 
-it("a large page is read over several event loop turns, even without a filter", async () => {
+it("a Scan of large items yields to the event loop while it reads a page, even without a filter", async () => {
   const node = await nodeWithItems(50, 20_000);
   const open = ValueKey.prototype.open;
   let [inTurn, most] = [0, 0];
@@ -55,14 +55,17 @@ it.each([
   ["Scan", { TableName, Select: "COUNT" }],
   ["Query", { ...QUERY, Select: "COUNT" }],
   ["ExecuteStatement", { Statement: "SELECT sk FROM Things" }],
-])("%s reports all the bytes that it read, even if it returns few", async (operation, input) => {
-  const node = await nodeWithItems(10, 20_000);
-  const work = { readBytes: 0 };
-  await node.run(operation, input, { work });
-  expect(Math.round(work.readBytes / 1_000)).toBe(200);
-});
+])(
+  "%s reports all the bytes that it read to admission control, even if it returns few",
+  async (operation, input) => {
+    const node = await nodeWithItems(10, 20_000);
+    const work = { readBytes: 0 };
+    await node.run(operation, input, { work });
+    expect(Math.round(work.readBytes / 1_000)).toBe(200);
+  },
+);
 
-it("short work gets the time slice before long work has finished", async () => {
+it("a short task gets its turn on the CPU before a long task that started earlier has finished", async () => {
   const clock = new ManualClock();
   const slice = new TimeSlice(clock);
   const steps: string[] = [];

@@ -27,7 +27,7 @@ async function nodeWithItems(): Promise<SingleNode> {
 
 afterEach(() => vi.restoreAllMocks());
 
-describe("reads from memory", () => {
+describe("a node's in-memory row cache", () => {
   it.each([
     ["GetItem", "of an item", { TableName, Key: keyOf(1) }],
     ["GetItem", "of no item", { TableName, Key: keyOf(99) }],
@@ -35,7 +35,7 @@ describe("reads from memory", () => {
     ["Query", "backwards", { ...QUERY, ScanIndexForward: false, Limit: 3, ExclusiveStartKey: keyOf(9) }],
     ["Query", "of a local index", { ...QUERY, IndexName: "local", Select: "ALL_ATTRIBUTES" }],
     ["Query", "of a global index", { ...QUERY, IndexName: "global", ProjectionExpression: "sk" }],
-  ])("a repeated %s %s needs neither replication nor decryption", async (operation, _, input) => {
+  ])("serves a repeated %s %s without a replica read or decryption", async (operation, _, input) => {
     const node = await nodeWithItems();
     const first = await node.run(operation, input);
     const spies = [vi.spyOn(node.partitions, "read"), vi.spyOn(ValueKey.prototype, "open")];
@@ -43,14 +43,14 @@ describe("reads from memory", () => {
     for (const spy of spies) expect(spy).not.toHaveBeenCalled();
   });
 
-  it("a write does not decrypt the item that this node has sealed", async () => {
+  it("lets a write replace an item that this node encrypted without decrypting it", async () => {
     const node = await nodeWithItems();
     const open = vi.spyOn(ValueKey.prototype, "open");
     await node.run("PutItem", { TableName, Item: itemOf(1, "new") });
     expect(open).not.toHaveBeenCalled();
   });
 
-  it("a cached decrypted row is not served after an update, or once the table's keys are gone", async () => {
+  it("does not serve a decrypted row after an update, or once the table's encryption keys are gone", async () => {
     const node = await nodeWithItems();
     const query = { ...QUERY, IndexName: "global", Limit: 1 };
     await node.run("Query", query);
@@ -63,7 +63,7 @@ describe("reads from memory", () => {
     );
   });
 
-  it("a Scan adds nothing to memory", async () => {
+  it("is not filled by a Scan", async () => {
     const node = await nodeWithItems();
     const before = node.cache.stats;
     expect((await node.run("Scan", { TableName, IndexName: "global" })).Count).toBe(40);
@@ -71,7 +71,7 @@ describe("reads from memory", () => {
     expect(node.cache.stats).toEqual({ ...before, hits: before.hits + 1 });
   });
 
-  it("the tag covey:cache = off bypasses memory, which is not stale when the tag is removed", async () => {
+  it("is bypassed while a table has the tag covey:cache = off, and is not stale after the tag is removed", async () => {
     const node = await nodeWithItems();
     const ResourceArn = (await node.run("DescribeTable", { TableName })).Table.TableArn;
     await node.run("Query", QUERY);

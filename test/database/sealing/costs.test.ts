@@ -6,7 +6,7 @@ import { createTable } from "../../support/tables.js";
 const TableName = "Things";
 const Key = { pk: { S: "a" } };
 
-it("a write whose sealed index rows would not fit in a message between nodes is refused", async () => {
+it("a write is refused if its encrypted index rows would not fit in one message between nodes", async () => {
   const put = async (encryptAtRest: boolean, character: string) => {
     const node = new SingleNode({ partitionCount: 1, encryptAtRest });
     const globalIndexes = Array.from({ length: 14 }, (_, i) => `index${i} color:S - ALL`);
@@ -20,7 +20,7 @@ it("a write whose sealed index rows would not fit in a message between nodes is 
   expect([await put(false, "\u0001"), await put(true, "x")]).toEqual([{}, {}]);
 });
 
-it("a count decrypts no item, and an update does not decrypt the partition key", async () => {
+it("a Scan with Select = COUNT decrypts no item, and UpdateItem does not decrypt the partition key", async () => {
   const node = new SingleNode({ partitionCount: 1, cacheBytes: 0 });
   await createTable(node, TableName, "pk:S");
   await node.run("PutItem", { TableName, Item: Key });

@@ -116,8 +116,8 @@ async function prepare(pk: string): Promise<Uint8Array> {
 
 beforeEach(() => start());
 
-describe("key rotation", () => {
-  it("applies to new writes, and a reseal rewrites older rows without changing anything else", async () => {
+describe("encryption key rotation", () => {
+  it("applies to new writes, and re-encrypting the older rows changes nothing but their encryption key", async () => {
     for (let i = 0; i < 40; i++) await put(`k${i}`, "x".repeat(40_000));
     await node.feed();
     expect(await rotation.rotate(TableName)).toEqual({ keyId: 2, otherKeys: 1 });
@@ -145,7 +145,7 @@ describe("key rotation", () => {
     expect(await state()).toEqual(before);
   });
 
-  it("uses a key only when every member has it", async () => {
+  it("starts using the new key only when every node has it", async () => {
     behind = ["n3"];
     const ticks = setInterval(() => node.clock.advance(100));
     await expect(rotation.rotate(TableName).finally(() => clearInterval(ticks))).rejects.toThrow(
@@ -157,7 +157,7 @@ describe("key rotation", () => {
     expect(await rotation.rotate(TableName)).toEqual({ keyId: 2, otherKeys: 1 });
   });
 
-  it("does not reuse the id of a key that an unsafe recovery has lost", async () => {
+  it("does not reuse the id of a key that was lost when the cluster's metadata was rolled back", async () => {
     const { key, value } = node.group.get("table/Things")!;
     const lost = await rotation.rotate(TableName);
     await node.group.compareAndSet([{ key, value, expectedVersion: node.group.get(key)!.version }]);
@@ -166,13 +166,13 @@ describe("key rotation", () => {
     expect(await node.run("GetItem", { TableName, Key: keyOf("a") })).toEqual({ Item: itemOf("a") });
   });
 
-  it("of the cluster secret does not query the system group for tables that are already rewrapped", async () => {
+  it("of the cluster secret makes no per-table metadata request if the table keys are already rewrapped", async () => {
     const refresh = vi.spyOn(node.group, "refresh");
     expect(await rotation.rewrap()).toBe(0);
     expect(refresh).toHaveBeenCalledOnce();
   });
 
-  it("of the cluster secret rewraps all keys", async () => {
+  it("of the cluster secret rewraps all table encryption keys, so that the old secret is no longer needed", async () => {
     await rotation.rotate(TableName);
     const secret = new ClusterSecret();
     node.secrets.replace([secret, node.secrets.first]);
@@ -184,7 +184,7 @@ describe("key rotation", () => {
 });
 
 describe("a node", () => {
-  it("waits for a table key that it has not learned of yet", async () => {
+  it("that lacks a table's newest encryption key fails reads as retryable and postpones writes", async () => {
     const [lagging, earlier] = [frozenCatalog(), table()];
     await rotation.rotate(TableName);
     await put("b");
@@ -210,7 +210,7 @@ describe("a node", () => {
     expect(Buffer.from(openResult(earlier, command, result)).toString()).toContain("{}");
   });
 
-  it("waits for a cluster secret that it does not have yet", async () => {
+  it("that lacks the cluster secret for a table's encryption keys fails reads and postpones writes until it has it", async () => {
     const [other, all] = [frozenCatalog(), node.secrets.all];
     node.secrets.replace([new ClusterSecret()]);
     await expect(read(other, "a")).rejects.toThrow(`it needs the cluster secret ${all[0]!.fingerprint}`);
@@ -220,7 +220,7 @@ describe("a node", () => {
     expect(await evaluate(other, encodeCommand(update("b")))).toBe("write");
   });
 
-  it("distinguishes a new table from a deleted one, and finishes transactions on the deleted one", async () => {
+  it("that does not know a table says unavailable if it is new, not found if deleted, yet finishes its transactions", async () => {
     const gone = { byId: () => undefined, hasIssued: () => true };
     await expect(read({ ...gone, hasIssued: () => false }, "a")).rejects.toMatchObject({
       code: "ServiceUnavailable",
@@ -230,7 +230,7 @@ describe("a node", () => {
   });
 });
 
-describe("a row on disk", () => {
+describe("an encrypted row on disk", () => {
   // Disable the cache, which would still hold the unaltered row.
   beforeEach(() => start(true, 0));
 
@@ -249,7 +249,7 @@ describe("a row on disk", () => {
           .get(rowKey("b"))
           .then((other) => node.partitions.rewrite(rowKey("a"), () => other!)),
     ],
-  ])("%s is refused", async (_, alter) => {
+  ])("is refused as tampered with if it is replaced by a row %s", async (_, alter) => {
     await put("b");
     await alter();
     for (const operation of ["GetItem", "UpdateItem", "Scan"])
@@ -258,7 +258,7 @@ describe("a row on disk", () => {
     expect(await rotation.reseal(TableName, undefined, 1)).toMatchObject({ resealed: 3, unreadable: 1 });
   });
 
-  it("that was altered does not make a decided transaction skip its write", async () => {
+  it("that was tampered with makes a committed transaction postpone its write instead of skipping it", async () => {
     const finish = await prepare("a");
     await flip("a");
     expect(await evaluate(node.tables, finish)).toBe("tooEarly");
@@ -267,7 +267,7 @@ describe("a row on disk", () => {
   });
 });
 
-it("an encrypted table's tokens keep their partition bits, and the other bits are keyed and uniform", () => {
+it("encryption keeps the bits of a key's hash that select the partition, and scrambles the others uniformly", () => {
   const counts = new Array<number>(8).fill(0);
   let same = 0;
   for (let i = 0; i < 4_000; i++) {
@@ -280,7 +280,7 @@ it("an encrypted table's tokens keep their partition bits, and the other bits ar
   expect(Math.min(...counts)).toBeGreaterThan(420);
 });
 
-it("commands and the hashes of transactions cannot be computed without the key", async () => {
+it("with encryption, write commands are masked and a transaction's request hash differs from the plain one", async () => {
   const sent = async (encryptAtRest: boolean) => {
     await start(encryptAtRest);
     const write = vi.spyOn(node.partitions, "write");
@@ -298,7 +298,7 @@ it("commands and the hashes of transactions cannot be computed without the key",
   expect(sealed.hash).not.toEqual(plain.hash);
 });
 
-it("a table without keys works, and nothing claims that it is encrypted", async () => {
+it("with encryption at rest off, tables work in plaintext, and requests for SSE or key rotation are refused", async () => {
   await start(false);
   expect(Buffer.from((await view().get(rowKey("a")))!).toString()).toContain("secret");
   expect(await node.run("GetItem", { TableName, Key: keyOf("a") })).toEqual({ Item: itemOf("a") });

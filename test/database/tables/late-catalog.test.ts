@@ -89,7 +89,7 @@ test("a lagging copy of the catalog never shows a change without the earlier one
   expect([...seen]).toEqual(["1 tags, 1 tables", "1 tags, 2 tables", "2 tags, 2 tables"]);
 });
 
-test("a slow DeleteTable spares a new table of the same name", async () => {
+test("a slow DeleteTable does not delete a new table of the same name", async () => {
   await run(n2, "CreateTable", TABLE);
   const resume = stallCatalog();
   const deleted = send(n1, "DeleteTable", { TableName });
@@ -161,12 +161,12 @@ describe("a node that cannot read its copy of the catalog in time", () => {
     stallCatalog();
   });
 
-  test("does not say that a committed change had no effect", async () => {
+  test("reports an unknown outcome, not a failure, for an UpdateTable that did commit", async () => {
     expect(await protect(n1, true)).toMatchObject({ code: "InternalServerError", outcome: "unknown" });
     expect(isProtected()).toBe(true);
   });
 
-  test("says that a change it never sent had no effect", async () => {
+  test("reports that an UpdateTable had no effect if it never submitted the change", async () => {
     await protect(n2, true);
     expect(await protect(n1, false)).toMatchObject({ code: "ServiceUnavailable", outcome: "none" });
     expect(isProtected()).toBe(true);
@@ -189,7 +189,7 @@ describe("a node with a stale catalog", () => {
 
   beforeEach(() => run(n2, "CreateTable", TABLE));
 
-  test("deletes a table that is no longer protected", async () => {
+  test("deletes a table whose deletion protection another node has just turned off", async () => {
     await run(n2, "UpdateTable", PROTECTED);
     const unprotect = () => run(n2, "UpdateTable", { ...PROTECTED, DeletionProtectionEnabled: false });
     expect(await sendAfter(unprotect, "DeleteTable", { TableName })).toMatchObject({
@@ -197,7 +197,7 @@ describe("a node with a stale catalog", () => {
     });
   });
 
-  test("creates a table under a name that is free again", async () => {
+  test("creates a table under the name of one that another node has just deleted", async () => {
     const drop = () => run(n2, "DeleteTable", { TableName }).then(untilForgotten);
     expect(await sendAfter(drop, "CreateTable", TABLE)).toMatchObject({
       TableDescription: { TableStatus: "CREATING" },
@@ -206,10 +206,10 @@ describe("a node with a stale catalog", () => {
 });
 
 describe.each([
-  ["lost its store", undefined],
-  ["restarted with a user but not its group", "identity/a"],
-  ["restarted with the count of tables but not the table", "table-id"],
-])("a node that %s", (_what, lastRecord) => {
+  ["lost its disk", undefined],
+  ["restarted with an IAM user copied but not the user's group", "identity/a"],
+  ["restarted with the table id counter copied but not the table", "table-id"],
+])("a node that is still copying the cluster's metadata after it %s", (_what, lastRecord) => {
   beforeEach(async () => {
     await run(n2, "CreateTable", TABLE);
     await run(n2, "PutItem", { TableName, Item: Key });
@@ -256,7 +256,7 @@ describe.each([
     expect(await getItem(n1)).toEqual({ Item: Key });
   });
 
-  test("lists tables and streams only when it has them all", async () => {
+  test("answers ListTables and ListStreams only once its copy is complete", async () => {
     const lists = Promise.all([send(n1, "ListTables", {}), send(n1, "ListStreams", {})]);
     isTransferHeld = false;
     expect(await world.within(30_000, lists)).toMatchObject([

@@ -13,7 +13,7 @@ import { createTable } from "../../support/tables.js";
 const PARTITIONS = 4;
 const TABLE_KEY = "table/Things";
 
-describe("a catalog that has lost its newest entries", () => {
+describe("after the table catalog has lost its newest changes, including a new index", () => {
   let node: SingleNode;
   let time: ReturnType<typeof setInterval>;
   const put = (id: number) =>
@@ -61,12 +61,12 @@ describe("a catalog that has lost its newest entries", () => {
     clearInterval(time);
   });
 
-  it("accepts writes again, and partitions adopt its current revision", async () => {
+  it("the table accepts writes again, and its partitions switch to the catalog's current definition", async () => {
     await put(11);
     await expect.poll(() => derivedDataOf(table()).adopted).toBe(derivedDataOf(table()).revision);
   });
 
-  it("backfills a new index without showing rows of the lost index", async () => {
+  it("another new index is backfilled without any rows of the lost index", async () => {
     await createIndex("size");
     await untilActive();
     const { id } = derivedDataOf(table()).globalIndexes[0]!;
@@ -79,7 +79,7 @@ describe("a catalog that has lost its newest entries", () => {
       expect(Buffer.from(jsonOfRow(node.tables, key, value)).toString()).toContain("size");
   });
 
-  it("gives a new table an id that no lost one had", async () => {
+  it("a new table gets an id that no lost table could have had", async () => {
     const lost = table().id + 1;
     await createTable(node, "Others", "pk:S");
     expect(node.tables.usable("Others").id).toBeGreaterThan(lost);

@@ -5,7 +5,7 @@ import { TableKeyring } from "../../../access/sealing/table-keyring.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 
-it("a cached partition key is sealed once, and is not shared between types or table keys", async () => {
+it("the partition key cache encrypts a value once, separately for each attribute type and encryption key", async () => {
   const node = new SingleNode({ partitionCount: 1 });
   await createTable(node, "Things", "pk:S");
   const table = node.tables.usable("Things");

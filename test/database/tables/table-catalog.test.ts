@@ -24,7 +24,7 @@ describe("the table catalog", () => {
     expect(node.tables.hasIssued(Math.max(...ids) + 1)).toBe(false);
   });
 
-  it("keeps a table's id when the table is changed, and gives no id twice", async () => {
+  it("keeps a table's id when the table is updated, and does not reuse the id of a deleted table", async () => {
     await createTable(node, "abc", "id:S");
     const { id } = node.tables.usable("abc");
     await node.run("UpdateTable", { TableName: "abc", DeletionProtectionEnabled: true });
@@ -36,7 +36,7 @@ describe("the table catalog", () => {
     expect(node.tables.usable("abc").id).toBe(id + 1);
   });
 
-  it("follows a transfer that brings other tables under the same names, versions and ids (R40)", async () => {
+  it("reloads tables when a snapshot from a peer replaces them, even if their versions look unchanged (R40)", async () => {
     const other = new SingleNode();
     for (const name of ["abc", "def"]) await createTable(node, name, "id:S");
     for (const name of ["def", "abc"]) await createTable(other, name, "key:S");
@@ -59,7 +59,7 @@ describe("the table catalog", () => {
     }
   });
 
-  it("treats a table's initial derived data as repaired, but not derived data from before a recovery", async () => {
+  it("after a recovery with data loss, marks only newly added indexes and streams as needing no repair", async () => {
     let recovery = 0;
     const tables = new TableCatalog(node.group, () => recovery);
     await Promise.all(["old", "plain"].map((name) => createTable(node, name, "id:S")));
@@ -87,7 +87,7 @@ describe("the table catalog", () => {
     expect(attempts.map(({ status }) => status).sort()).toEqual(["fulfilled", "rejected", "rejected"]);
   });
 
-  it("releases a deleted table although its record changes at that moment", async () => {
+  it("retries removing a deleted table's record if a concurrent change to that record gets in first", async () => {
     await createTable(node, "abc", "id:S");
     const { table } = await node.tables.change("abc", (old) => ({ ...old.table, deletedAtMs: 1 }));
     const { value, version } = node.group.get("table/abc")!;
@@ -101,14 +101,14 @@ describe("the table catalog", () => {
     expect(node.tables.all()).toEqual([]);
   });
 
-  it("does not treat a table as deleted if it has seen only the id counter and not the table", async () => {
+  it("does not treat a table as deleted if its id has been allocated but its record has not arrived yet", async () => {
     await createTable(node, "abc", "id:S");
     const { id } = node.tables.usable("abc");
     node.group.version = 0;
     expect(new TableCatalog(node.group).hasIssued(id)).toBe(false);
   });
 
-  it("closes many deleted tables in a partition with one write", async () => {
+  it("marks 100 concurrently deleted tables as deleted with a single write per partition", async () => {
     const closer = new TableCloser(node.partitions);
     let writes = 0;
     node.partitions.intercept = () => writes++;
@@ -119,7 +119,7 @@ describe("the table catalog", () => {
     expect(await closer.close(7)).toHaveLength(node.partitions.map.all.length);
   });
 
-  it("tries again soon when the rows of a deleted table could not be deleted", async () => {
+  it("retries within seconds if deleting the rows of a deleted table fails", async () => {
     await createTable(node, "abc", "id:S");
     node.database.start();
     let isRefusing = true;

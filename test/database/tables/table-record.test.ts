@@ -19,13 +19,13 @@ function rewrite(members: object): Promise<unknown> {
   return node.group.compareAndSet([{ key, expectedVersion: record.version, value }]);
 }
 
-it("a malformed table record is refused with its name and the invalid member", async () => {
+it("a malformed table record in the catalog causes an error that names the record and the invalid field", async () => {
   const problem = /record table\/abc is malformed: key\.partition\.type: /;
   await expect(rewrite({ key: { partition: { name: "id", type: "BOOL" } } })).rejects.toThrow(problem);
   expect(() => new TableCatalog(node.group)).toThrow(problem);
 });
 
-it("a definition that no node could read back is never committed", async () => {
+it("a table definition that would fail to decode is never committed to the catalog", async () => {
   const { version } = node.group;
   const change = node.tables.change("abc", ({ table }) => ({ ...table, deletedAtMs: NaN }));
   await expect(change).rejects.toThrow(/deletedAtMs/);

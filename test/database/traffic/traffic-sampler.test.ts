@@ -24,7 +24,7 @@ describe("the traffic sampler", () => {
   }
 
   it.each([10, 1_000, 20_000])(
-    "finds a key with a tenth of %i requests a second within 10 s, and forgets it within 10 s (H2)",
+    "reports a key that gets 10% of %i requests a second as hot within 10 s, and drops it 10 s after it cools (H2)",
     async (perSecond) => {
       const { sampler, run } = await start();
       run(3, perSecond, Infinity);
@@ -39,14 +39,14 @@ describe("the traffic sampler", () => {
     },
   );
 
-  it("is not fooled by a key that recurs at the sampling rate (H1)", async () => {
+  it("estimates a key's share of requests correctly even if the key recurs in step with the sampling (H1)", async () => {
     const { sampler, run } = await start();
     run(10, 20_000, 16);
     expect(sampler.report().keys[0]!.reads / 20_000).toBeCloseTo(1 / 16, 1);
   });
 });
 
-describe("every operation on items", () => {
+describe("hot key statistics", () => {
   const Key = { id: { S: "a" }, n: { N: "1" } };
   const one = { TableName: "chat", Key };
   const put = { TableName: "chat", Item: Key };
@@ -76,21 +76,24 @@ describe("every operation on items", () => {
     ["BatchExecuteStatement", { Statements: [remove] }, "writes"],
     ["ExecuteTransaction", { TransactStatements: [select] }, "reads"],
     ["ExecuteTransaction", { TransactStatements: [remove] }, "writes"],
-  ])("counts its key once: %s %j", async (operation, input, access, index) => {
-    const node = new SingleNode();
-    await createTable(node, "chat", "id:S n:N", { globalIndexes: ["by_author author:S - ALL"] });
-    // Later reads come from the row cache.
-    for (let i = 0; i < 5; i++) await node.run(operation, input);
-    const { inspector } = node.database;
-    const { keys } = inspector.traffic.report();
-    expect(keys).toMatchObject([{ reads: 0, writes: 0, [access]: 1 }]);
-    expect(inspector.name(keys[0]!)).toMatchObject({ table: "chat", index, key: [{ value: { S: "a" } }] });
-  });
+  ])(
+    "count a request's partition key once, as a read or a write: %s %j",
+    async (operation, input, access, index) => {
+      const node = new SingleNode();
+      await createTable(node, "chat", "id:S n:N", { globalIndexes: ["by_author author:S - ALL"] });
+      // Later reads come from the row cache.
+      for (let i = 0; i < 5; i++) await node.run(operation, input);
+      const { inspector } = node.database;
+      const { keys } = inspector.traffic.report();
+      expect(keys).toMatchObject([{ reads: 0, writes: 0, [access]: 1 }]);
+      expect(inspector.name(keys[0]!)).toMatchObject({ table: "chat", index, key: [{ value: { S: "a" } }] });
+    },
+  );
 
   it.each([
     ["Scan", { TableName: "chat" }],
     ["ExecuteStatement", { Statement: "SELECT * FROM chat" }],
-  ])("counts a scan once in each partition: %s", async (operation, input) => {
+  ])("count a full table scan as one access to each partition: %s", async (operation, input) => {
     const node = new SingleNode({ partitionCount: 4 });
     await createTable(node, "chat", "id:S");
     await node.run(operation, input);

@@ -57,7 +57,7 @@ async function covey(node: DevNode, line: string, nowMs?: number): Promise<strin
   return printed;
 }
 
-it("brings back a deleted table, and names the missing object of a damaged backup", async () => {
+it("covey restore brings back a deleted table, and covey backup verify names a backup's missing object", async () => {
   await covey(old, "table create carts --key id:N");
   await covey(old, `put carts '{"id":3}'`);
   await covey(old, "backup create carts only");
@@ -79,7 +79,7 @@ it("brings back a deleted table, and names the missing object of a damaged backu
   );
 });
 
-it("runs every example in the help of backup and restore", async () => {
+it("every example in the --help of covey backup and covey restore works", async () => {
   const names = [
     "pitr",
     "create",
@@ -183,6 +183,6 @@ it.each([
   ["restore nothing", 'there is no table "nothing", and no backup of it'],
   ["restore orders --dry-run", "are for a whole cluster"],
   ["restore --to copy", "--to is for one table"],
-])("refuses %s", async (line, message) => {
+])("the CLI fails with an explanation for: covey %s", async (line, message) => {
   expect(await covey(old, line)).toMatch(new RegExp(`^error: .*${message}`));
 });

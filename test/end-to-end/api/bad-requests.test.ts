@@ -298,7 +298,7 @@ describe("a real node", () => {
     expect(response.headers.get("x-amzn-requestid")).toMatch(/^\w+/);
   });
 
-  it("has stored nothing from the refused requests", async () => {
+  it("has stored no item after all the invalid requests in this file", async () => {
     const client = sdkClient(nodes().http[0]!);
     expect(await scanCount(client, TABLE)).toBe(0);
     client.destroy();

@@ -17,7 +17,7 @@ const { startCovey } = createRequire(import.meta.url)(
 
 const ARN = "arn:aws:dynamodb:us-east-1:000000000000:table";
 
-it("covey dev throttles over HTTP and gRPC, also on retries, and does not count as overloaded", async () => {
+it("requests over a table's capacity are throttled over HTTP and gRPC, and not counted as node overload", async () => {
   const covey = await startCovey({ flags: ["--enforce-provisioned", "true"] });
   const sdk = new DynamoDBClient({ ...covey.config, maxAttempts: 2 });
   const client = new CoveyClient({

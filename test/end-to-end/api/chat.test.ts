@@ -4,7 +4,7 @@ import { chat } from "../../../examples/chat.js";
 import { useNodes } from "../support/use-nodes.js";
 
 /** Each test uses its own table, because a name stays taken while its table is being deleted. */
-describe("the chat application", () => {
+describe("the example chat application", () => {
   const nodes = useNodes();
 
   it.each([0, 1, 2])("works through the AWS SDK at node %i", async (i) => {

@@ -51,7 +51,7 @@ describe("the package covey-client, installed in an empty folder", () => {
     ]);
   });
 
-  it("does not contain the messages between nodes", async () => {
+  it("does not contain the protobuf definitions of the internal node-to-node protocol", async () => {
     const installed = join(folder, "node_modules", "covey-client");
     const files = (await readdir(installed, { recursive: true })).filter((name) => /\.(js|ts)$/.test(name));
     expect(files).toContain(join("proto", "generated", "covey.js"));

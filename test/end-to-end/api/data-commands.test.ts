@@ -68,7 +68,7 @@ async function covey(line: string, terminal: Terminal = {}): Promise<string> {
   return chunks.join("");
 }
 
-it("runs every example in the help of table, put, get, query, scan, delete, sql and sample", async () => {
+it("every example in the --help of covey table, put, get, query, scan, delete, sql and sample works", async () => {
   const { program, chunks } = createProgram({});
   const printed: Record<string, string> = {};
   for (const command of program.commands.flatMap((one) => (one.commands.length > 0 ? one.commands : [one]))) {
@@ -94,7 +94,7 @@ it("runs every example in the help of table, put, get, query, scan, delete, sql 
   expect(await covey("scan sessions --limit 1")).toContain("csrf_token");
 });
 
-describe("a table with items", () => {
+describe("the CLI, on a table with items,", () => {
   beforeAll(async () => {
     await covey("table create words --key id:N,word:S");
     for (const word of ["a", "a and b", "ab", "b", "c"])
@@ -111,12 +111,12 @@ describe("a table with items", () => {
     [`--sort 'between "a and b" and b'`, "a and b|ab|b"],
     [`--sort 'begins_with "a "'`, "a and b"],
     ["--reverse --limit 2", "c|b"],
-  ])("queries with %s", async (flags, words) => {
+  ])("returns the matching items for covey query with %s", async (flags, words) => {
     const items = JSON.parse(await covey(`query words -1 ${flags} --output json`)) as { word: string }[];
     expect(items.map(({ word }) => word).join("|")).toBe(words);
   });
 
-  it("keeps 38 digits, sets and binary values", async () => {
+  it("preserves 38-digit numbers, sets and binary values through put and get", async () => {
     const values = `[0.${DIGITS},null,false,"",{"isLosslessNumber":true}]`;
     await covey("put words", { input: `{"id":${DIGITS},"word":"x","v":${values}}` });
     expect(await covey(`get words ${DIGITS} x --attributes v`)).toBe(`{"v":${values}}\n`);
@@ -129,7 +129,7 @@ describe("a table with items", () => {
     );
   });
 
-  it("prints a table on a terminal, and escapes control characters there in every format", async () => {
+  it("prints results in columns on a terminal, and escapes control characters in every output format", async () => {
     await covey(String.raw`put words '{"id": 3, "word": "x", "a\u0007": "\u001b[2J\n\u009b"}'`);
     expect((await covey("query words 3", { isTTY: true })).split("\n")).toEqual([
       String.raw`id  word  a\u0007`,
@@ -162,7 +162,7 @@ describe("a table with items", () => {
     ["delete words -1 a", "canceled"],
     ["table list --endpoint ftp://a", "is not a URL"],
     ["table list --endpoint 127.0.0.1:1", "cannot reach http://127.0.0.1:1 "],
-  ])("refuses %s and changes nothing", async (line, message) => {
+  ])("fails with an explanation and changes nothing for: covey %s", async (line, message) => {
     const before = await covey("scan words");
     const error = await covey(line).catch((thrown: unknown) => thrown);
     expect(error).toBeInstanceOf(CommandError);
@@ -171,7 +171,7 @@ describe("a table with items", () => {
   });
 });
 
-it("reads and empties a table of several pages", async () => {
+it("covey scan, query and table empty handle a table whose items span several result pages", async () => {
   await covey("table create big --key p:B,n:N --deletion-protection");
   for (let n = 0; n < 30; n++) {
     const item = {
@@ -194,7 +194,7 @@ it("reads and empties a table of several pages", async () => {
   expect(await covey("scan big --output json")).toBe("[]\n");
 });
 
-it("says what is wrong with an endpoint of the wrong kind", async () => {
+it("the CLI explains the problem if --endpoint is not a DynamoDB server, or uses https for a plain port", async () => {
   const web = createServer((_, response) => response.writeHead(404).end("Not found")).listen(0, "127.0.0.1");
   onTestFinished(() => void web.close());
   await once(web, "listening");
@@ -206,14 +206,14 @@ it("says what is wrong with an endpoint of the wrong kind", async () => {
   );
 });
 
-it("keeps an attribute named __proto__", async () => {
+it("covey put and covey scan preserve an attribute named __proto__", async () => {
   await covey("table create odd --key id:N");
   await covey(`put odd '{"id": 1, "__proto__": 2, "m": {"__proto__": 3}}'`);
   expect(await covey("scan odd")).toContain('"__proto__":2');
   expect(await covey("scan odd --attributes m")).toBe('{"m":{"__proto__":3}}\n');
 });
 
-it("shows on a terminal what each change did to an item", async () => {
+it("covey tail shows on a terminal which attributes each stream record changed", async () => {
   await covey("table create watched --key id:N --stream new-and-old-images");
   await covey(`put watched '{"id": 1, "same": 0, "n": 1}'`);
   await covey(String.raw`put watched '{"id": 1, "same": 0, "n": 2, "s\u001b": "x"}'`);
@@ -224,7 +224,7 @@ it("shows on a terminal what each change did to an item", async () => {
   ]);
 });
 
-it("covey table update applies each change to indexes, the stream and TTL", async () => {
+it("covey table update adds and removes indexes, and turns the stream and TTL on and off", async () => {
   await covey("table create changed --key a:S,b:N --local-index near=a:S,c:S --index old=c:S");
   await covey(
     "table update changed --remove-index old --add-index new=d:N --stream keys-only --ttl until --yes",
@@ -237,7 +237,7 @@ it("covey table update applies each change to indexes, the stream and TTL", asyn
   expect(await covey("table describe changed --output csv")).toContain("stream,off\nTTL attribute,none\n");
 });
 
-describe("the bundled program", () => {
+describe("the bundled covey CLI", () => {
   function listTables(
     variables: NodeJS.ProcessEnv,
     awsConfig = "",
@@ -258,21 +258,21 @@ describe("the bundled program", () => {
     expect(listTables({ COVEY_HTTP_PORT: new URL(db.endpoint).port })).toEqual({ status: 0, stderr: "" });
   });
 
-  it("takes the endpoint and credentials from a profile", () => {
+  it("takes the endpoint and credentials from an AWS profile", () => {
     const key = JSON.stringify({ Version: 1, AccessKeyId: "a", SecretAccessKey: "b" });
     const config = `[profile p]\nendpoint_url = ${db.endpoint}\ncredential_process = echo '${key}'\n`;
     expect(listTables({ AWS_PROFILE: "p" }, config)).toEqual({ status: 0, stderr: "" });
     expect(listTables({ AWS_PROFILE: "q" }, config).stderr).toMatch(/^covey: .*profile "q".*\n$/);
   });
 
-  it("prefers --profile to the environment", () => {
+  it("prefers --profile to the AWS environment variables", () => {
     const config = `[profile p]\nendpoint_url = ${db.endpoint}\naws_access_key_id = a\naws_secret_access_key = b\n`;
     const variables = { AWS_PROFILE: "other", AWS_ACCESS_KEY_ID: "c", AWS_SECRET_ACCESS_KEY: "d" };
     expect(listTables(variables, config, ["--profile", "p"])).toEqual({ status: 0, stderr: "" });
     expect(listTables(variables, config, ["--profile", "q"]).stderr).toMatch(/^covey: .*profile "q".*\n$/);
   });
 
-  it("does not go to AWS when only a region and credentials are set", () => {
+  it("connects to the local node, not to AWS, when only a region and credentials are set", () => {
     const aws = { AWS_REGION: "eu-west-1", AWS_ACCESS_KEY_ID: "a", AWS_SECRET_ACCESS_KEY: "b" };
     expect(listTables({ ...aws, COVEY_HTTP_PORT: "1" })).toEqual({
       status: 1,

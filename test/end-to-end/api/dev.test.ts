@@ -36,7 +36,7 @@ function table(TableName: string, more: Partial<CreateTableInput> = {}): CreateT
   };
 }
 
-describe("startCovey", () => {
+describe("the local node that startCovey() starts for an application's tests", () => {
   let db: testing.Covey;
   let client: DynamoDB;
   beforeAll(async () => {
@@ -70,7 +70,7 @@ describe("startCovey", () => {
     expect((await client.listTagsOfResource({ ResourceArn: TableDescription!.TableArn })).Tags).toEqual([]);
   });
 
-  it(`shows the latest write in each of ${QUERIES} index queries`, async () => {
+  it(`updates global indexes synchronously: each of ${QUERIES} queries sees the write before it`, async () => {
     const key = (AttributeName: string) => [{ AttributeName, KeyType: "HASH" as const }];
     await client.createTable(
       table("items", {
@@ -115,7 +115,7 @@ describe("startCovey", () => {
     expect(await count()).toBe(1);
   });
 
-  it("deletes only the items that are due after advanceTime, and streams them through one shard", async () => {
+  it("deletes only the items whose TTL has passed after advanceTime(), and streams the deletions in one shard", async () => {
     await createExpiring();
     await Promise.all([putExpiring("soon", HOUR_MS), putExpiring("later", 3 * HOUR_MS)]);
     const streams = new DynamoDBStreams(db.config);
@@ -135,7 +135,7 @@ describe("startCovey", () => {
     expect(await ids()).toEqual([]);
   });
 
-  it("expires items even when time jumps past DynamoDB's five-year limit", async () => {
+  it("expires items even if advanceTime() jumps past DynamoDB's five-year limit on TTL age", async () => {
     await createExpiring();
     await Promise.all(Array.from({ length: 200 }, (_, i) => putExpiring(String(i), HOUR_MS)));
 
@@ -148,7 +148,7 @@ describe("startCovey", () => {
     await expect(db.advanceTime(milliseconds)).rejects.toThrow(/milliseconds|100 years/);
   });
 
-  it("resets protected tables, identities, transaction tokens and time", async () => {
+  it("drops all tables, even protected ones, IAM users, transaction tokens and the clock offset on reset()", async () => {
     const iam = new IAM(db.config);
     const write = () =>
       client.transactWriteItems({
@@ -180,7 +180,7 @@ describe("startCovey", () => {
     expect(await ids()).toEqual(["kept", "written"]);
   });
 
-  it("restores a deleted table without any setting, and resets backups and point-in-time recovery", async () => {
+  it("restores a deleted table with no backup store configured, and drops all backups on reset()", async () => {
     const PointInTimeRecoverySpecification = { PointInTimeRecoveryEnabled: true };
     for (const TableName of ["deleted", "kept"]) {
       await client.createTable(table(TableName));
@@ -205,13 +205,13 @@ describe("startCovey", () => {
     expect([await backups(), (await client.listTables({})).TableNames]).toEqual([[], []]);
   });
 
-  it("rejects with the node's explanation if it cannot start", async () => {
+  it("makes startCovey() reject with the reason if it cannot start, such as a port in use", async () => {
     const port = Number(new URL(db.endpoint).port);
 
     await expect(startCovey({ port })).rejects.toThrow(/did not start.*port is in use/);
   });
 
-  it.each(["exits", "is killed"])("stops the node when the test process %s", async (how) => {
+  it.each(["exits", "is killed"])("stops when the test process %s", async (how) => {
     const script = `const db = await (await import("${TESTING}")).startCovey(); console.log(db.endpoint);
       for await (const _ of process.stdin);`;
     const runner = spawn(process.execPath, ["--input-type=module", "-e", script]);
@@ -255,7 +255,7 @@ describe("covey dev", () => {
     expect(await second.program.ended).toBe(0);
   });
 
-  it("exits if its store is corrupt, and starts again after accept-loss", async () => {
+  it("exits if its database files are corrupt, and starts again after covey accept-loss", async () => {
     const directory = mkdtempSync(join(tmpdir(), "covey-dev-test-"));
     onTestFinished(() => rmSync(directory, { recursive: true, maxRetries: 5 }));
     const first = await startDev("--data", directory);
@@ -296,17 +296,20 @@ describe("covey dev", () => {
     expect(await second.ended).toBe(1);
   });
 
-  it.each(["SIGINT", "SIGKILL"] as const)("leaves nothing behind with --memory after %s", async (signal) => {
-    const { program } = await startDev("--memory", "--log-level", "info");
-    const directory = /"file":"([^"]+)cluster-secret"/.exec(program.output)![1]!;
-    expect(existsSync(directory)).toBe(true);
+  it.each(["SIGINT", "SIGKILL"] as const)(
+    "with --memory removes its temporary directory after %s",
+    async (signal) => {
+      const { program } = await startDev("--memory", "--log-level", "info");
+      const directory = /"file":"([^"]+)cluster-secret"/.exec(program.output)![1]!;
+      expect(existsSync(directory)).toBe(true);
 
-    program.signal(signal);
+      program.signal(signal);
 
-    await expect.poll(() => existsSync(directory)).toBe(false);
-  });
+      await expect.poll(() => existsSync(directory)).toBe(false);
+    },
+  );
 
-  it("listens on all addresses without TLS, with a warning, and still refuses rebound host names", async () => {
+  it("with --host 0.0.0.0 serves without TLS and warns, but still refuses unknown Host headers (DNS rebinding)", async () => {
     const { program, endpoint, client } = await startDev("--memory", "--host", "0.0.0.0");
     const statusFor = async (host: string) => {
       const [response] = await once(get(`${endpoint}/localnodes`, { headers: { host } }), "response");
@@ -335,7 +338,7 @@ describe("covey dev", () => {
     expect(await ended).toEqual([0, null]);
   });
 
-  it("says what to do when it is started twice, or when commands lack its address or credentials", async () => {
+  it("says what to do if it is started twice, and so do CLI commands that lack its address or credentials", async () => {
     const directory = mkdtempSync(join(tmpdir(), "covey-dev-test-"));
     onTestFinished(() => rmSync(directory, { recursive: true, maxRetries: 5 }));
     const { endpoint, program: node } = await startDev("--data", directory);

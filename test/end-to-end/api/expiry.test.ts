@@ -6,10 +6,10 @@ import { useNodes } from "../support/use-nodes.js";
 
 const ITEMS = 200;
 
-describe("expiry", () => {
+describe("TTL expiry", () => {
   const nodes = useNodes();
 
-  it("works for sessions through the AWS SDK", async () => {
+  it("works in the example session store, which uses the AWS SDK", async () => {
     await sessions(nodes().http[1]!);
   });
 

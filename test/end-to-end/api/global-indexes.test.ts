@@ -30,7 +30,7 @@ describe("a global index", () => {
   const nodes = useNodes();
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("that is created online shows the table's items after the loss of a node", async () => {
+  it("that is added under write load ends up matching its table, although a node is killed meanwhile", async () => {
     const victim = 2;
     const clients = [0, 1].map((i) => sdkClient(nodes().http[i]!));
     const client = clients[0]!;
@@ -67,7 +67,7 @@ describe("a global index", () => {
     for (const one of clients) one.destroy();
   });
 
-  it("that is created with its table shows a write within moments", async () => {
+  it("that is created with its table eventually shows each of 50 writes", async () => {
     const client = sdkClient(nodes().http[0]!);
     await client.send(
       new CreateTableCommand({

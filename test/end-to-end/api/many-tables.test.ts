@@ -56,7 +56,7 @@ it("creates and deletes 100 tables concurrently", async () => {
 });
 
 it(
-  `creates a table right after it was deleted through another node, ${PAIRS} times`,
+  `a table can be recreated right after it was deleted through another node, ${PAIRS} times in a row`,
   async () => {
     const TableName = "recreated";
     const failures: unknown[] = [];

@@ -72,7 +72,7 @@ function writes(input: object, value: string): boolean {
 }
 
 describe.concurrent("covey migrate", () => {
-  it("copies by export and import, and never starts either of them twice", async () => {
+  it("copies a table by S3 export and import, and resumes after a crash without starting either twice", async () => {
     const { from, put, migrate, values } = await tablesFor("bucket");
     await expect(migrate({ bucket: "moves" })).rejects.toThrow("needs point-in-time recovery");
     const PointInTimeRecoverySpecification = { PointInTimeRecoveryEnabled: true };
@@ -94,7 +94,7 @@ describe.concurrent("covey migrate", () => {
     expect((await node.api.call("ListExports", {})).ExportSummaries).toHaveLength(1);
   });
 
-  it("applies no write that arrives late, whether it was retried or its run has died", async () => {
+  it("never lets a delayed write from an earlier attempt or a crashed run overwrite newer data", async () => {
     const { from, put, migrate, values } = await tablesFor("late");
     const late: (() => Promise<unknown>)[] = [];
     const dies: Fault = (_name, input, send) =>
@@ -125,7 +125,7 @@ describe.concurrent("covey migrate", () => {
     expect(await values()).toEqual(["a=new", "b=new", "c=new"]);
   });
 
-  it("does not read another table's stream, whatever the target says", async () => {
+  it("refuses to read another table's stream if its saved progress was tampered with to point there", async () => {
     const { to, migrate } = await tablesFor("hostile");
     const other = await tablesFor("private", "NEW_IMAGE");
     const arn = (await node.api.call("DescribeTable", { TableName: other.from })).Table!.LatestStreamArn!;
@@ -138,7 +138,7 @@ describe.concurrent("covey migrate", () => {
     await expect(migrate({ verify: true })).rejects.toThrow("the stream of another table");
   });
 
-  it("names planted differences, but not an item that changes before every read", async () => {
+  it("with --verify lists the items that differ between the tables, but not one that merely keeps changing", async () => {
     const { from, to, put, migrate, notes } = await tablesFor("planted");
     await migrate({ verify: true });
     await put(to, "a", "other");
@@ -159,7 +159,7 @@ describe.concurrent("covey migrate", () => {
     ]);
   });
 
-  it("uses an existing stream and leaves it on, and does not finish while the source is written to", async () => {
+  it("reuses the source table's stream and leaves it enabled, and refuses to finish while writes continue", async () => {
     const { from, put, migrate, values } = await tablesFor("existing", "NEW_AND_OLD_IMAGES");
     let version = 0;
     const busy: Fault = async (name, _input, send) => {
@@ -176,7 +176,7 @@ describe.concurrent("covey migrate", () => {
     expect(Table!.StreamSpecification!.StreamEnabled).toBe(true);
   });
 
-  it("changes nothing if the stream lacks new images, or if the target exists", async () => {
+  it("changes nothing if the source table's stream lacks new images, or if the destination table exists", async () => {
     const { to, create, migrate, values } = await tablesFor("refused", "KEYS_ONLY");
     await expect(migrate({})).rejects.toThrow("is of type KEYS_ONLY");
     await create(to);
@@ -189,21 +189,24 @@ describe.concurrent("covey migrate", () => {
   it.each([
     ["own", true],
     ["foreign", false],
-  ])("resumes after dying in CreateTable only if the table is its own (%s table)", async (name, isOwn) => {
-    const { to, create, migrate, values } = await tablesFor(name);
-    const dies: Fault = async (operation, input, send) => {
-      if (operation !== "CreateTable" || (input as Input<"CreateTable">).TableName !== to)
-        return await send();
-      await (isOwn ? send() : create(to));
-      throw new Error("killed");
-    };
-    await expect(migrate({}, dies)).rejects.toThrow("killed");
-    const outcome = await migrate({ verify: true }).catch((error: Error) => error.message);
-    expect(outcome).toEqual(isOwn ? undefined : expect.stringContaining("already has a table"));
-    expect(await values()).toHaveLength(isOwn ? 3 : 0);
-  });
+  ])(
+    "resumes after a crash in CreateTable only if it created the destination table itself (%s table)",
+    async (name, isOwn) => {
+      const { to, create, migrate, values } = await tablesFor(name);
+      const dies: Fault = async (operation, input, send) => {
+        if (operation !== "CreateTable" || (input as Input<"CreateTable">).TableName !== to)
+          return await send();
+        await (isOwn ? send() : create(to));
+        throw new Error("killed");
+      };
+      await expect(migrate({}, dies)).rejects.toThrow("killed");
+      const outcome = await migrate({ verify: true }).catch((error: Error) => error.message);
+      expect(outcome).toEqual(isOwn ? undefined : expect.stringContaining("already has a table"));
+      expect(await values()).toHaveLength(isOwn ? 3 : 0);
+    },
+  );
 
-  it("stops for good if the stream was off, the target was replaced, or 24 hours have passed", async () => {
+  it("refuses to resume if the source's stream was disabled, the destination was recreated, or 24 hours passed", async () => {
     const { from, to, create, migrate, values } = await tablesFor("ends");
     await migrate({ verify: true });
     await node.api.call("UpdateTable", { TableName: from, ...streamChange(undefined) });

@@ -15,7 +15,7 @@ const FROZEN_MS = 800;
 
 const nodes = useNodes();
 
-it("a write to a new table waits for it, and is never refused permanently, while a node is frozen", async () => {
+it("writes to a new table eventually succeed, even if one node was frozen while the table was created", async () => {
   const endpoint = nodes().http[0]!;
   const refused: unknown[] = [];
   for (let table = 0; table < TABLES; table++) {

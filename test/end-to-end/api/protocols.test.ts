@@ -181,7 +181,7 @@ const REQUESTS: readonly (readonly [operation: UnaryOperation, input: Json])[] =
   ["CreateTable", { ...tableRequest(`${T}2`, "pk:S"), BillingMode: "PROVISIONED" }],
 ];
 
-describe("HTTP, gRPC's unary calls and its pipeline", () => {
+describe("HTTP, unary gRPC and streaming gRPC", () => {
   const nodes = useNodes({ count: 1 });
   let client: Client;
   let stream: PipelineClient;

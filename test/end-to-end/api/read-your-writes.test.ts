@@ -57,7 +57,7 @@ describe("an eventual read through the node that acknowledged the write", () => 
     expect(misses).toEqual({ getItem: 0, scan: 0 });
   });
 
-  it("for comparison, a read through another node misses the write in less than a quarter of cases", async () => {
+  it("is compared with a read through another node, which misses the write less than 25% of the time", async () => {
     const misses = await missed("GetItem", 0, 2, READS);
     console.log(
       `${misses} of ${READS} eventual reads through another node missed the write just before them`,

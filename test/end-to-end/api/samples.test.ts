@@ -34,7 +34,7 @@ async function loadUntil(
   return sent;
 }
 
-it("has the samples when `covey dev --sample` is ready", async () => {
+it("the sample tables are filled by the time `covey dev --sample` reports that it is ready", async () => {
   expect(await select("SELECT * FROM chat.by_user WHERE user_id = 'ada'")).toHaveLength(3);
   expect(await select("SELECT attachment FROM chat.by_attachment WHERE chat_id = 'hiking'")).toEqual([
     { attachment: { S: "ridge-trail.gpx" } },
@@ -46,7 +46,7 @@ it("has the samples when `covey dev --sample` is ready", async () => {
   });
 });
 
-it("loading the samples again adds missing items, and keeps changed ones", async () => {
+it("loading the sample data again restores deleted items, and keeps items that the user changed", async () => {
   await select("UPDATE carts SET currency = 'NOK' WHERE user_id = 'ada'");
   await select("DELETE FROM carts WHERE user_id = 'wei'");
   // No request may be refused, not even one whose error is expected.
@@ -60,7 +60,7 @@ it("loading the samples again adds missing items, and keeps changed ones", async
   );
 });
 
-it("the sample load has a hot key, writes to every table, and adds only messages", async () => {
+it("the demo traffic generator has a hot key, writes to every sample table, and adds chat messages but no carts", async () => {
   const counts = () => Promise.all(ALL.map(async (table) => (await select(`SELECT * FROM ${table}`)).length));
   const [chat, leaderboard, carts] = await counts();
   const isWritten = (sent: string[], table: string) =>
@@ -75,12 +75,12 @@ it("the sample load has a hot key, writes to every table, and adds only messages
   expect(after.slice(1, 3)).toEqual([leaderboard, carts]);
 });
 
-it("the sample load ends if its requests are refused", async () => {
+it("the demo traffic generator stops with an error if its requests are denied", async () => {
   const api = { call: () => Promise.reject(new ApiError("AccessDeniedException", "no", { status: 400 })) };
   await expect(runLiveLoad(api, ALL, { signal: new AbortController().signal })).rejects.toThrow("no");
 });
 
-it("the samples never write to a user's own table, even one that replaces a sample table during the load", async () => {
+it("sample data and demo traffic never write to a user's own table that has the name of a sample table", async () => {
   const replace = async (name: string, key: readonly { name: string; type: "S" | "N" }[]): Promise<void> => {
     await deleteTable(db.api, (await db.api.call("DescribeTable", { TableName: name })).Table!, WAITING);
     await createTable(db.api, { name, key }, WAITING);

@@ -6,7 +6,7 @@ import { MAIN } from "../../support/local-nodes.js";
 import { SearchCluster } from "../../support/search-cluster.js";
 import { useNodes } from "../support/use-nodes.js";
 
-describe("a search index", () => {
+describe("an external search index that covey sink feeds from a table's stream", () => {
   const nodes = useNodes();
   let search: SearchCluster;
   beforeEach(async () => {
@@ -14,7 +14,7 @@ describe("a search index", () => {
   });
   afterEach(() => search.stop());
 
-  it("matches its table, although one node is killed halfway", async () => {
+  it("ends up with the same items as the table, although one node is killed halfway", async () => {
     const [first, lost, other] = nodes().grpc;
     await searchSync({
       endpoint: nodes().http[0]!,

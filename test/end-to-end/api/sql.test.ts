@@ -26,7 +26,7 @@ describe("a covey sql script", () => {
       encoding: "utf8",
     });
 
-  it("runs statements over several lines, and is not misled by strings or comments", () => {
+  it("runs multi-line statements, and does not split them at semicolons in strings or comments", () => {
     const script = `-- first; a comment
       INSERT INTO carts VALUE {'user_id': 'zoe', 'note': 'a;\r\n''b', 'n': 12345678901234567890123456789012345678};;
       /* ; */ SELECT note, n
@@ -37,7 +37,7 @@ describe("a covey sql script", () => {
     expect(stdout).toContain('"n":12345678901234567890123456789012345678');
   });
 
-  it("stops at the first error, and marks its place", () => {
+  it("stops at the first error, and shows its line and position", () => {
     const insert = (user: string): string => `INSERT INTO carts VALUE {'user_id': '${user}'};\n`;
     const { status, stderr } = run(`${insert("one")}\nSELECT *\n  FORM carts;\n${insert("two")}`);
     expect(status).toBe(1);
@@ -56,7 +56,7 @@ describe("a covey sql script", () => {
     expect(run("", `SELECT * FROM carts WHERE user_id = "ada"`).stderr).toMatch(/need single quotes\n$/);
   });
 
-  it("names a table that does not exist", () => {
+  it("fails with the table's name if a table does not exist", () => {
     expect(run("", "DELETE FROM cart WHERE user_id = 'ada'").stderr).toContain('there is no table "cart"');
   });
 
@@ -116,7 +116,7 @@ describe("the covey sql prompt", () => {
     };
   }
 
-  it("times a statement of several lines, and recalls it in the next session", async () => {
+  it("shows how long a multi-line statement took, and keeps it in the history for the next session", async () => {
     const first = open();
     await first.type("SELECT text -- what was said\r", /\.\.\.> $/);
     await first.type(
@@ -133,7 +133,7 @@ describe("the covey sql prompt", () => {
     await second.quit();
   });
 
-  it("completes tables, indexes and attributes", async () => {
+  it("tab-completes the names of tables, indexes and attributes", async () => {
     const prompt = open();
     for (const [keys, shown] of [
       ["SELECT * FROM lea", /derboard/],
@@ -156,7 +156,7 @@ describe("the covey sql prompt", () => {
     await prompt.quit();
   });
 
-  it("shows one screen at a time", async () => {
+  it("shows a long result one screen at a time", async () => {
     const prompt = open();
     expect(
       (await prompt.type("SELECT game FROM leaderboard;\r", /More\? \[Y\/n] $/)).match(/^[a-z-]+$/gm),
@@ -181,7 +181,7 @@ describe("the covey sql prompt", () => {
     await prompt.quit();
   });
 
-  it("cancels with Ctrl-C, and says that a write is then uncertain", async () => {
+  it("cancels a statement on Ctrl-C, and warns that a canceled write may or may not have been applied", async () => {
     let onCall = (): void => undefined;
     const called = new Promise<void>((resolve) => (onCall = resolve));
     const prompt = open({

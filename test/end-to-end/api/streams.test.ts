@@ -70,7 +70,7 @@ describe("a stream on three nodes", () => {
     }
   };
 
-  it("has every change once and in order when a node is killed, and two workers see them all", async () => {
+  it("has every write once and in order although a node is killed, and two consumers together see them all", async () => {
     const streamArn = await createTable();
     const seen = new Seen();
     const options = {

@@ -71,7 +71,7 @@ describe("synchronous indexes with one replica of each partition", () => {
     environment: { COVEY_REPLICATION_FACTOR: "1", COVEY_PARTITIONS: "8" },
   });
 
-  it("let a write succeed while its index partition is frozen, and count it", async () => {
+  it("let a write succeed while the index's partition is frozen, and count the timeout in a metric", async () => {
     const [client] = await connect(nodes(), { maxAttempts: 1 });
     const [here, frozen] = await Promise.all([keysOn(nodes(), 0), keysOn(nodes(), 1)]);
     const timeouts = (): Promise<number> => metricOf(nodes().admin[0]!, TIMEOUTS);

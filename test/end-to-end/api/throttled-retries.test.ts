@@ -6,7 +6,7 @@ import { useNodes } from "../support/use-nodes.js";
 
 const nodes = useNodes();
 
-it("reports SDK attempts at nodes A, B and A as throttled, but as unknown if an earlier attempt is unaccounted for", async () => {
+it("a write throttled on every SDK retry across nodes fails as throttled, or as unknown if an attempt went missing", async () => {
   const { http } = nodes();
   const request = { OnDemandThroughput: { MaxWriteRequestUnits: 1 } };
   const created = await attempt(http[0]!, "CreateTable", tableRequest("limited", "id:S", { request }));

@@ -31,7 +31,7 @@ afterAll(async () => {
 const linesOf = (text: string): string[] => text.split("\n").slice(0, -1);
 const parseLines = <T>(text: string): T[] => linesOf(text).map((line) => JSON.parse(line) as T);
 
-it("runs every example in the help of export, import and tail", async () => {
+it("every example in the --help of covey export, import and tail works", async () => {
   await shell.ok("covey table create chat --key chat_id:S,message_id:N --stream new-and-old-images");
   await shell.ok(
     `covey put chat '{"chat_id": "garden", "message_id": 7, "likes": 2, "pinned": true, "text": "=1"}'`,
@@ -71,7 +71,7 @@ it("runs every example in the help of export, import and tail", async () => {
   expect((await shell.run(closedPipe)).stderr).toMatch(/Ctrl-C stops\n0\n$/);
 });
 
-it("export and import keep 38 digits, sets, binary values and __proto__, and warn if a format cannot", async () => {
+it("export and import preserve 38-digit numbers, sets, binary values and __proto__, and warn of lossy formats", async () => {
   const item = `{"id":{"N":"${DIGITS}"},"__proto__":{"NS":["0.${DIGITS}"]},"constructor":{"M":{"__proto__":{"BS":["AP8="]}}},"b":{"B":"AA=="},"s":{"SS":["a","é"]}}`;
   writeFileSync(shell.path("odd.json"), item);
   await shell.ok("covey table create odd --key id:N && covey table create copy --key id:N");
@@ -83,7 +83,7 @@ it("export and import keep 38 digits, sets, binary values and __proto__, and war
   expect(stderr).toContain("plain JSON has sets as arrays");
 });
 
-it("rejects bad lines with their numbers and reasons, and imports the others", async () => {
+it("covey import reports invalid lines with their line numbers and reasons, and imports the others", async () => {
   await shell.ok("covey table create mixed --key id:N");
   const lines = [
     '{"id": 1, "v": "first"}',
@@ -147,7 +147,7 @@ it("rejects bad lines with their numbers and reasons, and imports the others", a
   expect(await shell.ok("covey export mixed private --yes && ls -l private")).toMatch(/^-rw-------/);
 });
 
-it("resumes an import and an export after kill -9 and Ctrl-C, but not with another file or table", async () => {
+it("covey import and export resume after kill -9 or Ctrl-C, but refuse to if the file or table has changed", async () => {
   // Every tenth line is bad. The others make 9 MB, which is several pages of a scan.
   const text = "x".repeat(10_000);
   const ids = Array.from({ length: 1_000 }, (_, i) => i + 1);
@@ -195,7 +195,7 @@ it("resumes an import and an export after kill -9 and Ctrl-C, but not with anoth
   expect(await shell.ok("ls out.gz*")).toBe("out.gz\n");
 });
 
-it("signs with a profile's key for a node that uses TLS and verifies signatures", async () => {
+it("covey import and tail sign requests with an AWS profile's key for a node that requires TLS and signatures", async () => {
   const nodes = await LocalNodes.start({ count: 1, security: "full" });
   onTestFinished(() => nodes.remove());
   const { accessKeyId, secretAccessKey } = nodes.credentials;

@@ -109,7 +109,7 @@ async function setUp({ db, iam }: ReturnType<typeof clientsOf>) {
 }
 
 it(
-  "restores a cluster that has lost all its disks from the store and the secret",
+  "a cluster that lost all its disks is restored from only the S3 backup bucket and the cluster secret",
   needs("seaweedfs"),
   async () => {
     const s3 = await startS3Server(["covey-backups"]);

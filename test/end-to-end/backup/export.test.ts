@@ -50,7 +50,7 @@ async function recordsOf(ExportArn: string | undefined): Promise<Record<string, 
   );
 }
 
-it("a full and an incremental export reproduce the table, although the first node is killed", async () => {
+it("a full plus an incremental export reproduce the table, although the node that began the export is killed", async () => {
   const { db, nodes } = cluster();
   await createTable(db, TableName, { hash: "id" });
   await enableRecovery(db, TableName);
@@ -81,7 +81,7 @@ it("a full and an incremental export reproduce the table, although the first nod
   expect(folders.flatMap((folder) => readdirSync(folder))).toEqual([]);
 });
 
-it("a backup verification passes, then names a segment with a flipped byte, whichever node is polled", async () => {
+it("backup verification passes on an intact backup, and names the damaged file after a bit is flipped", async () => {
   const { nodes, store } = cluster();
   const adminOf = (i: number) =>
     new AdminClient(nodes.admin[i]!, Connection.of({ clusterSecretFile: nodes.secretFile }, {}));

@@ -115,7 +115,7 @@ describe("operator mistakes with S3 as the backup store", needs("seaweedfs", "fa
     removeFaketimeFiles();
   });
 
-  it("a start with the clock 40 days ahead deletes no backup", async () => {
+  it("starting a node with its clock 40 days ahead does not expire any backup", async () => {
     const node = await startNode("ahead");
     await node.createOrders("kept");
     await node.db.deleteTable({ TableName });
@@ -131,7 +131,7 @@ describe("operator mistakes with S3 as the backup store", needs("seaweedfs", "fa
     expect(await itemsOfBackup(node.db, backups[0]!.BackupArn!)).toEqual([orderWith("kept")]);
   });
 
-  it("after the clock was a day ahead, a restore names the uncertain period or gives the newest data", async () => {
+  it("after the clock was a day ahead, a restore to an affected time is refused, but the latest data is restored", async () => {
     const node = await startNode("jump");
     await node.createOrders("before");
     node.setClock(1);
@@ -152,7 +152,7 @@ describe("operator mistakes with S3 as the backup store", needs("seaweedfs", "fa
     expect(await fresh.orders()).toEqual([orderWith("after")]);
   });
 
-  it("a deleted table's backup does not depend on a segment that is gone", async () => {
+  it("a deleted table can be restored from its final backup, even if earlier change log files were removed from S3", async () => {
     const node = await startNode("damage");
     await node.createOrders("old");
     await node.put("new");
@@ -168,27 +168,33 @@ describe("operator mistakes with S3 as the backup store", needs("seaweedfs", "fa
     expect(await node.orders()).toEqual([orderWith("new")]);
   });
 
-  it.each(["rollback", "missing"] as const)("accepting a loss (%s) hides no backup", async (how) => {
-    const node = await startNode(how);
-    const [store, older] = [join(node.nodes.dataDirectory(0), "store"), join(node.nodes.directory, "older")];
-    await node.createOrders("old");
-    await node.nodes.kill(0, "SIGTERM");
-    cpSync(store, older, { recursive: true });
-    await node.nodes.restart(0);
-    await node.put("new");
-    const arn = await node.backUp("recent");
-    await node.nodes.kill(0, "SIGTERM");
-    rmSync(store, { recursive: true });
-    if (how === "rollback") renameSync(older, store);
-    expect(await covey("accept-loss", "--data", node.nodes.dataDirectory(0))).toMatch(/exit 0$/);
-    await node.nodes.restart(0);
-    await until("the backup is listed", async () =>
-      (await node.available()).some(({ BackupArn }) => BackupArn === arn),
-    );
-    expect(await itemsOfBackup(node.db, arn)).toEqual([orderWith("new")]);
-  });
+  it.each(["rollback", "missing"] as const)(
+    "backups stay restorable after covey accept-loss on a node that lost data (%s)",
+    async (how) => {
+      const node = await startNode(how);
+      const [store, older] = [
+        join(node.nodes.dataDirectory(0), "store"),
+        join(node.nodes.directory, "older"),
+      ];
+      await node.createOrders("old");
+      await node.nodes.kill(0, "SIGTERM");
+      cpSync(store, older, { recursive: true });
+      await node.nodes.restart(0);
+      await node.put("new");
+      const arn = await node.backUp("recent");
+      await node.nodes.kill(0, "SIGTERM");
+      rmSync(store, { recursive: true });
+      if (how === "rollback") renameSync(older, store);
+      expect(await covey("accept-loss", "--data", node.nodes.dataDirectory(0))).toMatch(/exit 0$/);
+      await node.nodes.restart(0);
+      await until("the backup is listed", async () =>
+        (await node.available()).some(({ BackupArn }) => BackupArn === arn),
+      );
+      expect(await itemsOfBackup(node.db, arn)).toEqual([orderWith("new")]);
+    },
+  );
 
-  it("a table is not restored from a drill cluster's backups by accident", async () => {
+  it("covey restore picks the cluster's own backup over a newer one from a test cluster in the same bucket", async () => {
     const production = await startNode("drill");
     await production.createOrders("real");
     const drill = await startNode("drill", production.nodes);
@@ -204,7 +210,7 @@ describe("operator mistakes with S3 as the backup store", needs("seaweedfs", "fa
     expect(await production.orders()).toEqual([orderWith("real")]);
   });
 
-  it("1,000 tables with large definitions leave the catalog readable", async () => {
+  it("covey restore can still read the backup catalog after 1,000 tables with huge definitions were created", async () => {
     const node = await startNode("catalog");
     const GlobalSecondaryIndexes = Array.from({ length: 5 }, (_, i) => ({
       IndexName: `index${i}`,
@@ -232,7 +238,7 @@ describe("operator mistakes with S3 as the backup store", needs("seaweedfs", "fa
     expect(await fresh.covey("restore", "--dry-run")).toMatch(/orders[^]*exit 0$/);
   });
 
-  it("an operator can finish a DeleteTable while the store is unavailable", async () => {
+  it("an operator can finish a DeleteTable that is stuck because S3 is down, by skipping the final backup", async () => {
     const node = await startNode("away");
     await node.createOrders("kept");
     const restartWith = async (endpoint: string): Promise<void> => {

@@ -61,7 +61,7 @@ async function gapsOf(tableName: string) {
 
 const nowSecond = (): number => Math.floor(Date.now() / 1000);
 
-describe("an outage of the object store", () => {
+describe("an outage of the object store that holds the backups", () => {
   it("fails no write and leaves no gap in the backups if it is short", async () => {
     const { db } = cluster();
     const log = await startWriting("short");
@@ -84,7 +84,7 @@ describe("an outage of the object store", () => {
       log.expectIn(await itemsAt(db, "short", second), aroundSecond(second));
   });
 
-  it("fails no write if the backlog fills up, but leaves a gap that cannot be restored", async () => {
+  it("fails no write even if the backlog of changes overflows, but leaves a period that cannot be restored", async () => {
     const { db } = cluster();
     const log = await startWriting("long");
     const before = await untilRestorable(db, "long");

@@ -117,7 +117,7 @@ beforeAll(async () => {
 afterAll(() => clients.forEach((db) => db.destroy()));
 
 it.each(["flipped", "missing"])(
-  "a %s object fails the restore with an error that names it, and leaves no table",
+  "a damaged backup object (%s) fails the restore, is named in the log, and leaves no table behind",
   async (damage) => {
     const { nodes } = cluster();
     const db = client();
@@ -154,7 +154,7 @@ it.each(["flipped", "missing"])(
   },
 );
 
-it("another node completes a restore whose node is killed", async () => {
+it("another node completes a restore if the node that runs it is killed", async () => {
   const { nodes } = cluster();
   const db = client();
   await client(2).restoreTableFromBackup({ BackupArn: backupArn, TargetTableName: "taken-over" });
@@ -177,7 +177,7 @@ it("another node completes a restore whose node is killed", async () => {
   await nodes.restart(2);
 });
 
-it("a restore survives the rotation of the table's key and of the secret", async () => {
+it("a point in time can still be restored after the table's encryption key and the cluster secret are rotated", async () => {
   const { nodes } = cluster();
   const second = await untilRestorable(client(), TableName);
   expect(await covey("keys", "rotate", TableName)).toContain("use key");
@@ -204,7 +204,7 @@ it("a restore survives the rotation of the table's key and of the secret", async
   expectAllItems(await itemsAt(client(), TableName, second));
 });
 
-it("a restore survives DeleteTable and garbage collection", async () => {
+it("a backup can still be restored after its table is deleted and unneeded backup files are garbage collected", async () => {
   const { nodes } = cluster();
   const db = client();
   // Nothing needs the segment with this change once the table is gone.

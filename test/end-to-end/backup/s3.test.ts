@@ -17,7 +17,7 @@ import { tableRequest } from "../../support/tables.js";
 const TableName = "orders";
 const item = (id: string) => ({ id: { S: id } });
 
-describe("nodes with S3 as their store", needs("seaweedfs"), () => {
+describe("nodes that keep their backups in S3", needs("seaweedfs"), () => {
   const environment: Record<string, string> = { ...S3_ENVIRONMENT, COVEY_PARTITIONS: "4" };
   let server: S3Server;
   beforeAll(async () => {
@@ -40,7 +40,7 @@ describe("nodes with S3 as their store", needs("seaweedfs"), () => {
     await until("all nodes have the secrets", () => succeeds("secret", "status"));
   }
 
-  it("restore a backup and a point in time from before the secret was replaced", async () => {
+  it("restore a backup and a point in time from before the cluster secret was rotated", async () => {
     const db = balancedClient(nodes().http);
     onTestFinished(() => db.destroy());
     await db.createTable(tableRequest(TableName, "id:S"));

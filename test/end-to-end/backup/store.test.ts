@@ -37,7 +37,7 @@ it("covey doctor warns about a table without a backup, until it has one", async 
   expect(await covey("status")).toContain("point-in-time recovery for 1 of 1 table");
 });
 
-it("an unmounted backup volume gets no writes, is reported, and leaves no gap", async () => {
+it("while the backup volume is unmounted, nodes warn and write nothing there, and no change is lost afterward", async () => {
   const { db, nodes, store } = cluster();
   renameSync(store, `${store}.away`);
   mkdirSync(store);
@@ -59,7 +59,7 @@ it("an unmounted backup volume gets no writes, is reported, and leaves no gap", 
   expect(await covey("status")).not.toContain("orders cannot be restored");
 });
 
-it("covey backup adopt-store starts the backups over in an empty object store", async () => {
+it("after the backup store is lost, covey backup adopt-store starts new backups in an empty one", async () => {
   const { db, store } = cluster();
   expect(await covey("backup", "adopt-store", "--yes")).toContain("already uses this object store");
   renameSync(store, `${store}.lost`);

@@ -124,7 +124,7 @@ function audit(items: readonly Item[], second: number): ReadonlySet<string> {
   return ids;
 }
 
-it("restores every second of transfers between two tables, while nodes are killed and partitions move", async () => {
+it("two tables with money transfers between them restore consistently to every second, despite node failures", async () => {
   const { db } = cluster();
   for (const table of TABLES) await createTable(db, table, { hash: "id" });
   for (const id of accounts)

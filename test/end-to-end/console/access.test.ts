@@ -20,7 +20,7 @@ describe("the Access page", needs("chromium"), () => {
     return client;
   }
 
-  it("creates a user with a policy and a key, tries requests, and revokes the key", async () => {
+  it("creates a user with a policy and an access key, simulates the user's requests, and deactivates the key", async () => {
     await closed(new DynamoDB(covey.sdkConfig)).createTable(
       tableRequest("carts", "id:S") as CreateTableInput,
     );
@@ -119,7 +119,7 @@ describe("the Access page", needs("chromium"), () => {
     ]);
   });
 
-  it("names the action that a user lacks", async () => {
+  it("tells a user without permissions which IAM action is missing", async () => {
     const iam = closed(new IAM(covey.sdkConfig));
     await iam.createUser({ UserName: "eve" });
     const { AccessKeyId, SecretAccessKey } = (await iam.createAccessKey({ UserName: "eve" })).AccessKey!;

@@ -14,7 +14,7 @@ import { tableRequest } from "../../support/tables.js";
 
 type Status = RouteOutput<"backupStatus">;
 
-describe("backups in the console", needs("chromium"), () => {
+describe("the web console's Backups page", needs("chromium"), () => {
   const environment = { COVEY_OBJECT_STORE: "" };
   beforeAll(() => void (environment.COVEY_OBJECT_STORE = mkdtempSync(join(tmpdir(), "covey-store-"))));
   afterAll(() => rmSync(environment.COVEY_OBJECT_STORE, { recursive: true }));
@@ -25,7 +25,7 @@ describe("backups in the console", needs("chromium"), () => {
     await saveScreenshots(page, name);
   }
 
-  it("turns on recovery, restores a time and a backup, and deletes the backup", async () => {
+  it("turns on point-in-time recovery, restores a point in time and a backup, and deletes the backup", async () => {
     const db = new DynamoDB(covey.sdkConfig);
     onTestFinished(() => db.destroy());
     await db.createTable(tableRequest("orders", "id:S"));
@@ -62,7 +62,7 @@ describe("backups in the console", needs("chromium"), () => {
     expect((await db.listBackups()).BackupSummaries).toEqual([]);
   });
 
-  it("shows gaps, jobs and a store's problems as text, and what to do without a store", async () => {
+  it("shows unrestorable periods, running jobs and HTML-escaped errors, and says if no backup store is set up", async () => {
     const now = Math.floor(Date.now() / 1_000);
     const ago = (hours: number): number => now - hours * 3_600;
     const job = { id: "1", table: "orders-restored", startedAtMs: 1_000 * now - 42_000 };
@@ -151,7 +151,7 @@ describe("backups in the console", needs("chromium"), () => {
     await saveScreenshots(page, "backups-no-store");
   });
 
-  it("names the missing permissions", async () => {
+  it("tells a user without permissions which IAM actions are missing", async () => {
     const iam = new IAM(covey.sdkConfig);
     onTestFinished(() => iam.destroy());
     await iam.createUser({ UserName: "guest" });

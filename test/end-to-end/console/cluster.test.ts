@@ -33,7 +33,7 @@ for (const isSecured of IS_LONG ? [true, false] : [true])
       await waitUntilTableExists({ client: covey.sdk, minDelay: 1, maxWaitTime: 120 }, { TableName });
     });
 
-    it("shows a hot key as text, and follows it to its partition", async () => {
+    it("shows a hot key with its HTML escaped, and finds that key's partition and replicas on the Ring page", async () => {
       const page = await covey.open("/hot-spots");
       let isWriting = true;
       const writing = (async () => {
@@ -75,7 +75,7 @@ for (const isSecured of IS_LONG ? [true, false] : [true])
       await page.getByText(HEALTHY).waitFor();
     });
 
-    it("shows dead nodes on the ring, and survives the death of the node that serves it", async () => {
+    it("shows dead nodes on the Ring page, and recovers when the node that serves the page dies and restarts", async () => {
       const page = await covey.open("/ring");
       const orphan = await covey.open("/", { node: 3 });
       await orphan.getByText(HEALTHY).waitFor();
@@ -123,7 +123,7 @@ for (const isSecured of IS_LONG ? [true, false] : [true])
       await page.getByText("Every node already has its share").waitFor();
     });
 
-    it("shows names as text, and the progress of moves", async () => {
+    it("escapes HTML in node and zone names, and shows the progress of partition moves", async () => {
       const page = await covey.open();
       // Nodes refuse such names, and this small cluster moves too fast to watch. So change the real responses.
       const progress = {

@@ -30,7 +30,7 @@ const MESSAGES = [
 describe.each([
   ["an open", "dev"],
   ["a secured", { count: 1, security: "full" }],
-] as const)("the data pages of %s cluster", needs("chromium"), (_, cluster) => {
+] as const)("the web console's data pages on %s cluster", needs("chromium"), (_, cluster) => {
   const covey = useConsole(cluster);
   const isOpen = cluster === "dev";
   let documents: DynamoDBDocument;
@@ -49,7 +49,7 @@ describe.each([
     documents = await tableWith(covey, ["chat", "room:S n:N", indexes], MESSAGES);
   });
 
-  it("query an index, and edit one of its rows while someone else changes the item", async () => {
+  it("query an index, and resolve the conflict when someone else changes an item that is being edited", async () => {
     const page = await covey.open("/items?table=chat");
     await page.getByText("5 items returned · 5 read").waitFor();
     expect((await gridOf(page))[0]).toMatch(/^room \| n \| author \| text \| <img src=x/);
@@ -105,7 +105,7 @@ describe.each([
     expect(await stored()).toEqual({ ...theirs, text: "Mine", likes: 4 });
   });
 
-  it("explain, complete and run PartiQL, but never run a link", async () => {
+  it("explain, autocomplete and run PartiQL, but do not automatically run a statement that came in the URL", async () => {
     const insert = "INSERT INTO chat VALUE {'room': 'new', 'n': 1}";
     const page = await covey.open(`/partiql?statement=${encodeURIComponent(insert)}`);
     const [editor, plan] = [
@@ -163,7 +163,7 @@ describe.each([
     await expect.poll(() => editor.innerText()).toBe(insert);
   });
 
-  it("turn on a stream and show its changes, also those made during a pause", async () => {
+  it("turn on a stream and show its records, including those written while the view was paused", async () => {
     await tableWith(covey, ["carts", "id:S"]);
     const page = await covey.open("/stream?table=carts");
     await button(page, "Turn on the stream").waitFor();
@@ -194,7 +194,7 @@ describe.each([
 
   if (isOpen) return;
 
-  it("show a user restricted by LeadingKeys nothing of the other keys", async () => {
+  it("reveal no items or keys of other partition keys to a user restricted by dynamodb:LeadingKeys", async () => {
     const iam = new IAMClient(covey.sdkConfig);
     onTestFinished(() => iam.destroy());
     const Condition = { "ForAllValues:StringEquals": { "dynamodb:LeadingKeys": ["garden"] } };

@@ -23,7 +23,7 @@ async function importFile(page: Page, name: string, buffer: Buffer): Promise<voi
 describe("the Items page", needs("chromium"), () => {
   const covey = useConsole("dev");
 
-  it("keeps every value through import, the grid, all editors, a copy and export", async () => {
+  it("preserves every attribute value exactly through import, display, editing, copying and export", async () => {
     const page = await covey.open("/items");
     await page.getByText("No tables yet").waitFor();
     await tableWith(covey, ["exact", "id:N"]);
@@ -103,7 +103,7 @@ describe("the Items page", needs("chromium"), () => {
     );
   });
 
-  it("creates and deletes items, and loses no edit by accident", async () => {
+  it("creates and deletes items, and asks before it discards unsaved edits", async () => {
     const documents = await tableWith(
       covey,
       ["notes", "id:S"],
@@ -159,7 +159,7 @@ describe("the Items page", needs("chromium"), () => {
     expect(await gridOf(page)).toHaveLength(3);
   });
 
-  it("reports a lost response to a save, and does not apply the save twice", async () => {
+  it("warns if the response to a save is lost, and does not apply the save twice when the user retries", async () => {
     await tableWith(covey, ["lost", "id:S"], [{ id: "a", text: "old", mail: "a\r\nb" }]);
     const page = await covey.open("/items?table=lost&item=a");
     await page.getByLabel("Value of text").fill("new");

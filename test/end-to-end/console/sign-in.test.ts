@@ -34,7 +34,7 @@ describe("the console of a secured cluster", needs("chromium"), () => {
     return { status: response.statusCode, headers: response.headers, text: await text(response) };
   }
 
-  it("explains a wrong secret, accepts the right one, and forgets it on signing out", async () => {
+  it("explains a wrong secret access key, accepts the right one, and forgets the credentials on sign-out", async () => {
     const page = await covey.open("/", { as: "nobody" });
     const { credentials } = covey.nodes;
     const sent: string[] = [];
@@ -65,7 +65,7 @@ describe("the console of a secured cluster", needs("chromium"), () => {
     ).not.toContain(credentials.accessKeyId);
   });
 
-  it("signs a user in with a link, names the missing permission, and explains why the session ended", async () => {
+  it("signs a user in with a link from covey console, and explains a missing permission or a deleted access key", async () => {
     const iam = new IAM(covey.sdkConfig);
     onTestFinished(() => iam.destroy());
     await iam.createUser({ UserName: "ada" });
@@ -87,14 +87,14 @@ describe("the console of a secured cluster", needs("chromium"), () => {
     await page.getByText("The cluster does not know this access key.").waitFor();
   });
 
-  it("signs the administrator's links out after covey console --end-links", async () => {
+  it("ends sessions opened with the administrator's sign-in links after covey console --end-links", async () => {
     const page = await covey.open(new URL(await consoleCommand({})).hash.slice(1), { as: "nobody" });
     await page.getByText(HEALTHY).waitFor();
     await consoleCommand({}, "--end-links");
     await page.getByText("The cluster does not know this access key.").waitFor();
   });
 
-  it("returns to the form when the credentials expire", async () => {
+  it("returns to the sign-in form when the credentials expire", async () => {
     const page = await covey.open();
     // The shortest session lasts 15 minutes, so send the node's refusal in its place.
     const error = {
@@ -120,7 +120,7 @@ describe("the console of a secured cluster", needs("chromium"), () => {
     await expect.poll(() => page.evaluate("polls")).toBeGreaterThan(0);
   });
 
-  it("sends nothing more for a user after a link has signed in another", async () => {
+  it("stops sending the first user's requests once a sign-in link has signed in another user", async () => {
     const link = await consoleCommand({});
     const page = await covey.open();
     await page.getByText(HEALTHY).waitFor();
@@ -139,13 +139,13 @@ describe("the console of a secured cluster", needs("chromium"), () => {
     expect(held).toEqual([]);
   });
 
-  it("says so if covey console --open finds no browser", async () => {
+  it("cannot be opened by covey console --open without a browser, and the command says why", async () => {
     await expect(consoleCommand({ BROWSER: "/no/browser" }, "--open")).rejects.toThrow(
       "cannot run /no/browser",
     );
   });
 
-  it("is served with a strict content security policy, and no other file is served", async () => {
+  it("is served with a strict content security policy, and path traversal reaches no other file", async () => {
     const admin = covey.nodes.admin[0]!;
     const { headers, text } = await fetchRaw(admin, "/");
     expect(headers).toMatchObject({ "cache-control": "no-cache", "x-content-type-options": "nosniff" });
@@ -164,7 +164,7 @@ describe("the console of a secured cluster", needs("chromium"), () => {
       expect(notices).toContain(`\n${name} `);
   });
 
-  it("serves no data without a signature", async () => {
+  it("serves no data to an unsigned request", async () => {
     const page = await covey.open("/", { as: "nobody" });
     const headers = {
       "content-type": "application/x-amz-json-1.0",
@@ -184,7 +184,7 @@ describe("the console of a secured cluster", needs("chromium"), () => {
   });
 });
 
-it("a node with consoleData = none serves the console, but data only on the DynamoDB port", async () => {
+it("with consoleData = none, the admin port serves the web console but refuses DynamoDB requests", async () => {
   const nodes = await LocalNodes.start({ count: 1, environment: { COVEY_CONSOLE_DATA: "none" } });
   onTestFinished(() => nodes.remove());
   const listTables = async (url: string) =>

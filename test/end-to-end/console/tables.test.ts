@@ -5,7 +5,7 @@ import { needs } from "../../harness/requirements.js";
 import { click, confirm } from "./dialogs.js";
 import { expectAccessible, MARKUP, saveScreenshots, useConsole } from "./harness.js";
 
-describe("tables in the console", needs("chromium"), () => {
+describe("the web console's Tables and Cost pages", needs("chromium"), () => {
   const covey = useConsole("dev");
   let db: DynamoDB;
   beforeEach(async () => {
@@ -14,7 +14,7 @@ describe("tables in the console", needs("chromium"), () => {
     onTestFinished(() => db.destroy());
   });
 
-  it("loads the samples, and prices their requests", async () => {
+  it("load the sample tables, and estimate the cost of their requests", async () => {
     const page = await covey.open("/cost");
     await page.getByText("No tables yet").waitFor();
     await saveScreenshots(page, "cost-empty");
@@ -45,7 +45,7 @@ describe("tables in the console", needs("chromium"), () => {
     await page.getByRole("button", { name: "Start sample load" }).waitFor();
   });
 
-  it("creates, changes, empties and deletes a table", async () => {
+  it("create, change, empty and delete a table", async () => {
     const page = await covey.open("/tables");
     await page.getByRole("button", { name: "Load sample data" }).waitFor();
     await saveScreenshots(page, "tables-empty");
@@ -114,7 +114,7 @@ describe("tables in the console", needs("chromium"), () => {
     await page.getByText("No tables yet").waitFor();
   });
 
-  it("warns of an open cluster, pages through 1,000 tables, and shows a backfill and hostile tags", async () => {
+  it("page through 1,000 tables, show backfill progress, escape HTML in tags, and warn if authentication is off", async () => {
     const page = await covey.open("/access");
     await page.getByText("This cluster does not verify signatures").waitFor();
     await page.getByText("No users yet").waitFor();

@@ -39,7 +39,7 @@ describe("disk syncs", needs("gcc"), () => {
     await untilFoundAlone(nodes(), 0, TABLE, writer.acknowledged);
   });
 
-  it("that are slow on one node do not delay writes", async () => {
+  it("that are slow on one node do not make every write wait for that node", async () => {
     shim.control(1, { delayMs: VERY_SLOW_MS });
     const { writer, durationsMs } = timedWriter();
     await writer.more(WRITES);

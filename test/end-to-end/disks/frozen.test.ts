@@ -37,7 +37,7 @@ describe("a frozen disk", needs("loop disks"), () => {
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("is noticed, its partitions are led by others, and its node comes back when it thaws", async () => {
+  it("makes its node unready and moves leadership to other nodes, and the node recovers when the disk responds", async () => {
     const clients = OTHERS.map((i) => sdkClient(nodes().http[i]!));
     const writer = new Writer(
       Array.from({ length: LANES }, (_, lane) => putBySdk(clients[lane % 2]!, TABLE)),

@@ -7,11 +7,11 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { needs } from "../../harness/requirements.js";
 import { LoopDisk, OWN_MOUNTS } from "../../support/loop-disk.js";
 
-describe("a loop disk", needs("loop disks"), () => {
+describe("the loop device that tests use to simulate power cuts", needs("loop disks"), () => {
   test.each([
     ["another process still had it mounted", ["--mount"], 1],
     ["another test has made a mount namespace that lives on", ["--map-root-user", ...OWN_MOUNTS], 600],
-  ])("can be powered on again although %s", async (_, flags, seconds) => {
+  ])("can be remounted after a power cut although %s", async (_, flags, seconds) => {
     const disk = new LoopDisk({ bytes: 16 * 1024 * 1024 });
     try {
       const other = spawn("unshare", [...flags, "sh", "-c", `echo; exec sleep ${seconds}`], {

@@ -18,7 +18,7 @@ const TABLE = "messages";
 const LANES = 12;
 const WRITES = 300;
 
-describe("a flipped bit", () => {
+describe("a flipped bit on a node's disk", () => {
   const nodes = useNodes({
     environment: {
       COVEY_PARTITIONS: "8",
@@ -31,7 +31,7 @@ describe("a flipped bit", () => {
   const acknowledged: string[] = [];
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("in the synced part of the write-ahead log: the store has no vote until it is rebuilt", async () => {
+  it("in the synced part of the write-ahead log keeps the node out of quorums until it is rebuilt from its peers", async () => {
     const victim = 0;
     await write();
     // Wait until the synced watermark has advanced far enough to cover the writes above.
@@ -58,7 +58,7 @@ describe("a flipped bit", () => {
     await expectTrusted(victim);
   });
 
-  it("in the database's own records: the store is set aside and rebuilt", async () => {
+  it("in RocksDB's manifest makes the node discard its database and rebuild it from its peers", async () => {
     const victim = 0;
     await write(LANES);
     await nodes().kill(victim);
@@ -71,7 +71,7 @@ describe("a flipped bit", () => {
   });
 
   it.runIf(IS_LONG)(
-    "in a stored log entry: it is found at startup, and the partition is copied again",
+    "in a replication log entry is detected after a restart, and the data is repaired from other replicas",
     async () => {
       const victim = 2;
       await write();
@@ -84,7 +84,7 @@ describe("a flipped bit", () => {
   );
 
   it.runIf(IS_LONG)(
-    "in the last item, whose block is still read after a copy: the store is rebuilt",
+    "in the last item of an SST file makes the node rebuild its whole database from its peers",
     async () => {
       const victim = 0;
       await write();
@@ -98,7 +98,7 @@ describe("a flipped bit", () => {
   );
 
   // This test runs last, because a compaction can still hit the corrupt block after the repair and make the node exit.
-  it("in a stored item: the next scrub finds it, and the partition is copied again", async () => {
+  it("in a stored item is detected by a background check, and the data is repaired from other replicas", async () => {
     const victim = 1;
     await write();
     await intoTables(victim);

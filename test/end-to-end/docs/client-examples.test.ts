@@ -12,7 +12,7 @@ declare const client: CoveyClient;`;
 /** A fragment may use variables that it does not declare. */
 const UNKNOWN_NAME = [2304, 2552, 18004];
 
-it("the examples in the client's comments have the right types", () => {
+it("the code examples in the client library's doc comments pass the TypeScript type check", () => {
   const examples = readdirSync(CLIENT, { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".ts"))
     .flatMap((file) => [

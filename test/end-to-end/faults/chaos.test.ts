@@ -12,8 +12,8 @@ import { WAIT_MS } from "../support/waiting.js";
 const FAULTS = ["node not heard", "halves share a node", "clocks jump", "power cut everywhere"];
 const HOLD_MS = 5_000;
 
-describe("a cluster on a network of its own", needs(...CHAOS_REQUIREMENTS), () => {
-  it("keeps its guarantees when links are cut one way or between halves, clocks jump and power fails", async () => {
+describe("a four-node cluster under load in a chaos test", needs(...CHAOS_REQUIREMENTS), () => {
+  it("stays consistent and recovers from one-way link failures, network partitions, clock jumps and power cuts", async () => {
     const result = await run({
       seed: 1,
       nodes: 4,

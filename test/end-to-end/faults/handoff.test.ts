@@ -32,7 +32,7 @@ describe("a replica that was down briefly", () => {
   const nodes = useNodes({ environment: { COVEY_PARTITIONS: "1", COVEY_HINT_SIZE_MAX: "1MiB" } });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("gets the entries that it missed, without a full copy", async () => {
+  it("catches up from the log entries that it missed, without a full copy of the partition", async () => {
     const before = await statsOf(nodes());
     const acknowledged = await writeCountWithoutIt(nodes(), 80);
     await nodes().restart(AWAY);
@@ -42,7 +42,7 @@ describe("a replica that was down briefly", () => {
     await untilFoundAlone(nodes(), AWAY, TABLE, acknowledged);
   });
 
-  it("gets a full copy if it missed more entries than its peers keep", async () => {
+  it("gets a full copy of the partition if it missed more log entries than its peers keep", async () => {
     await expectCopyAfter(300, nodes());
   });
 });
@@ -51,7 +51,7 @@ describe("a replica that was down for longer than its hints are kept", () => {
   const nodes = useNodes({ environment: { COVEY_PARTITIONS: "1", COVEY_HINT_WINDOW: "2s" } });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("gets a full copy", async () => {
+  it("gets a full copy of the partition from a peer", async () => {
     await expectCopyAfter(60, nodes());
   });
 });
@@ -63,7 +63,7 @@ describe("a node that is down in a cluster of four", () => {
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("has its hints kept by stand-ins too, until it has caught up", async () => {
+  it("has its missed writes also kept as hints on nodes that are not replicas, until it has caught up", async () => {
     const others = [0, 1, 3];
     const kept = async (): Promise<number> => {
       const of = (i: number): Promise<number> => metricOf(nodes().admin[i]!, "covey_stand_in_hints_entries");
@@ -96,7 +96,7 @@ describe.runIf(IS_LONG)(`a replica that was down for ${AWAY_SECONDS} seconds of 
     const nodes = useNodes();
     beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-    it("catches up by handoff", async () => {
+    it("catches up by hinted handoff, without a full copy of any partition", async () => {
       const acknowledged = await writeWithoutIt(nodes(), { filling: "x".repeat(400), until, lanes });
       const startedMs = performance.now();
       await nodes().restart(AWAY);
@@ -111,7 +111,7 @@ describe.runIf(IS_LONG)(`a replica that was down for ${AWAY_SECONDS} seconds of 
     const nodes = useNodes({ environment: { COVEY_HINT_WINDOW: `${AWAY_SECONDS * 500}ms` } });
     beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-    it("catches up by transfer", async () => {
+    it("catches up by copying whole partitions from its peers", async () => {
       const acknowledged = await writeWithoutIt(nodes(), { filling: "x".repeat(400), until, lanes });
       const startedMs = performance.now();
       await nodes().restart(AWAY);

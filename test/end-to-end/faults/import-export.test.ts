@@ -41,7 +41,7 @@ function* input(): Iterable<string> {
 }
 
 it(
-  "exports exactly the imported items, although the import and two nodes were killed",
+  "covey export returns exactly the items given to covey import, although the import and two nodes were killed",
   { timeout: 3_600_000 },
   async () => {
     const gate = await Gate.start(nodes().http[0]!);

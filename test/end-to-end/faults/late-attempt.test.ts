@@ -32,12 +32,12 @@ async function valueOf(endpoint: string, id: string): Promise<string | undefined
   return found.kind === "ok" ? found.response.Item?.value?.N : undefined;
 }
 
-describe("a first attempt that a frozen coordinator holds", () => {
+describe("a write that is stuck in a frozen coordinator while the client retries it elsewhere", () => {
   const LATER_WRITES = 12_000;
   const nodes = useNodes({ environment: { COVEY_PARTITIONS: "1" } });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("does not overwrite what was written after its retry", async () => {
+  it("does not overwrite a newer value when the coordinator resumes", async () => {
     const put = (i: number, value: string, invocationId: string, number: number): Promise<RequestOutcome> => {
       const Item = { ...keyOf("a"), value: { N: value } };
       return attempt(nodes().http[i]!, "PutItem", { TableName: TABLE, Item }, { invocationId, number });
@@ -77,7 +77,7 @@ async function writeMany(client: CoveyClient, count: number): Promise<void> {
   await Promise.all(Array.from({ length: 8 }, lane));
 }
 
-describe("operations of a leader whose wall clock is behind", needs("faketime"), () => {
+describe("writes applied by a leader whose wall clock is two hours behind", needs("faketime"), () => {
   const COUNTERS = 24;
   const BEHIND_S = 7_000;
   // Declared first, so that it runs after the nodes have been removed.
@@ -95,7 +95,7 @@ describe("operations of a leader whose wall clock is behind", needs("faketime"),
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("are recognized as repeats by the leaders that take over", async () => {
+  it("are not applied again when they are retried at the next leader", async () => {
     const clock = Date.parse((await fetch(`${nodes().admin[0]!}/livez`)).headers.get("date")!);
     expect(Date.now() - clock).toBeGreaterThan((BEHIND_S - 60) * 1_000);
     const increments = Array.from({ length: COUNTERS }, (_, i) => ({

@@ -28,10 +28,10 @@ const ENVIRONMENT = {
 /** The node that misses the writes, the one that keeps them, and the one that loses them. */
 const [BEHIND, SOUND, VICTIM] = [0, 1, 2] as const;
 
-describe("a node whose store is gone while the rest of its data directory is there", () => {
+describe("a node that lost its database files but kept the rest of its data directory", () => {
   const nodes = useNodes({ environment: ENVIRONMENT });
 
-  it("has no vote until it is rebuilt, and nothing acknowledged is lost", async () => {
+  it("counts toward no quorum until it is rebuilt from its peers, and no acknowledged write is lost", async () => {
     await createMessageTable(nodes().http[SOUND]!, TABLE);
     const ids = await writeWithout(nodes(), "missing");
     await Promise.all([nodes().kill(SOUND), nodes().kill(VICTIM)]);
@@ -40,11 +40,11 @@ describe("a node whose store is gone while the rest of its data directory is the
   });
 });
 
-describe("a node whose newest journal record is damaged", () => {
+describe("a node whose newest write-ahead journal record is damaged", () => {
   const nodes = useNodes({ environment: ENVIRONMENT });
   const ids: string[] = [];
 
-  it("has no vote until the others have replied, and nothing acknowledged is lost (R39)", async () => {
+  it("counts toward no quorum until it has compared logs with its peers, and no acknowledged write is lost (R39)", async () => {
     await createMessageTable(nodes().http[SOUND]!, TABLE);
     ids.push(...(await writeWithout(nodes(), "damaged")));
     await Promise.all([nodes().kill(SOUND), nodes().kill(VICTIM)]);
@@ -52,7 +52,7 @@ describe("a node whose newest journal record is damaged", () => {
     await expectNothingLost(nodes(), ids, /last record is damaged/);
   });
 
-  it("recovers by itself if a power cut has left all nodes like that", async () => {
+  it("recovers without an operator even if a power cut has damaged that record on every node", async () => {
     const all = [BEHIND, SOUND, VICTIM];
     await Promise.all(all.map((i) => nodes().kill(i)));
     for (const i of all) damageNewestRecord(nodes().dataDirectory(i));
@@ -65,7 +65,7 @@ describe("a node whose newest journal record is damaged", () => {
 describe("a node whose whole data directory is an older copy", () => {
   const nodes = useNodes({ environment: ENVIRONMENT });
 
-  it("has no vote until it is rebuilt, and nothing acknowledged is lost", async () => {
+  it("counts toward no quorum until it is rebuilt from its peers, and no acknowledged write is lost", async () => {
     await createMessageTable(nodes().http[SOUND]!, TABLE);
     const copy = await copyOfVictim(nodes());
     const ids = await writeWithout(nodes(), "older");
@@ -90,7 +90,7 @@ describe("a node whose whole data directory is an older copy", () => {
   });
 });
 
-describe("a cluster of one node whose store is gone", () => {
+describe("a single-node cluster that lost its database files", () => {
   const nodes = useNodes({ count: 1, environment: ENVIRONMENT });
 
   it("does not start over empty until an operator accepts the loss", async () => {
@@ -110,7 +110,7 @@ describe("a cluster of one node whose store is gone", () => {
     await createMessageTable(nodes().http[0]!, TABLE);
   });
 
-  it("waits for the other nodes when it has also lost the record of how its cluster was bootstrapped", async () => {
+  it("stays unready and looks for peers, instead of forming a new cluster, if its bootstrap record is lost too", async () => {
     await nodes().kill(0);
     for (const name of ["store", "bootstrap.json"])
       rmSync(join(nodes().dataDirectory(0), name), { recursive: true });

@@ -45,7 +45,7 @@ async function covey(
 
 const leading = (i: number): Promise<number> => metricOf(nodes().admin[i]!, "covey_partitions_leading");
 
-it("a drained node leads nothing and is not ready, but still serves requests, until it is undrained", async () => {
+it("a drained node leads no partition and reports not ready, but still serves requests, until it is undrained", async () => {
   await until("every node leads something", async () =>
     (await Promise.all([0, 1, 2].map(leading))).every((partitions) => partitions > 0),
   );
@@ -114,7 +114,7 @@ it("runs every example in the help of status, console, drain, undrain, admin, de
   }
 });
 
-it("says in one line that a node does not respond", async () => {
+it("covey drain fails with a one-line error if the node's admin port does not respond", async () => {
   const program = new Program(MAIN, ["drain", "--admin", "127.0.0.1:1"]);
   expect(await program.ended).toBe(1);
   expect(program.errors).toMatch(

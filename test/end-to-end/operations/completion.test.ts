@@ -28,7 +28,7 @@ it.each([
   ["covey start --admin-p", "--admin-port"],
   ["covey completion ", "bash zsh fish"],
   ["covey completion --l", ""],
-])("shell completion completes %j", async (line, expected) => {
+])("shell completion offers the expected candidates for the command line %j", async (line, expected) => {
   const program = createProgram(() => Promise.reject(new Error("no node is started here")));
   const candidates = await complete(program, line, (kind) => Promise.resolve(NAMES[kind]));
   expect(candidates.join(" ")).toBe(expected);
@@ -64,7 +64,7 @@ describe("completion in a real shell", () => {
     );
 
   // These poll, because the command gives up if the cluster is slow.
-  it("bash completes tables and nodes from the cluster that the command line names", async () => {
+  it("bash completes table and node names from the cluster given by --endpoint or --admin", async () => {
     await expect.poll(() => bash(`covey get --endpoint=${db.endpoint} c`)).toBe("carts chat\n");
     await expect.poll(() => bash(`covey decommission --admin '${db.adminEndpoint}' `)).toBe("first\n");
   });

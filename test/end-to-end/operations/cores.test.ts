@@ -54,7 +54,7 @@ async function spreadOfRequests(): Promise<number[]> {
   return (await counts()).map((count, i) => count - before[i]!);
 }
 
-it("raising cores adds a node beside one that already has data, and warns that there is still only one copy", async () => {
+it("raising --cores adds a second node on the machine, and warns that the data still has only one replica", async () => {
   machine.start("--partitions", "2");
   await machine.untilReady();
   await createTable(client, TABLE, { hash: "id" });
@@ -70,7 +70,7 @@ it("raising cores adds a node beside one that already has data, and warns that t
   await expectAllItems();
 });
 
-it("the supervisor spreads connections over nodes that are not draining, and drains all through the first admin port", async () => {
+it("the multi-core supervisor sends no connections to a drained node, and its admin port drains all its nodes", async () => {
   expect(await spreadOfRequests()).toEqual([2, 2]);
   await machine.admin(2).call("drain", {});
   expect(await spreadOfRequests()).toEqual([4, 0]);
@@ -87,7 +87,7 @@ it("the supervisor spreads connections over nodes that are not draining, and dra
 });
 
 it.runIf(IS_LONG)(
-  "the supervisor restarts the first node too, and its probes fail while another node is frozen",
+  "the multi-core supervisor restarts a killed node, and its liveness probe fails while any node is frozen",
   async () => {
     process.kill(machine.pidsOf("db")[0]!, "SIGKILL");
     await until("the node is restarted", () => machine.pidsOf("db").length === 2);
@@ -105,7 +105,7 @@ it.runIf(IS_LONG)(
   },
 );
 
-it("the supervisor starts no node of another release, as after an upgrade in place", async () => {
+it("a node refuses to start under a multi-core supervisor of another release, as after an in-place upgrade", async () => {
   const node = fork(MAIN, ["start", WORKER_FLAG], { execArgv: [], serialization: "advanced", silent: true });
   onTestFinished(() => void node.kill("SIGKILL"));
   void new Channel(node, { plan: () => ({ release: "0.0.1" }) });
@@ -114,12 +114,12 @@ it("the supervisor starts no node of another release, as after an upgrade in pla
   expect(await exited).toBe(EXIT_BUG);
 });
 
-it("killing the supervisor leaves no node running", async () => {
+it("killing the multi-core supervisor process leaves none of its node processes running", async () => {
   expect(await machine.stop("SIGKILL")).toBeNull();
 });
 
 it.runIf(IS_LONG)(
-  "the supervisor stops all nodes and exits with code 1 if one of them needs an operator",
+  "the multi-core supervisor stops all nodes and exits with code 1 if one node's port is already in use",
   async () => {
     const squatter = createServer().listen(machine.place.adminPort + 1, "127.0.0.1");
     onTestFinished(() => void squatter.close());
@@ -132,7 +132,7 @@ it.runIf(IS_LONG)(
 );
 
 it.runIf(IS_LONG)(
-  "the supervisor moves the only copy of the data before it deletes a node that is no longer wanted",
+  "lowering --cores moves the data off the surplus node before that node's directory is deleted",
   async () => {
     machine.start("--cores", "1");
     await machine.untilMembers(["db"]);
@@ -143,7 +143,7 @@ it.runIf(IS_LONG)(
 );
 
 it.runIf(IS_LONG)(
-  "a new cluster on several cores sizes its partitions for all nodes, and generates one secret",
+  "a new cluster with --cores 3 picks its partition count for three nodes, and generates one shared secret",
   async () => {
     machine = await CoresMachine.prepare(directory.path, "new");
     machine.start("--cores", "3");
@@ -157,7 +157,7 @@ it.runIf(IS_LONG)(
 );
 
 it.runIf(IS_LONG)(
-  "does not form a second cluster when the first node is restarted without its directory",
+  "with --cores 2, a first node that lost its data directory does not bootstrap a second cluster on restart",
   async () => {
     machine = await CoresMachine.prepare(directory.path, "lost");
     // With only its own address as a seed, the first node does not hear of the other in time.

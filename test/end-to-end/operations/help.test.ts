@@ -7,7 +7,7 @@ import { MAIN } from "../../support/local-nodes.js";
 /** Commander has 60 KB of this. */
 const CODE_BYTES_MAX = 200_000;
 
-it("loads only commander and the definitions of the commands for --help", () => {
+it("covey --help loads no package but commander, and little of Covey's own code", () => {
   const script = `
     process.argv = ["node", "--help"];
     process.on("exit", () => console.log(JSON.stringify([Object.keys(require.cache), process.moduleLoadList])));

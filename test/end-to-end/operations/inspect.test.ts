@@ -84,7 +84,7 @@ afterAll(() => {
   client.close();
 });
 
-it("monitoring counts each table's size, and its capacity units on all nodes", async () => {
+it("the admin API reports each table's size, and the capacity units that it consumed across all nodes", async () => {
   await expect
     .poll(async () => (await admin(1).call("tables")).tables, { timeout: 120_000 })
     .toMatchObject([{ name: "chat", items: 3, writeUnits: 3, readUnits: 0 }]);
@@ -92,7 +92,7 @@ it("monitoring counts each table's size, and its capacity units on all nodes", a
   expect((await admin(1).call("tables")).tables[0]!.bytes).toBe(Table!.TableSizeBytes);
 });
 
-it("monitoring finds a hot key with 10% of the requests, and shows it only to those who may read it", async () => {
+it("the admin API reports a key with 10% of the requests as hot, and reveals it only to users who may scan its table", async () => {
   const iam = new IAMClient(nodes().sdkConfig(0));
   onTestFinished(() => iam.destroy());
   const user = async (UserName: string, Action: string): Promise<AdminClient> => {
@@ -134,7 +134,7 @@ it("monitoring finds a hot key with 10% of the requests, and shows it only to th
   expect(nodes().log(0)).not.toContain("AccessDenied");
 });
 
-it("locates a key, and names the table's key if the type is wrong", async () => {
+it("the admin API finds the partition and replicas of a partition key, and explains a key of the wrong type", async () => {
   const get = { TableName: "chat", Key: { chat_id: { S: HOT } }, ConsistentRead: true };
   await until("the leader is known", async () => {
     await sdks[0]!.send(new GetItemCommand(get));
@@ -156,7 +156,7 @@ it("locates a key, and names the table's key if the type is wrong", async () => 
   });
 });
 
-it("runs every example in the help of top, ring and doctor", async () => {
+it("every example in the --help of covey top, ring and doctor works", async () => {
   const bundle = join(nodes().directory, "report.json");
   const printed: Record<string, string> = {};
   const helps = await Promise.all(["top", "ring", "doctor"].map((command) => covey(command, "--help")));
@@ -204,7 +204,7 @@ it("covey top restores the terminal when it quits", needs("script"), async () =>
   expect(output.split("\x1b[?1049h")[1]!.split("\x1b[?25h\x1b[?1049l")[1]).toMatch(/ icanon .* echo /);
 });
 
-it("every node reports each change as one event", async () => {
+it("the admin API's event list shows each table creation and deletion once, and a node's drain on every node", async () => {
   await createTable("brief");
   await sdks[0]!.send(new DeleteTableCommand({ TableName: "brief" }));
   await admin(1).call("drain", { timeoutMs: 0 });
@@ -224,7 +224,7 @@ it("every node reports each change as one event", async () => {
   expect((await admin(0).call("events", { afterMs: events[0]!.atMs })).events[0]).toEqual(events[1]);
 });
 
-it("monitoring marks a frozen node unreachable, keeps its history after it dies, and hands that back when it returns", async () => {
+it("the admin API marks a frozen node unreachable, and peers keep its metrics history and return it on restart", async () => {
   const pointWithAll = async (i: number) =>
     (await admin(i).call("history", { perNode: true })).points.find(
       (point) => point.nodes!.length === 3 && point.total.requestsPerSecond > 0,

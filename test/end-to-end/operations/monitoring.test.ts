@@ -44,7 +44,7 @@ describe("a monitored cluster", needs("prometheus"), () => {
     await expect(withMetrics(readFileSync(page, "utf8"), text)).toMatchFileSnapshot(page);
   });
 
-  it("has data for every query of the dashboard", async () => {
+  it("has data in Prometheus for every query of the Grafana dashboard", async () => {
     const dashboard = JSON.parse(readFileSync(join(MONITORING, "dashboard.json"), "utf8")) as {
       panels: { title: string; targets?: { expr: string }[] }[];
     };

@@ -17,11 +17,11 @@ function covey(...words: string[]): string {
   return execFileSync(process.execPath, [MAIN, ...words], { encoding: "utf8" });
 }
 
-it("covey settings prints the reference", () => {
+it("covey settings prints the configuration reference, exactly as in docs/configuration.md", () => {
   expect(covey("settings")).toBe(readFileSync(join(REPOSITORY, "docs/configuration.md"), "utf8"));
 });
 
-it("covey admin-credentials derives a key from the output of covey secret new", () => {
+it("covey admin-credentials derives an access key from a cluster secret made by covey secret new", () => {
   const directory = mkdtempSync(join(tmpdir(), "covey-secret-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const file = join(directory, "secret");
@@ -31,7 +31,7 @@ it("covey admin-credentials derives a key from the output of covey secret new", 
   );
 });
 
-it("covey sink webhook and covey sink search send an item's change", async () => {
+it("covey sink webhook and covey sink search each deliver a table's stream record to an HTTP endpoint", async () => {
   const db = await startDevNode();
   onTestFinished(() => db.stop());
   const table = { name: "notes", key: [{ name: "id", type: "S" }], stream: "NEW_AND_OLD_IMAGES" } as const;

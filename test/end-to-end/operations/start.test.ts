@@ -108,7 +108,7 @@ describe("npm start", needs("ps"), () => {
     await expectOneLine(third, /^covey: .* contains a cluster of 3 nodes and cannot be started with 2/);
   });
 
-  it("writes what a client needs with --secure (D2), and loads the samples", async () => {
+  it("with --secure and --sample provides the CA and credentials with which an SDK lists the sample tables (D2)", async () => {
     const placement = await freePlacement(join(directory, "data"), 1);
     const endpoint = `https://${HOST}:${placement.httpPort}`;
     const cluster = startCluster(placement, "--secure", "--nodes", "1", "--sample");

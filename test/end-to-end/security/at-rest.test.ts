@@ -80,7 +80,7 @@ beforeAll(async () => {
 });
 afterAll(() => clients.forEach((client) => client.destroy()));
 
-it("rotates keys and reseals data under load, without a failed request, a lost write or a stream record", async () => {
+it("rotating encryption keys and re-encrypting under load fails no request, loses no write and adds no stream record", async () => {
   let isOver = false;
   const load = async (client: DynamoDB, i: number): Promise<number> => {
     let hits = 0;

@@ -91,7 +91,7 @@ function clientOf(credentials: Credentials): CoveyClient {
   return client;
 }
 
-it("serves only probes, metrics and the console's files over HTTP without credentials", async () => {
+it("without credentials, a node serves only probes, metrics and the web console's static files over HTTP", async () => {
   const missing = /^40[03] .*MissingAuthenticationToken/s;
   expect(await send(nodes.http[0]!, { body: "{}" })).toMatch(missing);
   expect(await send(nodes.http[0]!, { body: "Action=ListUsers", type: FORM })).toMatch(missing);
@@ -116,7 +116,7 @@ it("serves only probes, metrics and the console's files over HTTP without creden
   expect(await send(`${nodes.admin[0]}/metrics`)).toMatch(/^covey_auth_refused_total\{code="Missing/m);
 });
 
-it("rejects every method of every .proto file without credentials", async () => {
+it("without credentials, a node rejects every method of every gRPC service", async () => {
   const folder = join(REPOSITORY, "proto");
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) =>
     name.endsWith(".proto"),
@@ -142,7 +142,7 @@ it("rejects every method of every .proto file without credentials", async () => 
   }
 });
 
-it("accepts a new key on another node immediately, even from an SDK that has to correct its clock", async () => {
+it("a new access key works on another node immediately, even from an SDK that has to correct its clock skew", async () => {
   const credentials = await user("lister", "dynamodb:ListTables");
   for (const [systemClockOffset, attempts] of [
     [0, 1],
@@ -154,7 +154,7 @@ it("accepts a new key on another node immediately, even from an SDK that has to 
   }
 });
 
-it("requires each admin page's action, and a signature that covers the body and is meant for the admin port", async () => {
+it("the admin port requires each route's IAM action, and a signature for the admin service that covers the body", async () => {
   const admin = nodes.admin[0]!;
   const credentials = await user("watcher", "covey:Read");
   expect(await send(`${admin}/topology`, { credentials })).toMatch(/^200/);
@@ -170,7 +170,7 @@ it("requires each admin page's action, and a signature that covers the body and 
   expect(await send(`${admin}/undrain`, change)).toMatch(/^200/);
 });
 
-it("keeps the operation ids and transaction tokens of two users apart", async () => {
+it("two users who send the same operation id or transaction token are not deduplicated against each other", async () => {
   const alice = clientOf(await user("alice", "dynamodb:*"));
   const bob = clientOf(await user("bob", "dynamodb:*"));
   await alice.raw("CreateTable", { ...tableRequest("counts", "id:S") });
@@ -190,7 +190,7 @@ it("keeps the operation ids and transaction tokens of two users apart", async ()
   });
 });
 
-it("writes changes and refusals to the audit log, and neither items nor secrets", async () => {
+it("the audit log records administrative changes and denied requests, but no item data or secrets", async () => {
   const credentials = await user("carol", "dynamodb:CreateTable");
   const carol = clientOf(credentials);
   await carol.raw("CreateTable", { ...tableRequest("audited", "id:S") });
@@ -209,7 +209,7 @@ it("writes changes and refusals to the audit log, and neither items nor secrets"
   }, 10_000);
 });
 
-it("refuses a key that was deleted while the node was frozen", async () => {
+it("a node refuses an access key that was deleted while the node was frozen", async () => {
   const credentials = await user("leaver", "covey:Read");
   const status = (): Promise<string> => send(`${nodes.admin[2]}/topology`, { credentials });
   expect(await status()).toMatch(/^200/);

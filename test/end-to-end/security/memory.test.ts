@@ -52,7 +52,7 @@ function residentMebibytes(): number {
 }
 
 it(
-  "all attacks together use a bounded amount of memory, fail no ordinary request, and leak nothing",
+  "under concurrent resource exhaustion attacks, a node bounds its memory, serves normal requests, and leaks none",
   needs("linux"),
   async () => {
     const before = residentMebibytes();

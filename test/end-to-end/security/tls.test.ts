@@ -77,27 +77,31 @@ async function covey(args: readonly string[], env: NodeJS.ProcessEnv = {}): Prom
   return (await promisify(execFile)(process.execPath, [MAIN, ...args], { env })).stdout;
 }
 
-it("no marker value can be read in the traffic between nodes or to clients", needs("tcpdump"), async () => {
-  const marker = randomUUID();
-  const packets = await capture([...tlsPorts(), ...ALL.map((i) => nodes.gossipPort(i))], async () => {
-    await using client = new CoveyClient({ ...nodes.clientOptions(), requestTimeoutMs: WAIT_MS });
-    for (const i of ALL) {
-      // Sort keys are not sealed (E4), so only TLS protects them between nodes.
-      const Key = { id: { S: `${marker}-${i}` }, sort: { S: marker } };
-      const sdk = nodes.sdk(i);
-      await sdk.send(new PutItemCommand({ TableName: TABLE, Item: { ...Key, text: { S: marker } } }));
-      const { Item } = await sdk.send(new GetItemCommand({ TableName: TABLE, Key, ConsistentRead: true }));
-      expect(Item?.["text"]).toEqual({ S: marker });
-      sdk.destroy();
-      await client.putItem({ tableName: TABLE, item: { id: `grpc-${i}`, sort: marker } });
-      expect(JSON.stringify(await nodes.status(i))).toContain("node-1");
-    }
-  });
-  const hidden = [marker, TABLE, "node-1", nodes.credentials.accessKeyId];
-  expect(hidden.filter((text) => packets.includes(text))).toEqual([]);
-});
+it(
+  "a packet capture between nodes and to clients shows no item data, table name or access key in plaintext",
+  needs("tcpdump"),
+  async () => {
+    const marker = randomUUID();
+    const packets = await capture([...tlsPorts(), ...ALL.map((i) => nodes.gossipPort(i))], async () => {
+      await using client = new CoveyClient({ ...nodes.clientOptions(), requestTimeoutMs: WAIT_MS });
+      for (const i of ALL) {
+        // Sort keys are not sealed (E4), so only TLS protects them between nodes.
+        const Key = { id: { S: `${marker}-${i}` }, sort: { S: marker } };
+        const sdk = nodes.sdk(i);
+        await sdk.send(new PutItemCommand({ TableName: TABLE, Item: { ...Key, text: { S: marker } } }));
+        const { Item } = await sdk.send(new GetItemCommand({ TableName: TABLE, Key, ConsistentRead: true }));
+        expect(Item?.["text"]).toEqual({ S: marker });
+        sdk.destroy();
+        await client.putItem({ tableName: TABLE, item: { id: `grpc-${i}`, sort: marker } });
+        expect(JSON.stringify(await nodes.status(i))).toContain("node-1");
+      }
+    });
+    const hidden = [marker, TABLE, "node-1", nodes.credentials.accessKeyId];
+    expect(hidden.filter((text) => packets.includes(text))).toEqual([]);
+  },
+);
 
-it("serves a replaced certificate on every port without failing a request", async () => {
+it("nodes start serving a replaced TLS certificate on every port without failing a request", async () => {
   expect(await servedNames()).toEqual(new Set(["first"]));
   const done = new AbortController();
   const writers = ALL.map(async (i) => {
@@ -117,7 +121,7 @@ it("serves a replaced certificate on every port without failing a request", asyn
   await Promise.all([...writers, replaced.finally(() => done.abort())]);
 });
 
-it("commands connect with the secret, or with an access key and the certificate from `covey ca`", async () => {
+it("CLI commands connect over TLS with the cluster secret, or with an access key and the CA from `covey ca`", async () => {
   const status = ["status", "--admin", new URL(nodes.admin[0]!).host];
   const sink = ["sink", "files", nodes.directory, "--table", "missing", "--nodes", nodes.grpc[0]!];
   const caFile = join(nodes.directory, "ca.pem");

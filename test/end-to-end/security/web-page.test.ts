@@ -87,13 +87,13 @@ describe("a web page", needs("chromium"), () => {
     const init = { referrerPolicy: "no-referrer", cache: "no-store" };
     return Promise.all(disguises.map(async (headers) => (await fetch("${path}", { ...init, headers })).status));`;
 
-  it("whose host name has no dot can read neither hot keys nor nodes", async () => {
+  it("that uses DNS rebinding with a dotless host name can read neither the hot keys nor the node list", async () => {
     const [http, admin] = [portOf(nodes.http[0]!), portOf(nodes.admin[0]!)];
     expect(await browser.runRebound(admin, get("/cluster/hot"), "evil")).toEqual([403, 403, 403]);
     expect(await browser.runRebound(http, get("/localnodes"), "evil")).toEqual([400, 400, 400]);
   });
 
-  it("whose host name ends in .local can neither read nor reset covey dev", async () => {
+  it("that uses DNS rebinding with a .local host name can neither read from nor reset a covey dev node", async () => {
     const dev = spawn(process.execPath, [MAIN, "dev", "--memory", "--port", "0"]);
     const ended = once(dev, "close");
     onTestFinished(async () => void (dev.kill(), await ended));

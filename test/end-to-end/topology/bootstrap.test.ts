@@ -44,7 +44,7 @@ async function start(options: LocalNodesOptions = {}): Promise<LocalNodes> {
   return nodes;
 }
 
-describe("three nodes that bootstrap with expect = 3", () => {
+describe("three nodes that bootstrap a cluster with --expect 3", () => {
   describe.each([
     { seeds: "all of them", wrapper: undefined, alone: "2 of 3", lateOnes: [1] },
     // The other nodes discover each other through the first node, so they have to wait if it is late.
@@ -72,7 +72,7 @@ describe("three nodes that bootstrap with expect = 3", () => {
     });
   });
 
-  it("treat a node that is wiped while they wait as a new node, and form one cluster", async () => {
+  it("form one cluster even if one of them is wiped while it waits for the third to start", async () => {
     const nodes = await prepare();
     for (const i of [0, 1]) nodes.launch(i);
     for (const i of [0, 1]) await untilWaitingFor(nodes, i, "2 of 3 expected nodes are here");

@@ -93,7 +93,7 @@ describe("an operator", () => {
     }
   }
 
-  it("sees a new node without partitions, and what a rebalance would move to it", async () => {
+  it("sees that a new node has no partitions yet, previews a rebalance, and runs it", async () => {
     await nodes().restart(3);
     await untilMember("node-4");
     const newcomer = (await view(0)).members.find(({ name }) => name === "node-4");
@@ -128,7 +128,7 @@ describe("an operator", () => {
     expect(await nodes().ended(1)).toBe("exit code 0");
   });
 
-  it("can remove a node that is permanently dead, but no other", async () => {
+  it("can remove a dead node from the cluster, but cannot remove a live node as dead", async () => {
     const request = { change: "removeDead", node: "node-3" };
     const refusal = await refusalOf(admin(0), "/topology/plan", request);
     expect(refusal).toMatch(/^409 wrongState: node-3 .* is alive/);
@@ -183,7 +183,7 @@ describe("an operator", () => {
     await settle([0, 2, 3]);
   });
 
-  it("gets a clear refusal without a majority, as do clients, and can continue when the majority is back", async () => {
+  it("cannot change the topology while most nodes are down, nor can clients write, until the nodes are back", async () => {
     used = [0];
     await Promise.all([nodes().kill(2), nodes().kill(3)]);
     let refusal = "";
@@ -205,7 +205,7 @@ describe("an operator", () => {
     await settle([0, 2, 3]);
   });
 
-  it("has lost no data after all these changes", async () => {
+  it("loses no client data by adding, replacing and removing nodes under load in the tests above", async () => {
     await watch.stop();
     await load.stop();
     console.log(await load.check());

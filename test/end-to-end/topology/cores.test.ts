@@ -81,7 +81,7 @@ async function expectAllWrites(client: DynamoDBClient): Promise<void> {
   expect(await missing(client, TABLE, [...writer.acknowledged], { consistent: true })).toEqual([]);
 }
 
-it("puts no two replicas and no two system voters on one machine", async () => {
+it("with two nodes per machine, no machine gets two replicas of a partition or two voters of the metadata group", async () => {
   for (const machine of machines.slice(0, 3)) start(machine, 2);
   await expectSpread(SIX);
   await createTable(clients[0]!, TABLE, { hash: "id" });
@@ -92,7 +92,7 @@ it("puts no two replicas and no two system voters on one machine", async () => {
   await writer.more(WRITES_BETWEEN);
 });
 
-it("loses no acknowledged write when a machine is killed, and refills it when it returns without its disk", async () => {
+it("no acknowledged write is lost when a machine is killed, and it gets replicas again when it returns wiped", async () => {
   const [, b] = machines;
   await b.stop("SIGKILL");
   rmSync(b.place.data, { recursive: true });
@@ -103,7 +103,7 @@ it("loses no acknowledged write when a machine is killed, and refills it when it
   await expectSpread(SIX);
 });
 
-it("restarts a node that crashes", async () => {
+it("a machine that runs several nodes restarts one that crashes, without restarting the others", async () => {
   const [, , c] = machines;
   process.kill(c.pidsOf("c-core2")[0]!, "SIGKILL");
   await until("the node is restarted", () => c.pidsOf("c-core2").length === 2);
@@ -112,7 +112,7 @@ it("restarts a node that crashes", async () => {
   await writer.more(WRITES_BETWEEN);
 });
 
-it("adds a node when cores is raised, and decommissions two when it is lowered", async () => {
+it("raising --cores on a machine adds a node to the cluster, and lowering it decommissions the surplus nodes", async () => {
   const [, , c] = machines;
   expect(await c.stop()).toBe(0);
   start(c, 3);
@@ -124,7 +124,7 @@ it("adds a node when cores is raised, and decommissions two when it is lowered",
   await c.untilReady();
 });
 
-it("decommissions a whole machine by its name, which then exits with code 0 and stays out", async () => {
+it("covey decommission with a machine's name removes all its nodes, which exit cleanly and cannot rejoin", async () => {
   const [a, b, , d] = machines;
   start(d, 1);
   await expectSpread([...SIX.slice(0, -1), "d"]);
@@ -137,7 +137,7 @@ it("decommissions a whole machine by its name, which then exits with code 0 and 
   await expectSpread(["a", "a-core2", "c", "d"]);
 });
 
-it("every acknowledged write survives the changes to machines and cores", async () => {
+it("no acknowledged write is lost while machines fail, leave and change their --cores in the tests above", async () => {
   await writer.stop();
   await expectAllWrites(clients[2]!);
   console.log(`${writer.acknowledged.length} writes, longest gap ${writer.gapMsMax.toFixed()} ms`);

@@ -31,7 +31,7 @@ function untilMembers(count: number): Promise<void> {
   return untilAtRest(admins, names);
 }
 
-it("grows from one node to four, moves a node to another zone, and survives the loss of the first", async () => {
+it("a cluster grows from one node to four, moves a node to another zone, and survives the loss of the first node", async () => {
   await createMessageTable(nodes().http[0]!, TABLE);
   const writer = new Writer([putBySdk(sdkClient(nodes().http[0]!), TABLE)]);
   await writer.more(WRITES);

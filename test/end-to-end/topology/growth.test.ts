@@ -42,7 +42,7 @@ describe("a cluster under load", () => {
   const environment = { COVEY_PARTITIONS: String(SIZE.partitions) };
   const nodes = useNodes({ count: 5, initialMembers: 3, environment });
 
-  it("grows from 3 to 5 nodes, decommissions one, replaces one and shrinks to 3, and loses nothing", async () => {
+  it("loses no write while it grows from 3 to 5 nodes, replaces a dead node and shrinks back to 3", async () => {
     let used = [0, 1, 2];
     const load = await MemberLoad.start({ endpoints: () => used.map((i) => nodes().http[i]!), ...SIZE.load });
     const { stats } = load;

@@ -32,7 +32,7 @@ const chosen = IS_LONG ? strikes : strikes.slice(0, SHORT);
 /** Spare cases to run when a chosen step is missed. Catching a step by polling is a matter of luck. */
 const spare = strikes.slice(chosen.length);
 
-describe("four nodes under load, one of which is decommissioned and added again", () => {
+describe("a cluster under load that moves partitions between nodes", () => {
   const nodes = useNodes({ count: 4, environment: { COVEY_PARTITIONS: "16" } });
   let load: MemberLoad;
   let watch: TopologyWatch;
@@ -52,7 +52,7 @@ describe("four nodes under load, one of which is decommissioned and added again"
   afterAll(() => Promise.all([load.stop(), watch.stop()]));
 
   it.each(chosen)(
-    "survive a kill of the $role at step $step (canceled: $cancel)",
+    "survives a kill of the node acting as a move's $role at step $step (move then canceled: $cancel)",
     async (first) => {
       expect(broken, "an earlier strike failed").toBe(false);
       broken = true;
@@ -73,7 +73,7 @@ describe("four nodes under load, one of which is decommissioned and added again"
     1_200_000,
   );
 
-  it("have lost nothing and never had two majorities", async () => {
+  it("loses no write and never has two disjoint quorums for a partition, despite nodes killed mid-move", async () => {
     await watch.stop();
     await load.stop();
     const { documents, configurations } = watch.counts;

@@ -19,10 +19,10 @@ const ENVIRONMENT = { COVEY_PARTITIONS: "16", COVEY_REQUEST_TIMEOUT: "2s" };
 
 type RecoveryView = RouteOutput<"planRecovery">;
 
-describe("three nodes, of which two are gone for good", () => {
+describe("a three-node cluster that permanently loses two nodes", () => {
   const nodes = useNodes({ environment: ENVIRONMENT });
 
-  it("refuse requests until an unsafe recovery from the third node's data, and then refuse the two lost nodes", async () => {
+  it("refuses writes until an operator forces recovery from the survivor, then bars the lost nodes", async () => {
     const ids = await writeEverywhere(nodes(), 60);
     const [admin] = nodes().admin;
     expect(await refusalOf(admin!, "/topology/recovery/plan", { lost: ["node-2"] })).toMatch(/alive/);
@@ -63,10 +63,10 @@ describe("three nodes, of which two are gone for good", () => {
   });
 });
 
-describe("five nodes, of which two voters are gone for good", () => {
+describe("a five-node cluster that permanently loses its metadata quorum (two nodes)", () => {
   const nodes = useNodes({ count: 5, environment: ENVIRONMENT });
 
-  it("continue after an unsafe recovery with three replicas of everything and every acknowledged write", async () => {
+  it("has all its items and three replicas per partition again after an operator forces recovery", async () => {
     const ids = await writeEverywhere(nodes(), 60);
     const { members } = await ask<RouteOutput<"topology">>(nodes().admin[0]!, "/topology");
     const voters = members.filter(({ votes }) => votes).map(({ name }) => name);

@@ -88,7 +88,7 @@ describe("a workload of bank transfers", () => {
     }
   }
 
-  it("has the same sum in every audit and exact balances at the end, while nodes are killed", async () => {
+  it("keeps the total balance constant and applies each transfer exactly once while nodes are killed", async () => {
     const bank = new Bank(nodes().http);
     onTestFinished(() => bank.close());
     await bank.open(branches, BALANCE);

@@ -16,7 +16,7 @@ import {
 import { TemporaryDirectory } from "../../support/guard.js";
 import { LocalNodes } from "../../support/local-nodes.js";
 
-describe.each(recordedReleases())("the files of %s", (release) => {
+describe.each(recordedReleases())("the current build, given files written by release %s,", (release) => {
   const files = readRecording(release, "files");
 
   /** Starts a node with the recorded secret and object store, a minute after the recording, so that nothing has expired. */
@@ -45,7 +45,7 @@ describe.each(recordedReleases())("the files of %s", (release) => {
     return nodes;
   }
 
-  it("include a data directory with items, indexes, a stream, settings and a user", async () => {
+  it("starts on the old data directory and serves its items, indexes, stream, settings and user", async () => {
     const config = (await startNode(files.dataDirectory)).sdkConfig(0);
     const [dynamo, streams, iam] = [new DynamoDB(config), new DynamoDBStreams(config), new IAM(config)];
     onTestFinished(() => [dynamo, streams, iam].forEach((client) => client.destroy()));
@@ -84,7 +84,7 @@ describe.each(recordedReleases())("the files of %s", (release) => {
     expect(plain(Attributes!)).toEqual(files.items[0]);
   });
 
-  it("include a backup that a new cluster can restore", async () => {
+  it("restores the old backup into a new cluster", async () => {
     const dynamo = new DynamoDB((await startNode({})).sdkConfig(0));
     onTestFinished(() => dynamo.destroy());
     const TableName = "restored";

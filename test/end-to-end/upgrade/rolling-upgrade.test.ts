@@ -36,7 +36,7 @@ let build: TemporaryDirectory;
 beforeAll(async () => void (build = await buildPatched(NEXT_RELEASE_PATCHES)));
 afterAll(() => build.remove());
 
-it("upgrades node by node, rolls back, upgrades again and finishes, without an error or a lost write", async ({
+it("a cluster under load is upgraded, rolled back and upgraded for good with no client error or lost write", async ({
   onTestFinished,
 }) => {
   const next = join(build.path, "covey", "covey.cjs");

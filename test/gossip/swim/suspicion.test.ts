@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Suspicion, suspicionMinMs, suspicionTimeoutMs } from "../../../gossip/swim/suspicion.js";
 
-describe("suspicionTimeoutMs", () => {
+describe("the time until a suspected node is declared dead", () => {
   // Expected values from memberlist's table for k = 3, 2 s and 30 s, truncated to milliseconds.
   test.each([
     [0, 30_000],
@@ -10,7 +10,7 @@ describe("suspicionTimeoutMs", () => {
     [2, 7_810],
     [3, 2_000],
     [4, 2_000],
-  ])("after %i confirmations is %i ms", (confirmations, expected) => {
+  ])("with %i confirmations from other nodes is %i ms", (confirmations, expected) => {
     const ms = suspicionTimeoutMs({ minMs: 2_000, maxMs: 30_000, confirmations, confirmationsNeeded: 3 });
     expect(Math.floor(ms)).toBe(expected);
   });

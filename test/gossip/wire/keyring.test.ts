@@ -71,7 +71,7 @@ test.each([
   ["a short key", [Buffer.alloc(16)]],
   ["no key", []],
   ["a key twice", [oldKey, oldKey]],
-])("%s is refused when the keyring is made", (_, keys) => {
+])("creating a gossip encryption keyring with %s throws", (_, keys) => {
   expect(() => new Keyring(randomBytes, { keys })).toThrow(RangeError);
 });
 

@@ -182,13 +182,13 @@ describe("decoding untrusted gossip packets", () => {
   });
 });
 
-describe("a member record that cannot be encoded", () => {
+describe("a node's gossip membership record", () => {
   test.each([
     ["a name with a space", recordOf(1, { name: "two words" })],
     ["a name that is too long", recordOf(1, { name: "n".repeat(64) })],
     ["no name", recordOf(1, { name: "" })],
     ["a cluster id with a line break", recordOf(1, { status: { ...STATUS_NONE, clusterId: "a\nb" } })],
-  ])("is refused: %s", (_, bad) => {
+  ])("is refused by the encoder if it has %s", (_, bad) => {
     expect(() => encodeRecord(bad)).toThrow(RangeError);
   });
 

@@ -13,7 +13,7 @@ import { image } from "./release.js";
 
 const BLOCKS = blocksOf("docs/kubernetes.md").filter(({ options }) => options.by?.endsWith("/guide.test.ts"));
 
-it("the commands of the guide work", LONG_STEP, async () => {
+it("the commands in docs/kubernetes.md succeed when run in order", LONG_STEP, async () => {
   const folder = copyOfDeploy();
   const file = join(folder, "deploy/chart/values.yaml");
   const values = parse(readFileSync(file, "utf8")) as { image: object };

@@ -7,7 +7,7 @@ import { sharedScrape } from "../../../node/metrics/shared-scrape.js";
 import { ADMIN_CONNECTIONS_MAX } from "../../../node/open-files.js";
 import { startAdminServer } from "./admin-fixture.js";
 
-it("/livez fails only if a restart would help", async () => {
+it("/livez returns 200, or 503 with the reason when the node reports a fault such as a hung disk", async () => {
   let error = "";
   const { base } = await startAdminServer({ livenessError: () => error });
   expect((await fetch(`${base}/livez`)).status).toBe(200);
@@ -25,7 +25,7 @@ it("/readyz succeeds, or says why the node is not ready", async () => {
   expect([response.status, await response.json()]).toEqual([503, { ready: false, reasons: [reason] }]);
 });
 
-it("fails only /readyz/majority while the node is cut off", async () => {
+it("a node that cannot reach a quorum fails /readyz/majority but still passes /readyz", async () => {
   let [notReady, cutOff] = ["", ""];
   const { base } = await startAdminServer({ notReadyReason: () => notReady, cutOffReason: () => cutOff });
   const statuses = () =>
@@ -45,7 +45,7 @@ it("serves metrics in the format of Prometheus", async () => {
   expect(await response.text()).toMatch(/^process_cpu_seconds_total /m);
 });
 
-it("serves a GET route, and its headers for HEAD", async () => {
+it("GET /status returns JSON, and HEAD returns its Content-Length without a body", async () => {
   const { base } = await startAdminServer({ status: () => ({ epoch: 3 }) as never });
   expect(await (await fetch(`${base}/status`)).json()).toEqual({ epoch: 3 });
   const head = await fetch(`${base}/status`, { method: "HEAD" });
@@ -53,7 +53,7 @@ it("serves a GET route, and its headers for HEAD", async () => {
 });
 
 it.each(["/index.html", "/constructor", "/readyz/", "//", "/topology/constructor"])(
-  "responds to %s with 404 and the known paths",
+  "responds to the unknown path %s with 404 and a list of the valid paths",
   async (path) => {
     const response = await fetch((await startAdminServer()).base + path);
     expect(response.status).toBe(404);
@@ -70,7 +70,7 @@ it.each([
   ["/drain", "HEAD", "POST"],
   ["/topology/plan", "GET", "POST"],
   ["/topology/recovery/commit", "PUT", "POST"],
-])("rejects %s with %s and names its methods, even without a cluster", async (path, method, allow) => {
+])("responds to %s called with method %s with 405 and an Allow header", async (path, method, allow) => {
   const begin = vi.fn();
   const { base } = await startAdminServer({ drain: { begin, end: vi.fn() } });
   const response = await fetch(base + path, { method });
@@ -113,7 +113,7 @@ it("neither runs nor logs a request whose client disconnects before the end of t
   expect(logLines).toEqual([]);
 });
 
-it("builds no response for a pipelined request while the client reads nothing", async () => {
+it("does not process a pipelined HTTP request until the client reads the previous response", async () => {
   // More than the buffers of a connection hold.
   const status = vi.fn(() => "x".repeat(32 * 1024 * 1024) as never);
   const { port, base } = await startAdminServer({ status });
@@ -127,7 +127,7 @@ it("builds no response for a pipelined request while the client reads nothing", 
   await expect.poll(() => status).toHaveBeenCalledTimes(2);
 });
 
-it("responds to probes however many clients keep a connection open without a signature (W5)", async () => {
+it("answers /livez even when unauthenticated clients hold every connection slot (W5)", async () => {
   const { port, base } = await startAdminServer();
   for (let i = 0; i < ADMIN_CONNECTIONS_MAX; i++) {
     const socket = connect(port, "127.0.0.1");

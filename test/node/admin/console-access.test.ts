@@ -19,7 +19,7 @@ it.each([
   ["a secured node that exposes all ports", { ...SECURED, COVEY_HOST: "10.0.0.1" }, true],
   ["an open node that is told to", { ...OPEN, COVEY_HOST: "10.0.0.1", COVEY_CONSOLE_DATA: "all" }, true],
 ])(
-  "decides whether to serve data to another machine from the admin port of %s",
+  "table data in the web console is open to local clients, and to remote ones as configured, on %s",
   (_, environment, isServed) => {
     const { config } = resolveConfig({ flags: {}, environment: { COVEY_DATA: "data", ...environment } });
     expect(consoleDataRefusal(config.consoleData, "10.0.0.2") === undefined).toBe(isServed);
@@ -28,7 +28,7 @@ it.each([
   },
 );
 
-it("serves no data with consoleData = none, or to a client whose address is unknown", () => {
+it("the web console serves no table data with consoleData = none, or to a client of unknown address", () => {
   expect(consoleDataRefusal("none", "127.0.0.1")).toContain("consoleData");
   expect(consoleDataRefusal("local", undefined)).toContain("consoleData");
 });
@@ -37,9 +37,12 @@ it.each([
   ["0.0.0.0", "db.example:8000", "https://db.example:8080/"],
   ["10.0.0.1", "[fd00::1]:8000", "https://[fd00::1]:8080/"],
   ["::1", "db.example", "https://[::1]:8080/"],
-])("builds the console's URL for adminHost %s and a browser that asked for %s", (adminHost, host, url) => {
-  expect(consoleUrl({ tls: true, adminHost, httpHost: "10.0.0.1" }, 8080, host)).toBe(url);
-});
+])(
+  "builds the web console's URL from adminHost %s and the request's Host header %s",
+  (adminHost, host, url) => {
+    expect(consoleUrl({ tls: true, adminHost, httpHost: "10.0.0.1" }, 8080, host)).toBe(url);
+  },
+);
 
 it.each([
   ["its own page", { host: "localhost:8080", origin: "http://localhost:8080" }, true],
@@ -57,17 +60,20 @@ it.each([
   ["Node.js's fetch with such a name", { host: "covey:8080", acceptLanguage: "*", fetchMode: "cors" }, true],
   ["a rebound page's GET", { host: "evil:8080", acceptLanguage: "en" }, false],
   ["one that has emptied its languages", { host: "evil:8080", acceptLanguage: "" }, false],
-])("the admin port decides whether to accept %s", (_, source, isAccepted) => {
-  const guard = new PageGuard({
-    hosts: ["*", "db.example"],
-    browserHosts: ["*", "db.example"],
-    origins: [],
-    hasPages: true,
-  });
-  expect(guard.refusal(source) === undefined).toBe(isAccepted);
-});
+])(
+  "the admin port's cross-origin and DNS rebinding check gives the expected verdict for %s",
+  (_, source, isAccepted) => {
+    const guard = new PageGuard({
+      hosts: ["*", "db.example"],
+      browserHosts: ["*", "db.example"],
+      origins: [],
+      hasPages: true,
+    });
+    expect(guard.refusal(source) === undefined).toBe(isAccepted);
+  },
+);
 
-it("accepts the names of containers and nodes from tools and allowed origins, but not from rebound pages", () => {
+it("container and node host names are accepted from tools and allowed origins, but not DNS rebinding pages", () => {
   const addresses = { advertiseHost: "::1", httpHost: "::1", adminHost: "::1", allowedHosts: [] };
   const config = { ...addresses, name: "node-1", firstNodeName: "db.example", isDev: true };
   const origin = "http://app:3000";
@@ -84,7 +90,7 @@ it("accepts the names of containers and nodes from tools and allowed origins, bu
   }
 });
 
-it("decompresses a console file once for all clients that do not accept gzip (W7)", async () => {
+it("decompresses a web console asset only once for all clients that do not accept gzip (W7)", async () => {
   const directory = new TemporaryDirectory("covey-console-");
   onTestFinished(() => directory.remove());
   mkdirSync(join(directory.path, "assets"));

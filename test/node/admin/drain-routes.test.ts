@@ -11,7 +11,7 @@ async function start() {
   return { drain, ...(await startAdminServer({ drain })) };
 }
 
-it("drains with the given or the default timeout, and undrains", async () => {
+it("POST /drain starts draining the node with the given or default timeout, and POST /undrain ends it", async () => {
   const { drain, post } = await start();
   expect(await post("/drain", { timeoutMs: 5_000 })).toEqual({ status: 200, body: DRAINED });
   await post("/drain", {});
@@ -26,8 +26,11 @@ it.each([
   ["/drain", "garbage", "application/json", 400],
   ["/drain", "{}", "text/plain", 415],
   ["/undrain", '{"now":true}', "application/json", 400],
-])("rejects %s with %s as %s and does nothing", async (path, body, type, status) => {
-  const { drain, post } = await start();
-  expect((await post(path, body, type)).status).toBe(status);
-  expect([drain.begin.mock.calls, drain.end.mock.calls]).toEqual([[], []]);
-});
+])(
+  "rejects POST %s with body %s and content type %s, and changes nothing",
+  async (path, body, type, status) => {
+    const { drain, post } = await start();
+    expect((await post(path, body, type)).status).toBe(status);
+    expect([drain.begin.mock.calls, drain.end.mock.calls]).toEqual([[], []]);
+  },
+);

@@ -5,7 +5,7 @@ import { startAdminServer } from "./admin-fixture.js";
 
 const topology = () => ({}) as TopologyAdmin;
 
-it("passes the reseal cursor through JSON unchanged", async () => {
+it("the pagination cursor returned by the re-encryption route can be sent back to resume from there", async () => {
   const next = { partition: 3, after: Buffer.from([0, 255, 128]) };
   const reseal = vi.fn().mockResolvedValue({ keyId: 2, otherKeys: 1, resealed: 5, unreadable: 0, next });
   const { post } = await startAdminServer({ keys: () => ({ reseal, rotate: vi.fn() }) });
@@ -24,20 +24,23 @@ it.each([
   [500, new CoveyError("ServiceUnavailable", "timed out", { outcome: "unknown" })],
   [503, new CoveyError("ServiceUnavailable", "no majority")],
   [503, throttled("requests")],
-])("responds with %d to %s on every route", async (status, error) => {
-  const fail = () => Promise.reject(error);
-  const { post } = await startAdminServer({
-    topology,
-    keys: () => ({ rotate: fail, reseal: fail }),
-    secrets: { report: vi.fn(), rewrap: fail },
-  });
-  const expected = { status, body: { error: { code: error.code, message: error.message } } };
-  expect(await post("/keys/rotate", { table: "t" })).toEqual(expected);
-  expect(await post("/keys/reseal", { table: "t" })).toEqual(expected);
-  expect(await post("/secret/rewrap", {})).toEqual(expected);
-});
+])(
+  "the key rotation and re-encryption routes respond with HTTP %d when they fail with %s",
+  async (status, error) => {
+    const fail = () => Promise.reject(error);
+    const { post } = await startAdminServer({
+      topology,
+      keys: () => ({ rotate: fail, reseal: fail }),
+      secrets: { report: vi.fn(), rewrap: fail },
+    });
+    const expected = { status, body: { error: { code: error.code, message: error.message } } };
+    expect(await post("/keys/rotate", { table: "t" })).toEqual(expected);
+    expect(await post("/keys/reseal", { table: "t" })).toEqual(expected);
+    expect(await post("/secret/rewrap", {})).toEqual(expected);
+  },
+);
 
-it("reports secrets only if the node has one and has read the stored keys", async () => {
+it("GET /secret lists cluster secret fingerprints, or gives 404 without a secret and 503 during startup", async () => {
   const report = { fingerprints: ["a"], inUse: ["a"] };
   const secrets = { report: () => report, rewrap: vi.fn() };
   const get = async (services: object) => fetch(`${(await startAdminServer(services)).base}/secret`);

@@ -119,7 +119,7 @@ describe.each(Object.entries(EXPECTED))("the admin route %s", (name, { action, i
         }
   });
 
-  it("is not reachable by another spelling or method", async () => {
+  it("is not reachable through a variant of its path (case, slashes, escapes) or another HTTP method", async () => {
     const { world, ran, send } = await start();
     const encoded = `/%${path.charCodeAt(1).toString(16)}${path.slice(2)}`;
     for (const url of [`${path}/`, `/${path}`, encoded, `/livez/..${path}`, path.toUpperCase()]) {
@@ -145,7 +145,7 @@ describe.each(Object.entries(EXPECTED))("the admin route %s", (name, { action, i
   });
 });
 
-it("audits a failed change with its status", async () => {
+it("a failed admin POST is written to the audit log with its HTTP status", async () => {
   const { world, send, changes } = await start();
   await send("POST", "/topology/commit", world.alice, {});
   await send("POST", "/new", world.alice, { secret: "s" });
@@ -155,13 +155,13 @@ it("audits a failed change with its status", async () => {
   ]);
 });
 
-it("audits the value that takes effect if a JSON field is given twice", async () => {
+it("if a request repeats a JSON field, the audit log records the value that takes effect", async () => {
   const { world, send, changes } = await start();
   await send("POST", "/keys/rotate", world.alice, `{"table":"${"x".repeat(60_000)}","table":"real"}`);
   expect(changes()).toMatchObject([{ requestParameters: { body: '{"table":"real"}' } }]);
 });
 
-it("refreshes old identities before it authorizes (F6)", async () => {
+it("an admin request refreshes stale cached credentials first, so a deleted access key is refused (F6)", async () => {
   const { world, ran, send } = await start();
   world.freshness.recent = () => Promise.resolve().then(() => world.known.clear());
   expect(await send("POST", "/undrain", world.alice, {})).toBe(403);

@@ -39,7 +39,7 @@ async function start() {
   return { calls, result, ...(await startAdminServer({ topology: () => admin })) };
 }
 
-it("describes a plan", async () => {
+it("POST /topology/plan returns the partition moves and bytes that a decommission would need", async () => {
   const { result, post } = await start();
   const changes = [{ kind: "decommission", nodeId: "d" }] as const;
   const plan = planMoves(topology, changes, () => 100);
@@ -61,27 +61,30 @@ it.each([
   { change: "recommission", node: "d" },
   { change: "removeDead", node: "d" },
   { change: "replace", node: "d", successor: "e" },
-])("plans $change, and commits it by plan id or by epoch", async (change) => {
-  const { calls, result, post } = await start();
-  result.mockResolvedValueOnce(planMoves(topology, [], () => 0));
-  expect((await post("/topology/plan", change)).status).toBe(200);
-  for (const basis of [{ planId: "1-ab" }, { basedOn: 1 }, { planId: "1-cd", basedOn: 1 }])
-    expect(await post("/topology/commit", { ...change, ...basis })).toEqual(COMMITTED);
-  expect(calls).toEqual([
-    ["plan", change],
-    ["commit", change, { planId: "1-ab" }],
-    ["commit", change, { basedOn: 1 }],
-    ["commit", change, { planId: "1-cd" }],
-  ]);
-});
+])(
+  "previews the topology change $change, and commits it given the preview's id or topology version",
+  async (change) => {
+    const { calls, result, post } = await start();
+    result.mockResolvedValueOnce(planMoves(topology, [], () => 0));
+    expect((await post("/topology/plan", change)).status).toBe(200);
+    for (const basis of [{ planId: "1-ab" }, { basedOn: 1 }, { planId: "1-cd", basedOn: 1 }])
+      expect(await post("/topology/commit", { ...change, ...basis })).toEqual(COMMITTED);
+    expect(calls).toEqual([
+      ["plan", change],
+      ["commit", change, { planId: "1-ab" }],
+      ["commit", change, { basedOn: 1 }],
+      ["commit", change, { planId: "1-cd" }],
+    ]);
+  },
+);
 
-it("cancels moves", async () => {
+it("POST /topology/cancel cancels the partition moves and returns the topology version", async () => {
   const { calls, post } = await start();
   expect(await post("/topology/cancel", {})).toEqual(COMMITTED);
   expect(calls).toEqual([["cancel"]]);
 });
 
-it("plans and commits an unsafe recovery", async () => {
+it("the recovery routes preview and then commit a forced recovery from the loss of a quorum", async () => {
   const { calls, result, post } = await start();
   const lost = ["a", "b"];
   const plan = { planId: "1-ab", confirmation: "a, b are gone for good" };
@@ -95,7 +98,7 @@ it("plans and commits an unsafe recovery", async () => {
 });
 
 it.each(Object.entries(REQUESTS))(
-  "%s distinguishes a conflict, an outage and an unknown outcome",
+  "%s returns 409 for a stale plan, 503 without a quorum, and 500 if the outcome is unknown",
   async (path, input) => {
     const { result, post } = await start();
     result.mockResolvedValueOnce(refused("stale", "plan again"));
@@ -138,7 +141,7 @@ it.each([
   expect(calls).toEqual([]);
 });
 
-it("responds to the next request on a connection that sent too large a body", async () => {
+it("a connection still serves the next request after an oversized body got 413", async () => {
   const { port } = await start();
   const socket = connect(port, "127.0.0.1");
   const body = "x".repeat(500_000);

@@ -70,8 +70,11 @@ it("a link from another site can open an admin page", async () => {
   expect(response.statusCode).toBe(200);
 });
 
-it.each(["/livez", "/readyz", "/readyz/majority"])("%s serves probes under any host name", async (path) => {
-  const response = await ask("GET", path, { host: "balancer.example" });
-  response.resume();
-  expect(response.statusCode).toBe(200);
-});
+it.each(["/livez", "/readyz", "/readyz/majority"])(
+  "the health check %s is answered whatever the Host header says",
+  async (path) => {
+    const response = await ask("GET", path, { host: "balancer.example" });
+    response.resume();
+    expect(response.statusCode).toBe(200);
+  },
+);

@@ -95,7 +95,7 @@ const slowestMs = (outcomes: readonly Outcome[]) =>
   Math.max(...outcomes.map(({ arrivedMs, endedMs = Infinity }) => endedMs - arrivedMs));
 const SCAN = { operation: "Scan", isRead: true, resultBytesMax: () => 2 * MEGABYTE };
 
-describe("admission of a single client", () => {
+describe("admission control with a single client", () => {
   it("serves a burst in order, without refusing any request", async () => {
     const server = new Server();
     const burst = server.sendMany(3_000);
@@ -105,7 +105,7 @@ describe("admission of a single client", () => {
   });
 
   it.each([2, 4])(
-    "serves the peak rate, within a second, when the client sends %i times as much",
+    "keeps full throughput and sub-second latency when offered %i times the node's capacity",
     async (times) => {
       const server = new Server();
       await server.run(2_000, () => server.sendMany(times));
@@ -123,7 +123,7 @@ describe("admission of a single client", () => {
     },
   );
 
-  it("refuses excess requests at once at twice the peak rate, and keeps retries from flooding the node with refusals", async () => {
+  it("rejects excess requests promptly under overload, but slows down clients that retry immediately", async () => {
     const server = new Server();
     await server.run(2_000, () => server.sendMany(2));
     const lastTurn = server.sendMany(10);
@@ -148,7 +148,7 @@ describe("admission of a single client", () => {
     expect(served(batches)).toHaveLength(8);
   });
 
-  it("never throttles an SDK's 50 connections, even if their requests are slow", async () => {
+  it("never throttles a client with 50 connections (the SDK's default), even if its requests are slow", async () => {
     const server = new Server();
     const scan = { ...SCAN, resultBytes: MEGABYTE, workMs: 40 };
     const connections = server.sendMany(50, scan);
@@ -159,7 +159,7 @@ describe("admission of a single client", () => {
     expect(server.admission.stats.throttled).toBe(0);
   });
 
-  it("starts a limited number of requests per turn, even if they finish at once", async () => {
+  it("starts a limited number of requests per event loop turn, even if they finish instantly", async () => {
     const server = new Server();
     const reads = server.sendMany(1_000, { isRead: true, workMs: 0 });
     await server.run(1);
@@ -167,7 +167,7 @@ describe("admission of a single client", () => {
   });
 });
 
-describe("the estimated cost of a request", () => {
+describe("admission control's estimate of a request's cost", () => {
   it("assumes the largest possible result until a request of its kind has finished", async () => {
     const server = new Server();
     const queries = server.sendMany(100, { ...SCAN, resultBytes: 1_000, workMs: 10 });
@@ -176,25 +176,25 @@ describe("the estimated cost of a request", () => {
     expect(started(queries)).toBe(100);
   });
 
-  it("is not learned from a request that failed", async () => {
+  it("is not lowered by an earlier request that failed", async () => {
     const server = new Server();
     server.send({ ...SCAN, resultBytes: 0 });
     await server.run(5);
     expect(started(server.sendMany(100, SCAN))).toBe(1);
   });
 
-  it("grows with the number of its items, however small they are", () => {
+  it("grows with the number of items in a batch, however small they are", () => {
     expect(started(new Server().sendMany(100, { itemCount: 25 }))).toBe(11);
   });
 
-  it("is learned for each item of a batch", async () => {
+  it("is the result size observed per item, multiplied by the number of items in the batch", async () => {
     const server = new Server();
     server.send({ ...SCAN, resultBytes: 40_000 });
     await server.run(5);
     expect(started(server.sendMany(100, { ...SCAN, itemCount: 25 }))).toBe(1);
   });
 
-  it("follows the results of its table and operation", async () => {
+  it("depends on the size of earlier results for the same table and operation", async () => {
     const server = new Server();
     const get = { operation: "GetItem", isRead: true };
     server.sendMany(1, { ...get, resultBytes: 400_000 });
@@ -205,11 +205,11 @@ describe("the estimated cost of a request", () => {
   });
 });
 
-describe("admission during a flood of requests", () => {
+describe("admission control while one principal floods the node", () => {
   it.each([
     ["another principal", { owner: "quiet" }],
     ["another table of the same principal", { table: "b" }],
-  ])("%s is never throttled, and waits for few requests", async (_, quiet) => {
+  ])("light traffic from %s is never throttled and keeps a low latency", async (_, quiet) => {
     const server = new Server();
     const [ofNoisy, ofQuiet]: [Outcome[], Outcome[]] = [[], []];
     await server.run(3_000, (ms) => {
@@ -224,7 +224,7 @@ describe("admission during a flood of requests", () => {
     expect(server.admission.bound).toBe(256);
   });
 
-  it("a principal gains nothing by spreading its flood over many tables", async () => {
+  it("spreading the flood over many tables does not delay another principal's requests", async () => {
     const server = new Server();
     const ofQuiet: Outcome[] = [];
     await server.run(1_000, (ms) => {
@@ -257,7 +257,7 @@ describe("admission during a flood of requests", () => {
     expect(served(scans)).toHaveLength(count);
   });
 
-  it("a large request is followed by a pause even if it took longer than a second", async () => {
+  it("pauses after a large request to let small ones run, even if it took over a second", async () => {
     const server = new Server();
     server.contention = 2;
     const scans = server.sendMany(2, {
@@ -271,7 +271,7 @@ describe("admission during a flood of requests", () => {
     expect(started(scans)).toBe(1);
   });
 
-  it("large requests on two tables do not pause, because no small request would benefit", async () => {
+  it("does not pause between large requests when no small requests are competing", async () => {
     const server = new Server();
     server.contention = 2;
     const scan = (table: string) =>
@@ -281,15 +281,15 @@ describe("admission during a flood of requests", () => {
     expect(served(scans)).toHaveLength(10);
   });
 
-  it("the admission limit stays high if the node has spare CPU time, as with a slow disk", async () => {
+  it("does not lower the concurrency limit if requests are slow but the CPU is idle, as with a slow disk", async () => {
     const server = new Server();
     await server.run(200, () => server.send({ table: String(server.clock.nowMs % 2), workMs: Infinity }));
     expect(server.admission.bound).toBe(256);
   });
 });
 
-describe("a request that waits for admission", () => {
-  it("starts although those in flight are stuck behind a frozen node", async () => {
+describe("a request queued by admission control", () => {
+  it("eventually starts if the running requests are all stuck, as when they wait for a frozen node", async () => {
     const server = new Server();
     server.sendMany(256, { workMs: Infinity });
     const healthy = server.sendMany(500);
@@ -299,7 +299,7 @@ describe("a request that waits for admission", () => {
     expect(served(healthy)).toHaveLength(500);
   });
 
-  it("does not start while those in flight are only slow, even after one pause", async () => {
+  it("stays queued while the running requests are slow but still completing", async () => {
     const server = new Server();
     server.send({ workMs: 300, resultBytes: 2 });
     const slow = server.sendMany(2_000, { workMs: 10, resultBytes: 2 });
@@ -326,7 +326,7 @@ describe("a request that waits for admission", () => {
     expect(server.admission.stats).toMatchObject({ abandoned: 10, throttled: 0, waiting: 0 });
   });
 
-  it("is dropped or throttled even if the one before it goes on waiting", async () => {
+  it("is dropped on disconnect or throttled at its deadline even if it is not first in the queue", async () => {
     const server = new Server();
     server.sendMany(2, { ...SCAN, workMs: 1_000 });
     server.send({ ...SCAN, isClientGone: () => true });
@@ -335,7 +335,7 @@ describe("a request that waits for admission", () => {
     expect(server.admission.stats).toMatchObject({ abandoned: 1, throttled: 1, waiting: 1 });
   });
 
-  it("is throttled when too little of its time is left", async () => {
+  it("is throttled if it cannot start early enough to meet its deadline", async () => {
     const server = new Server();
     server.send({ ...SCAN, workMs: 1_000 });
     const late = server.sendMany(1, { ...SCAN, startByMs: server.clock.nowMs + 100 });

@@ -51,7 +51,7 @@ function deferred(): { promise: Promise<void>; resolve: () => void } {
   return { promise, resolve };
 }
 
-it("throttles the principal that causes the load, names it once in the log, and serves others", async () => {
+it("an overloaded node throttles the principal that causes the load, logs it once, and serves others", async () => {
   const { world, hog, endpoint, request, send } = await overloaded();
   for (let i = 0; i < 2; i++) {
     const { status, text } = await (await send(request(hog))).respond();
@@ -67,7 +67,7 @@ it("throttles the principal that causes the load, names it once in the log, and 
   ]);
 });
 
-it("keeps reporting a write as throttled while an SDK retries it, because no attempt has run", async () => {
+it("SDK retries of a throttled write get ThrottlingException, not an unknown outcome, if no attempt ran", async () => {
   const { hog, request, send } = await overloaded();
   const attempt = (number: number, id = "call") =>
     request(hog, "hot", {
@@ -83,7 +83,7 @@ it("keeps reporting a write as throttled while an SDK retries it, because no att
   expect((await client.respond()).text).toContain("the outcome of the write is unknown");
 });
 
-it("runs no waiting request whose client has disconnected", async () => {
+it("a queued request is not executed if its client has disconnected", async () => {
   const { endpoint, admission, waiting, release } = await overloaded();
   for (const client of waiting.slice(1)) client.socket.destroy();
   await expect.poll(() => endpoint.stat("covey_http_connections"), LONG_WAIT).toBe(2);
@@ -93,7 +93,7 @@ it("runs no waiting request whose client has disconnected", async () => {
   expect(endpoint.database.calls).toHaveLength(2);
 });
 
-it("runs no waiting request whose access key has been deleted meanwhile", async () => {
+it("a queued request is not executed if its access key was deleted while it waited", async () => {
   const { world, hog, endpoint, waiting, release } = await overloaded();
   world.known.delete(hog.accessKeyId);
   release();
@@ -101,7 +101,7 @@ it("runs no waiting request whose access key has been deleted meanwhile", async 
   expect(endpoint.database.calls).toHaveLength(1);
 });
 
-it("parses large bodies that arrive together in different turns", async () => {
+it("large request bodies that arrive together are parsed in separate event loop turns", async () => {
   const world = new TestGate();
   const clock = new SteppedClock();
   const endpoint = await new Endpoint({ clock, limits: { requestBytesMax: 2_000_000 } }).start();
@@ -122,7 +122,7 @@ it("parses large bodies that arrive together in different turns", async () => {
   expect(most).toBe(1);
 });
 
-it("lets a backlog of large bodies wait without parsing them", async () => {
+it("an overloaded node queues a large request before parsing its body", async () => {
   const { hog, world, admission, send, release } = await overloaded();
   const before = admission.stats.waiting;
   const client = await send(getItem(world, hog, "not JSON".padEnd(70_000)));

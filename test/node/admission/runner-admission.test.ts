@@ -44,7 +44,7 @@ function runnerOf(execute: OperationRunnerOptions["database"]["execute"]) {
   return { clock, admission, cpuBudget, run };
 }
 
-it("names the user or role as the tenant, but not the administrator (B23)", async () => {
+it("a request is attributed to its IAM user or role as tenant, and an administrator's to no tenant (B23)", async () => {
   const tenants: unknown[] = [];
   const { run } = runnerOf((_operation, _input, { tenant }) =>
     Promise.resolve(Buffer.from([tenants.push(tenant)])),
@@ -54,7 +54,7 @@ it("names the user or role as the tenant, but not the administrator (B23)", asyn
   expect(tenants).toEqual([ALICE, "role", undefined]);
 });
 
-describe("the runner tells admission", () => {
+describe("the cost information given to admission control", () => {
   const three = [{}, {}, {}];
   it.each([
     ["GetItem", { TableName, Statements: three }, { itemCount: 1, table: TableName }],
@@ -66,7 +66,7 @@ describe("the runner tells admission", () => {
     ["BatchExecuteStatement", { Statements: three }, { itemCount: 3 }],
     ["ExecuteTransaction", { TransactStatements: three }, { itemCount: 3 }],
     ["UpdateTable", { TableName }, { table: "" }],
-  ])("the size and the queue of %s", async (operation, input, expected) => {
+  ])("has the right item count or table name for %s", async (operation, input, expected) => {
     const { admission, run } = runnerOf(() => Promise.resolve(Buffer.from("{}")));
     const admit = vi.spyOn(admission, "admit");
     await run(operation, input);
@@ -82,7 +82,7 @@ describe("the runner tells admission", () => {
     ["UpdateItem", update],
     ["TransactWriteItems", { TransactItems: [{ Update: update }] }],
     ["ExecuteStatement", { Statement: `UPDATE ${TableName} SET n = 1 WHERE pk = 'a'` }],
-  ])("the size of the item behind a small %s", async (operation, input) => {
+  ])("counts the whole stored item that is read, even for a small %s request", async (operation, input) => {
     const node = new SingleNode({ partitionCount: 1 });
     await createTable(node, TableName, "pk:S");
     await node.run("PutItem", { TableName, Item: { ...Key, text: { S: "x".repeat(100_000) } } });
@@ -92,11 +92,11 @@ describe("the runner tells admission", () => {
   });
 });
 
-describe("the CPU budget", () => {
+describe("the per-principal limit on wasted CPU time", () => {
   /** The first request fills the queue, and the others wait. */
   const bytesOf = (i: number): number => (i === 0 ? 2_000_000 : 100_000);
 
-  it("is not used up by parsing the backlog of a principal whose requests are allowed", () => {
+  it("is not used up by parsing an authorized principal's requests that then have to queue", () => {
     const { clock, cpuBudget, run } = runnerOf(() => (cpuBudget.allowed(), new Promise(() => undefined)));
     const parseAndRun = (i: number): void =>
       cpuBudget.charged(() => {
@@ -110,7 +110,7 @@ describe("the CPU budget", () => {
     expect(cpuBudget.isExhausted).toBe(true);
   });
 
-  it("stops the validation of a backlog that no policy allows", async () => {
+  it("stops the node from processing all of a queue of requests that are denied access", async () => {
     const { clock, run } = runnerOf(() => {
       clock.nowMs += 40;
       return Promise.reject(new CoveyError("AccessDeniedException", "no"));

@@ -12,14 +12,14 @@ it.each([
   },
   { silentMs: 60_000, stalled: true, hung: true, notReadyReason: "the disk has not responded for 60000 ms" },
 ])(
-  "a disk that is silent for $silentMs ms counts as stalled: $stalled, and as hung: $hung",
+  "a disk unresponsive for $silentMs ms counts as stalled (3 s): $stalled, and as hung (60 s): $hung",
   ({ silentMs, stalled, hung, notReadyReason }) => {
     const watch = new DiskWatch(() => silentMs, { diskStallMs: 3_000, diskHangMs: 60_000 });
     expect(watch).toMatchObject({ stalled, hung, notReadyReason });
   },
 );
 
-it("never reports a disk as hung if that check is turned off", () => {
+it("an unresponsive disk is never reported as hung if the hang timeout is set to 0", () => {
   const watch = new DiskWatch(() => 1e9, { diskStallMs: 3_000, diskHangMs: 0 });
   expect(watch).toMatchObject({ stalled: true, hung: false });
 });

@@ -29,8 +29,8 @@ async function check(flags: Flags): Promise<unknown[]> {
   return warnings;
 }
 
-describe("a node that its peers could not reach", () => {
-  it("does not start, and says what to set", async () => {
+describe("a node configured with an address that peers cannot reach", () => {
+  it("refuses to start, and names the setting to change", async () => {
     await expect(check({ seeds: "127.0.0.1:7947,192.0.2.2:7946" })).rejects.toMatchObject({
       problem: "configuration",
       message:
@@ -49,11 +49,11 @@ describe("a node that its peers could not reach", () => {
     [{ seeds: "db2:7946", host: "0.0.0.0", advertiseHost: "db1" }, /^advertiseHost = "db1" resolves to 127/],
     [{ seeds: "db2:7946", host: "192.0.2.1", advertiseHost: "localhost" }, /^advertiseHost = "localhost"/],
     [{ host: "0.0.0.0", advertiseHost: "typo" }, /^advertiseHost = "typo" cannot be resolved/],
-  ])("is refused with %j", async (flags, message) => {
+  ])("refuses to start with the settings %j", async (flags, message) => {
     await expect(check(flags)).rejects.toThrow(message);
   });
 
-  it("is warned if it advertises an address of another machine", async () => {
+  it("only logs a warning if the address that it advertises is not one of this machine's", async () => {
     const flags = { seeds: "db2:7946", host: "0.0.0.0", advertiseHost: "192.0.2.1" };
     expect(await check(flags)).toEqual([expect.stringContaining("not an address of this machine")]);
   });
@@ -64,11 +64,11 @@ it.each<[string, Flags]>([
   ["a single node that exposes only some ports", { host: "192.0.2.1", grpcHost: "127.0.0.1" }],
   ["a local admin port", { seeds: "db2:7946", host: "192.0.2.1", adminHost: "127.0.0.1" }],
   ["a name that only peers resolve", { seeds: "db2:7946", host: "192.0.2.1", advertiseHost: "db1" }],
-])("the reachability check accepts %s", async (_, flags) => {
+])("the startup check that peers can reach the node accepts %s", async (_, flags) => {
   expect(await check(flags)).toEqual([]);
 });
 
-it("the reachability check accepts the example in the reference", async () => {
+it("the startup check that peers can reach the node accepts the example in docs/configuration.md", async () => {
   const example = JSON.parse(blocksOf("docs/configuration.md")[0]!.text) as object;
   const flags = Object.fromEntries(Object.entries(example).map(([name, value]) => [name, String(value)]));
   expect(flags).toHaveProperty("clusterSecretFile");

@@ -30,7 +30,7 @@ function resolve(
 }
 
 describe("the precedence of settings", () => {
-  it("is flag, then variable, then file, then default", () => {
+  it("is command-line flag, then environment variable, then config file, then default", () => {
     const path = file({ httpPort: 1, grpcPort: 2, adminPort: 3 });
     const { config } = resolve({ httpPort: "11" }, { COVEY_HTTP_PORT: "21", COVEY_GRPC_PORT: "22" }, path);
     expect(config.httpPort).toBe(11);
@@ -50,7 +50,7 @@ describe("the precedence of settings", () => {
 });
 
 describe("defaults that depend on other settings", () => {
-  it("a node alone forms a cluster of one that gets three replicas when it grows", () => {
+  it("a node without seeds defaults to a one-node cluster with 8 partitions and replication factor 3", () => {
     const { config } = resolve({});
     expect(config.expect).toBe(1);
     expect(config.replicationFactor).toBe(3);
@@ -58,7 +58,7 @@ describe("defaults that depend on other settings", () => {
     expect(config.advertiseHost).toBe("127.0.0.1");
   });
 
-  it("host applies to every listener that has no host of its own", () => {
+  it("the host setting applies to every port that has no host setting of its own", () => {
     const environment = { COVEY_ADMIN_HOST: "127.0.0.1", COVEY_CLUSTER_SECRET_FILE: "secret" };
     expect(resolve({ host: "10.0.0.1" }, environment).config).toMatchObject({
       gossipHost: "10.0.0.1",
@@ -74,7 +74,7 @@ describe("defaults that depend on other settings", () => {
   });
 
   it.each([2, 3, 5])(
-    "a cluster of %d new nodes has a replication factor of 3, or the one that is set",
+    "a new cluster of %d nodes has replication factor 3 unless another is configured",
     (nodes) => {
       expect(resolve({ expect: String(nodes) }).config.replicationFactor).toBe(3);
       expect(resolve({ expect: String(nodes), replicationFactor: "5" }).config.replicationFactor).toBe(5);
@@ -141,7 +141,7 @@ describe("sizes and durations", () => {
   });
 
   it.each(["10x", "-1s", "10000", "1MiB", "99ms", "6m", "99999999999999999999d"])(
-    "%s is refused as a request timeout",
+    "the value %s is refused as a request timeout",
     (text) => {
       expect(() => resolve({}, { COVEY_REQUEST_TIMEOUT: text })).toThrow(
         `requestTimeout = "${text}" (from COVEY_REQUEST_TIMEOUT) must be a duration from 100ms to 5m, with a unit: ms, s, m, h or d`,
@@ -160,14 +160,14 @@ describe("sizes and durations", () => {
     [{ cacheSize: 1.5 }, /^cacheSize = 1.5 \(from .*\) must be a size /],
     [{ cacheSize: ["1MiB"] }, /^cacheSize = .* must be a size /],
     [{ requestTimeoutMs: "10s" }, /^requestTimeoutMs \(from .*\) is not a setting$/],
-  ])("a file with %j is refused", (content, message) => {
+  ])("a config file with the invalid setting %j is refused", (content, message) => {
     expect(() => resolve({}, {}, file(content))).toThrow(message);
   });
 
   it.each([
     ["COVEY_REQUEST_TIMEOUT_MS", "COVEY_REQUEST_TIMEOUT"],
     ["COVEY_MEMORY_BYTES_MAX", "COVEY_MEMORY_SIZE_MAX"],
-  ])("%s is refused in favor of %s", (wrong, right) => {
+  ])("the misnamed environment variable %s is refused with advice to set %s", (wrong, right) => {
     expect(() => resolve({}, { [wrong]: "1000" })).toThrow(`${wrong} is not a setting: set ${right} to a `);
   });
 });
@@ -238,11 +238,11 @@ describe("a configuration error is reported in one line", () => {
     ["{", /covey\.json cannot be read as JSON: /],
     ["[]", /covey\.json must contain a JSON object of settings$/],
     ['{"httpprt":1}', /^httpprt \(from .*covey\.json\) is not a setting$/],
-  ])("for a file that holds %s", (content, message) => {
+  ])("for a config file with the invalid content %s", (content, message) => {
     expect(() => resolve({}, {}, file(content))).toThrow(message);
   });
 
-  it("for a file that does not exist", () => {
+  it("for a config file that does not exist", () => {
     expect(() => resolve({}, {}, join(directory, "absent.json"))).toThrow(/cannot be read as JSON: ENOENT/);
   });
 });
@@ -265,11 +265,11 @@ describe("environment variables that match no setting", () => {
 });
 
 describe("the names of settings", () => {
-  it("each belong to one group", () => {
+  it("are each listed in exactly one group of related settings", () => {
     expect(Object.values(settingGroups).flat().sort()).toEqual([...settingNames].sort());
   });
 
-  it("give distinct, well-formed flags and variables", () => {
+  it("map to distinct, well-formed command-line flags and environment variables", () => {
     const flags = settingNames.map(flagOf);
     expect(new Set(flags).size).toBe(flags.length);
     for (const name of settingNames) {

@@ -6,7 +6,7 @@ import { callUnary, nodeView, startFixture, type Fixture } from "./grpc-fixture.
 
 const { NODE_STATE_ALIVE, NODE_STATE_DEAD } = covey.v1.NodeState;
 
-describe("covey.v1.Cluster", () => {
+describe("the gRPC service covey.v1.Cluster", () => {
   let fixture: Fixture;
   beforeEach(async () => {
     fixture = await startFixture();
@@ -38,7 +38,7 @@ describe("covey.v1.Cluster", () => {
     });
   });
 
-  it("is unavailable while there is no topology", async () => {
+  it("fails GetTopology with UNAVAILABLE until the node knows the cluster's topology", async () => {
     const call = callUnary(fixture.client, clusterService.GetTopology, {});
     await expect(call).rejects.toMatchObject({ code: status.UNAVAILABLE });
   });

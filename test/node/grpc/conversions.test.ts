@@ -92,7 +92,7 @@ describe.each(Object.keys(databaseMethods) as UnaryOperation[])("gRPC conversion
     );
   });
 
-  it("converts what the generated code decodes", () => {
+  it("preserves a request decoded by the generated protobuf code through DynamoDB JSON and back", () => {
     const method = databaseMethods[operation] as Method<object, object>;
     fc.assert(
       fc.property(messageOf(declared.resolvedRequestType!), (message) => {

@@ -7,7 +7,7 @@ import { callUnary, startFixture, type Fixture } from "./grpc-fixture.js";
 
 const v1 = covey.v1;
 
-describe("covey.v1.Database", () => {
+describe("the gRPC service covey.v1.Database", () => {
   let fixture: Fixture;
   beforeEach(async () => {
     fixture = await startFixture();
@@ -16,7 +16,7 @@ describe("covey.v1.Database", () => {
 
   const key = { attributes: { id: { stringValue: "x" }, at: { numberValue: "1.5" } } };
 
-  it("converts a typed request to DynamoDB JSON, leaving out unset fields", async () => {
+  it("converts a protobuf request to DynamoDB JSON, leaving out unset fields", async () => {
     await callUnary(fixture.client, databaseMethods.UpdateItem, {
       tableName: "t",
       key,
@@ -39,7 +39,7 @@ describe("covey.v1.Database", () => {
     expect(Object.keys(fixture.database.executions[0]!.input)).toHaveLength(5);
   });
 
-  it("converts global indexes in both directions", async () => {
+  it("converts global secondary index definitions between protobuf and DynamoDB JSON", async () => {
     const keySchema = [
       { attributeName: "a", keyType: v1.KeyType.KEY_TYPE_HASH },
       { attributeName: "b", keyType: v1.KeyType.KEY_TYPE_HASH },
@@ -93,7 +93,7 @@ describe("covey.v1.Database", () => {
     ]);
   });
 
-  it("converts stream records, whose JSON field names start in lowercase, to typed ones", async () => {
+  it("converts stream records, whose JSON field names start in lowercase, to protobuf", async () => {
     fixture.database.respond = () => ({
       Records: [
         {
@@ -138,7 +138,7 @@ describe("covey.v1.Database", () => {
     });
   });
 
-  it("converts the result to a typed response", async () => {
+  it("converts a Query result from DynamoDB JSON to protobuf", async () => {
     fixture.database.respond = () => ({
       Items: [{ id: { S: "x" }, list: { L: [{ NULL: true }, { BOOL: false }] } }],
       Count: 1,
@@ -171,7 +171,7 @@ describe("covey.v1.Database", () => {
     expect((await get(false)).item).toBeNull();
   });
 
-  it("passes the operation id and the deadline on", async () => {
+  it("passes a call's idempotency id and deadline on to the database", async () => {
     await fixture.stop();
     fixture = await startFixture({ runner: { requestTimeoutMs: 3_600_000 } });
     await callUnary(
@@ -187,7 +187,7 @@ describe("covey.v1.Database", () => {
     expect(second!.deadlineMs! - first!.deadlineMs!).toBeGreaterThan(600_000);
   });
 
-  it("ends a failed call with the status of its code, and the error in the metadata", async () => {
+  it("maps a DynamoDB error to the matching gRPC status, and puts the full error in the metadata", async () => {
     fixture.database.respond = () => {
       throw new CoveyError("ConditionalCheckFailedException", "no: é", {
         details: { Item: { a: { S: "ü" } } },
@@ -207,7 +207,7 @@ describe("covey.v1.Database", () => {
     expect(JSON.parse(Buffer.from(error.details).toString())).toEqual({ Item: { a: { S: "ü" } } });
   });
 
-  it("gives an unknown outcome a status that clients do not retry automatically", async () => {
+  it("returns UNKNOWN, which clients do not retry automatically, if a write may have been applied", async () => {
     fixture.database.respond = () => {
       throw new CoveyError("ServiceUnavailable", "lost", { outcome: "unknown" });
     };
@@ -242,7 +242,7 @@ describe("covey.v1.Database", () => {
     await expect(call).rejects.toMatchObject({ code: status.UNIMPLEMENTED });
   });
 
-  it("refuses a request above the node's size limit", async () => {
+  it("refuses a call beyond the node's limit on requests in flight with RESOURCE_EXHAUSTED", async () => {
     await fixture.stop();
     fixture = await startFixture({ runner: { requestsInFlightMax: 1 } });
     let release = () => {};

@@ -8,7 +8,7 @@ import { StreamFollowers } from "../../../node/grpc/follow-stream.js";
 import { MemoryShare } from "../../../node/memory/memory-share.js";
 import { FakeDatabase, runnerFor } from "./fake-database.js";
 
-it("polls idle shards less often while a principal follows very many", async () => {
+it("a change stream subscription polls idle shards less often when its principal follows very many shards", async () => {
   const clock = new SystemClock();
   vi.spyOn(clock, "monotonicMs").mockReturnValue(0);
   const database = new FakeDatabase();
@@ -37,7 +37,7 @@ it("polls idle shards less often while a principal follows very many", async () 
   expect(await follow()).toBe(20);
 });
 
-it("reads an idle shard only when its partition has changed, or after a long interval", async () => {
+it("a change stream subscription rereads an idle shard only after its partition changes or a long interval", async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const clock = new SystemClock();
@@ -71,7 +71,7 @@ it("reads an idle shard only when its partition has changed, or after a long int
   followers.drain();
 });
 
-it("refuses a request whose positions do not fit in memory once they are decoded", async () => {
+it("a change stream subscription is refused if its list of start positions does not fit in memory", async () => {
   const database = new FakeDatabase();
   const responses = new MemoryShare("responses", 2 ** 20);
   const followers = new StreamFollowers({ runner: runnerFor(database), clock: new SystemClock(), responses });

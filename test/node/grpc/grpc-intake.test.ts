@@ -62,8 +62,8 @@ function begun(lengthBytes: number, sentBytes: number): Buffer {
   return bytes;
 }
 
-describe.each([PUT_ITEM, PIPELINE])("an unfinished gRPC message of %s", (path) => {
-  it("counts against memory from its first byte until its client disconnects", async () => {
+describe.each([PUT_ITEM, PIPELINE])("a partly received gRPC message for %s", (path) => {
+  it("counts against the memory limit until its client disconnects", async () => {
     fixture = await startFixture();
     const { stream } = open(path);
     stream.write(begun(1_000_000, 300_000));
@@ -88,21 +88,21 @@ describe.each([PUT_ITEM, PIPELINE])("an unfinished gRPC message of %s", (path) =
   });
 });
 
-it("the outcome of a write that may be a retry is unknown when its message is refused (R11)", async () => {
+it("a write that times out while being received gets status UNKNOWN if it may be a retry (R11)", async () => {
   fixture = await startFixture({ intake: { receiveTimeoutMs: 50 } });
   const named = { [OPERATION_ID_METADATA]: "op" };
   expect(await open(PUT_ITEM, named).ended).toBe(UNKNOWN);
   expect(await open("/covey.v1.Database/GetItem", named).ended).toBe(RESOURCE_EXHAUSTED);
 });
 
-it("a unary call that sends nothing is refused after a timeout, but an idle pipeline stays open", async () => {
+it("a unary call that sends nothing is refused after a timeout, but an idle streaming call stays open", async () => {
   fixture = await startFixture({ intake: { receiveTimeoutMs: 50 } });
   const quiet = open(PIPELINE);
   expect(await open(PUT_ITEM).ended).toBe(RESOURCE_EXHAUSTED);
   expect(quiet.stream.closed).toBe(false);
 });
 
-it("a pipeline whose messages arrive in time stays open, however their bytes are split", async () => {
+it("a streaming call stays open if each message arrives within the timeout, however its bytes are split", async () => {
   const clock = new SteppedClock();
   const receiveTimeoutMs = 60_000;
   fixture = await startFixture({ intake: { clock, receiveTimeoutMs } });
@@ -135,7 +135,7 @@ it("drops a response that the client does not read in time", async () => {
   await closed;
 });
 
-it("connections without a call make room for newcomers, oldest first", async () => {
+it("near the connection limit, idle connections are closed oldest first to make room for new ones", async () => {
   fixture = await startFixture({ intake: { connectionsMax: 10 } });
   const busy = await leaveOpen(1);
   const closed: number[] = [];
@@ -151,7 +151,7 @@ it("connections without a call make room for newcomers, oldest first", async () 
   expect(busy.closed).toBe(false);
 });
 
-it("calls that clients leave open do not lock out other nodes", async () => {
+it("calls between nodes are still accepted when clients' open calls have filled the connection limit", async () => {
   fixture = await startFixture({ intake: { connectionsMax: 10 } });
   for (let i = 1; i <= 8; i++) await leaveOpen(i);
   expect(await open(PIPELINE).ended).toBe(RESOURCE_EXHAUSTED);

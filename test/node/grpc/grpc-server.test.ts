@@ -9,7 +9,7 @@ describe("the gRPC server", () => {
   let fixture: Fixture;
   afterEach(() => fixture.stop());
 
-  it("says which port is taken, and how to choose another", async () => {
+  it("fails to start if its port is in use, and names the port and the flag that changes it", async () => {
     fixture = await startFixture();
     const port = Number(fixture.address.split(":")[1]);
     const second = createGrpcServer({

@@ -84,7 +84,7 @@ function greet(node: PeerNode, nodeId: string): ClientHttp2Stream {
   return stream;
 }
 
-it("unfinished frames from a non-member count against memory, and are refused when they do not fit", async () => {
+it("partly received messages from a node outside the cluster are refused once they exceed the memory limit", async () => {
   const node = await startNode("b", new Set());
   node.transport.setPeers(new Map([["a", { address: "127.0.0.1:1" }]]));
   const stream = greet(node, "a");
@@ -97,7 +97,7 @@ it("unfinished frames from a non-member count against memory, and are refused wh
   expect(memory.refused).toBe(1);
 });
 
-it("frames from a member are accepted however full the memory is", async () => {
+it("messages from a cluster member are accepted even when the memory limit is reached", async () => {
   const node = await startNode("b", new Set(["a"]));
   const member = await PeerNode.start("a");
   cleanups.push(() => member.stop());
@@ -111,7 +111,7 @@ it("frames from a member are accepted however full the memory is", async () => {
   memory.release(SHARE_BYTES);
 });
 
-it("a non-member's connection is closed to make room if necessary, but a member's never is", async () => {
+it("at the connection limit, a non-member's connection is closed, but a cluster member's never is", async () => {
   const node = await startNode("z", new Set(["a"]), 2);
   const member = await PeerNode.start("a");
   cleanups.push(() => member.stop());
@@ -131,7 +131,7 @@ it("a non-member's connection is closed to make room if necessary, but a member'
   expect(member.linkChanges).toEqual([{ peer: "z", up: true }]);
 });
 
-it("a peer stream that does not start with a hello is refused early", async () => {
+it("a node-to-node stream that starts with a large message instead of a handshake is closed early", async () => {
   const node = await startNode("b", new Set());
   const stream = openExchange(node);
   const closed = new Promise((resolve) => stream.once("close", resolve));

@@ -6,7 +6,7 @@ import { collectFrames, openPipeline, startFixture, type Fixture } from "./grpc-
 
 const { OUTCOME_NONE, OUTCOME_UNKNOWN } = covey.v1.Outcome;
 
-describe("Database.Pipeline", () => {
+describe("the gRPC stream that multiplexes database calls", () => {
   let fixture: Fixture;
   afterEach(() => fixture.stop());
 
@@ -28,7 +28,7 @@ describe("Database.Pipeline", () => {
     };
   };
 
-  it("sends the responses that are ready together in one frame", async () => {
+  it("batches responses that are ready at the same time into one message", async () => {
     fixture = await startFixture();
     fixture.cluster.epoch = 7;
     respondTogether(50, ({ input }) => ({ Item: input["Key"] }));
@@ -45,7 +45,7 @@ describe("Database.Pipeline", () => {
     expect(bodies).toEqual(Array.from({ length: 50 }, (_, i) => [i, { Item: { k: { S: `${i}` } } }]));
   });
 
-  it("ends a stream with a frame of too many calls, and runs none of them", async () => {
+  it("fails if one message holds too many calls, and runs none of them", async () => {
     fixture = await startFixture();
     const stream = openPipeline(fixture.client);
     stream.write({ calls: Array(FRAME_CALLS_MAX + 1).fill(call(1)) });
@@ -53,7 +53,7 @@ describe("Database.Pipeline", () => {
     expect(fixture.database.executions).toEqual([]);
   });
 
-  it("retains no more of a frame than it has charged to the calls that are still running", async () => {
+  it("counts running calls against the memory limit, and does not keep their whole message in memory", async () => {
     fixture = await startFixture();
     const decode = vi.spyOn(covey.v1.PipelineRequest, "decode");
     onTestFinished(() => decode.mockRestore());
@@ -71,7 +71,7 @@ describe("Database.Pipeline", () => {
     expect(fixture.memory.messages.bytes).toBe(0);
   });
 
-  it("lets other work run between calls that are slow to start, and keeps their order (W12)", async () => {
+  it("yields to the event loop between CPU-heavy calls, and starts them in order (W12)", async () => {
     fixture = await startFixture();
     const started: unknown[] = [];
     const chargedBytes: number[] = [];
@@ -96,7 +96,7 @@ describe("Database.Pipeline", () => {
     expect(fixture.memory.messages.bytes).toBe(0);
   });
 
-  it("passes the operation id and the shorter deadline on", async () => {
+  it("passes on each call's idempotency id, and the shorter of the client's and the server's timeout", async () => {
     fixture = await startFixture({ runner: { requestTimeoutMs: 60_000 } });
     const stream = openPipeline(fixture.client);
     const frames = collectFrames(stream, 3);
@@ -116,7 +116,7 @@ describe("Database.Pipeline", () => {
     expect(third!.deadlineMs! - second!.deadlineMs!).toBeLessThan(10_000);
   });
 
-  it("carries code, message, outcome and details of an error, and goes on with the other calls", async () => {
+  it("returns a failed call's full error, and goes on with the other calls", async () => {
     fixture = await startFixture();
     fixture.database.respond = ({ input }) => {
       if (input["fail"] === "condition") {
@@ -178,7 +178,7 @@ describe("Database.Pipeline", () => {
     stream.end();
   });
 
-  it("leaves the outcome of a retried write unknown when a limit refuses it (R11)", async () => {
+  it("reports a retried write that it throttles as possibly applied, as an earlier attempt may be (R11)", async () => {
     const retry = { operation: "PutItem", operationId: "op", retry: true };
     for (const limits of [{ callsInFlightMax: 0 }, { runner: { requestsInFlightMax: 0 } }]) {
       fixture = await startFixture(limits);
@@ -198,7 +198,7 @@ describe("Database.Pipeline", () => {
     }
   });
 
-  it("tells a client who the leader is if the client mistook this node for it", async () => {
+  it("names the partition's leader in the reply if the client mistook this node for the leader", async () => {
     fixture = await startFixture();
     const stream = openPipeline(fixture.client);
     const ask = async (more: covey.v1.Call.$Properties) => {
@@ -214,7 +214,7 @@ describe("Database.Pipeline", () => {
     stream.end();
   });
 
-  it("splits replies that together are too large for one frame", async () => {
+  it("splits replies over several messages if together they are too large for one", async () => {
     fixture = await startFixture();
     respondTogether(10, () => ({ Item: "x".repeat(300_000) }));
     const stream = openPipeline(fixture.client);
@@ -224,7 +224,7 @@ describe("Database.Pipeline", () => {
     stream.end();
   });
 
-  it("delivers everything to a client that reads late", async () => {
+  it("delivers every reply to a client that pauses before reading", async () => {
     fixture = await startFixture();
     fixture.database.respond = () => ({ Item: "x".repeat(200_000) });
     const stream = openPipeline(fixture.client);
@@ -237,7 +237,7 @@ describe("Database.Pipeline", () => {
     stream.end();
   });
 
-  it("ends the stream once the client has ended it and every call has a response", async () => {
+  it("ends once the client has closed its side and every call has a response", async () => {
     fixture = await startFixture();
     const stream = openPipeline(fixture.client);
     const frames = collectFrames(stream, 1);
@@ -276,7 +276,7 @@ describe("Database.Pipeline", () => {
     await stopped;
   });
 
-  it("fails the stream on a malformed frame, and the server keeps running", async () => {
+  it("fails on a malformed message, and the server keeps running", async () => {
     fixture = await startFixture();
     const broken = fixture.client.makeBidiStreamRequest(
       "/covey.v1.Database/Pipeline",

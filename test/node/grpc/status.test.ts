@@ -17,7 +17,7 @@ const codes: ErrorCode[] = [
 
 describe("an error sent as a gRPC status", () => {
   it.each(codes.flatMap((code) => (["none", "unknown"] as const).map((outcome) => [code, outcome] as const)))(
-    "%s with the outcome %s survives a round trip",
+    "keeps its code %s, its write outcome (%s) and its details when the client decodes it",
     (code: ErrorCode, outcome: Outcome) => {
       const details = { Item: { a: { S: "ü" } } };
       const sent = serviceError(new CoveyError(code, "what", { outcome, details }));
@@ -29,7 +29,7 @@ describe("an error sent as a gRPC status", () => {
     },
   );
 
-  it("without Covey's metadata has an unknown outcome if the request was sent", () => {
+  it("is treated as possibly applied if it has no error metadata and the request had been sent", () => {
     const { metadata } = serviceError(new CoveyError("ServiceUnavailable", ""));
     metadata.remove("covey-error-bin");
     const error = { code: status.UNAVAILABLE, details: "x", metadata, name: "Error", message: "x" };

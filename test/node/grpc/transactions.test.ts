@@ -33,7 +33,7 @@ async function failureOf(call: Promise<unknown>) {
   return { status: error.code, code, truncated, reasons: members.CancellationReasons };
 }
 
-describe("transactions as typed calls", () => {
+describe("transactions over gRPC", () => {
   let node: DatabaseFixture;
   beforeEach(async () => {
     node = await startDatabaseFixture();
@@ -58,7 +58,7 @@ describe("transactions as typed calls", () => {
       expect(responses!.map((one) => item.toJson(one.item))).toEqual([account("b"), undefined, account("a")]);
   });
 
-  it("are canceled with reasons in order, and their items", async () => {
+  it("report cancellation reasons in request order, with the item that failed its condition", async () => {
     await write([create("a")]);
     expect(await failureOf(write([create("b"), create("a")]))).toEqual({
       status: status.ABORTED,
@@ -72,7 +72,7 @@ describe("transactions as typed calls", () => {
     });
   });
 
-  it("refuse a token that was used for a different request", async () => {
+  it("refuse a ClientRequestToken that was used for a different request", async () => {
     const token = { clientRequestToken: "t" };
     await write([create("a")], token);
     await write([create("a")], token);
@@ -82,7 +82,7 @@ describe("transactions as typed calls", () => {
     });
   });
 
-  it("keep their status and reasons when an item is too large for metadata", async () => {
+  it("keep their cancellation reasons but omit a returned item that is too large for gRPC metadata", async () => {
     await write([create("a", "x".repeat(300_000))]);
     const { reasons, ...failure } = await failureOf(write([create("b"), create("a")]));
     expect(failure).toMatchObject({ status: status.ABORTED, truncated: true });

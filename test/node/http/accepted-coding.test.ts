@@ -33,6 +33,6 @@ it.each<[string, string | undefined]>([
   ["gzip; q=0;q=1", undefined],
   ["identity;q=0", undefined],
   ["br;q=0.8, identity;q=0.5, *;q=0", undefined],
-])("Accept-Encoding %j selects %s", (acceptEncoding, coding) => {
+])("the header Accept-Encoding: %j selects the response compression %s", (acceptEncoding, coding) => {
   expect(acceptedCoding(acceptEncoding)).toBe(coding);
 });

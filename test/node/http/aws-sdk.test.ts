@@ -29,7 +29,7 @@ it("a stock SDK reads a response and its request id", async () => {
   expect(response.$metadata.requestId).toMatch(/^[0-9A-Z]{52}$/);
 });
 
-it("a stock SDK throws its own class for an error, with its message and members", async () => {
+it("the AWS SDK throws the matching exception for an error response, with its message and extra fields", async () => {
   const Item = { text: { S: "old" } };
   endpoint.database.respond = () => {
     throw new CoveyError("ConditionalCheckFailedException", "The conditional request failed", {
@@ -45,7 +45,7 @@ it("a stock SDK throws its own class for an error, with its message and members"
   });
 });
 
-it("a stock SDK retries a retryable error with the same operation id", async () => {
+it("the AWS SDK's retry after ServiceUnavailable reaches the database with the same idempotency id", async () => {
   endpoint.database.respond = () => {
     if (endpoint.database.calls.length === 1) throw new CoveyError("ServiceUnavailable", "no majority");
     return {};

@@ -20,17 +20,20 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
   afterEach(() => endpoint.stop());
 
   describe("limits", () => {
-    it.each(["with its length declared", "in chunks"])("a body over the limit %s gets 413", async (how) => {
-      const body = Buffer.alloc(LIMITS.requestBytesMax + 1, " ");
-      const headers = { ...signedRequest("PutItem") };
-      if (how === "in chunks") headers["transfer-encoding"] = "chunked";
-      const reply = await endpoint.send({ headers, body });
-      expect(reply.status).toBe(413);
-      expect(JSON.parse(reply.text).message).toBe(`Request size exceeded ${LIMITS.requestBytesMax} bytes`);
-      expect(endpoint.database.calls).toEqual([]);
-    });
+    it.each(["with its length declared", "in chunks"])(
+      "a body over the size limit, sent %s, gets 413",
+      async (how) => {
+        const body = Buffer.alloc(LIMITS.requestBytesMax + 1, " ");
+        const headers = { ...signedRequest("PutItem") };
+        if (how === "in chunks") headers["transfer-encoding"] = "chunked";
+        const reply = await endpoint.send({ headers, body });
+        expect(reply.status).toBe(413);
+        expect(JSON.parse(reply.text).message).toBe(`Request size exceeded ${LIMITS.requestBytesMax} bytes`);
+        expect(endpoint.database.calls).toEqual([]);
+      },
+    );
 
-    it("a body at the limit passes", async () => {
+    it("a body exactly at the size limit is accepted", async () => {
       const body = `{}${" ".repeat(LIMITS.requestBytesMax - 2)}`;
       expect((await endpoint.call("PutItem", body)).status).toBe(200);
     });

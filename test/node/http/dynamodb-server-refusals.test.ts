@@ -23,13 +23,16 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       ["POST", "/", { "content-type": "text/plain" }, "hi"],
       ["POST", "/", { "content-type": "application/x-amz-json-1.1" }, "hi"],
       ["POST", "/", { "content-type": "application/x-amz-json-1.1; charset=utf-8" }, "[]"],
-    ])("%s %s %j gets DynamoDB's 404 page", async (method, path, headers, body) => {
-      const reply = await endpoint.send({ method, path, headers, ...(body === undefined ? {} : { body }) });
-      expect(reply.status).toBe(404);
-      expect(reply.text).toBe("<UnknownOperationException/>\n");
-      expect(reply.headers["x-amz-crc32"]).toBe("3552371480");
-      expect(reply.headers["x-amzn-requestid"]).toMatch(/^[0-9A-Z]{52}$/);
-    });
+    ])(
+      "a request with method %s, path %s and headers %j gets DynamoDB's 404 page",
+      async (method, path, headers, body) => {
+        const reply = await endpoint.send({ method, path, headers, ...(body === undefined ? {} : { body }) });
+        expect(reply.status).toBe(404);
+        expect(reply.text).toBe("<UnknownOperationException/>\n");
+        expect(reply.headers["x-amz-crc32"]).toBe("3552371480");
+        expect(reply.headers["x-amzn-requestid"]).toMatch(/^[0-9A-Z]{52}$/);
+      },
+    );
 
     it.each(["hi", "{", '{"a":1}}', "\u0000", "[]", "null", '"text"', "1"])(
       "body %j is not a JSON object, and gets an error without a message (as of mid-2026)",
@@ -46,7 +49,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       expectError(reply, 400, "com.amazon.coral.service#SerializationException", undefined);
     });
 
-    it("a signed request with a valid target but no body gets SerializationException", async () => {
+    it("a signed request with a valid X-Amz-Target but no body gets SerializationException", async () => {
       const reply = await endpoint.send({ headers: signedRequest("GetItem") });
       expectError(reply, 400, "com.amazon.coral.service#SerializationException", undefined);
       expect(reply.headers["content-type"]).toBe("application/x-amz-json-1.0");
@@ -59,7 +62,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
     });
 
     it.each([undefined, "whatever", "DynamoDB_20120810.ListTable", "DynamoDB_20120810.", "Other.GetItem"])(
-      "target %s is unknown, and gets an error without a message (as of mid-2026)",
+      "X-Amz-Target %s gets UnknownOperationException without a message (as of mid-2026)",
       async (target) => {
         const headers: Record<string, string> = { ...signedRequest("GetItem") };
         delete headers["x-amz-target"];
@@ -84,7 +87,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
     const unsigned = { "content-type": "application/json", "x-amz-target": "DynamoDB_20120810.GetItem" };
 
     it.each([{}, { authorization: "AWS4" }, { authorization: "Bearer token" }])(
-      "headers %j get MissingAuthenticationTokenException",
+      "a request with the authentication headers %j gets MissingAuthenticationTokenException",
       async (headers) => {
         const reply = await endpoint.send({ headers: { ...unsigned, ...headers }, body: "{}" });
         expectError(
@@ -102,7 +105,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       expect(reply.headers["x-amz-crc32"]).toBe("1828866742");
     });
 
-    it("a signature in the query string also counts", async () => {
+    it("a signature is accepted in the query string, unless it is incomplete or also sent as a header", async () => {
       const query =
         "X-Amz-Algorithm=a&X-Amz-Credential=b&X-Amz-Signature=c&X-Amz-SignedHeaders=d&X-Amz-Date=e";
       expect((await endpoint.send({ path: `/?${query}`, headers: unsigned, body: "{}" })).status).toBe(200);
@@ -145,14 +148,14 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       ["ThrottlingException", 400, "com.amazon.coral.availability#", "message"],
       ["ServiceUnavailable", 503, dynamoDb, "message"],
       ["InternalServerError", 500, dynamoDb, "message"],
-    ])("%s is HTTP %d with the prefix %s", async (code, status, prefix, member) => {
+    ])("%s is sent with HTTP status %d and the __type prefix %s", async (code, status, prefix, member) => {
       endpoint.database.respond = () => {
         throw new CoveyError(code, "what went wrong");
       };
       expectError(await endpoint.call("GetItem", {}), status, prefix + code, "what went wrong", member);
     });
 
-    it("include their extra fields", async () => {
+    it("include extra fields, such as the Item of a failed condition check", async () => {
       const Item = { id: { S: "1" } };
       endpoint.database.respond = () => {
         throw new CoveyError("ConditionalCheckFailedException", "no", { details: { Item } });
@@ -160,7 +163,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       expect(JSON.parse((await endpoint.call("PutItem", {})).text).Item).toEqual(Item);
     });
 
-    it("that are bugs are only logged, and the client gets the request id", async () => {
+    it("that are unexpected exceptions are logged with the request id, and the client gets a generic 500", async () => {
       endpoint.database.respond = () => {
         throw new Error("secret detail");
       };

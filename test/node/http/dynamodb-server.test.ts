@@ -18,7 +18,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
   afterEach(() => endpoint.stop());
 
   describe("a valid request", () => {
-    it("is served by the intended HTTP implementation", async () => {
+    it("is handed over to node:http only when it is not meant for the custom HTTP parser (the fast path)", async () => {
       await endpoint.call("GetItem", {});
       expect(await endpoint.handedOver()).toBe(way === "fast path" ? 0 : 1);
     });
@@ -33,7 +33,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       expect(call!.context.deadlineMs).toBeGreaterThanOrEqual(before + LIMITS.requestTimeoutMs);
     });
 
-    it("gets the database's bytes, their CRC32 and a unique request id", async () => {
+    it("gets the database's response unchanged, with a CRC32 header and a unique request id", async () => {
       endpoint.database.respond = () => ({ Item: { text: { S: "naïve ☃ 😀" } } });
       const replies = [await endpoint.call("GetItem", {}), await endpoint.call("GetItem", {})];
       for (const reply of replies) {
@@ -46,7 +46,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       expect(replies[0]!.headers["x-amzn-requestid"]).not.toBe(replies[1]!.headers["x-amzn-requestid"]);
     });
 
-    it("gets the server's name and the time, even when it is rejected", async () => {
+    it("gets Server and Date headers, as does a rejected one", async () => {
       for (const operation of ["GetItem", "Nothing"]) {
         const beforeMs = Math.floor(Date.now() / 1_000) * 1_000;
         const { headers } = await endpoint.call(operation, {});
@@ -57,7 +57,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       }
     });
 
-    it("gets a response without a body when it changed tags (as of mid-2026)", async () => {
+    it("for TagResource or UntagResource gets an empty response body (as of mid-2026)", async () => {
       for (const operation of ["TagResource", "UntagResource"]) {
         const reply = await endpoint.call(operation, {});
         expect(reply.status).toBe(200);
@@ -66,7 +66,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       }
     });
 
-    it("may be longer than one packet, in both directions", async () => {
+    it("and its response arrive intact when they span several network packets", async () => {
       const text = "é".repeat(20_000);
       endpoint.database.respond = ({ input }) => input;
       const reply = await endpoint.call("PutItem", { text });
@@ -78,19 +78,19 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       ["application/x-amz-json-1.1", "application/x-amz-json-1.1"],
       ["application/json", "application/json"],
       ["Application/X-Amz-Json-1.0; charset=utf-8", "application/x-amz-json-1.0"],
-    ])("of type %s gets a response of type %s", async (asked, responded) => {
+    ])("with Content-Type %s gets a response with Content-Type %s", async (asked, responded) => {
       const reply = await endpoint.call("GetItem", {}, { "content-type": asked });
       expect(reply.status).toBe(200);
       expect(reply.headers["content-type"]).toBe(responded);
     });
 
-    it("reaches stream operations under their own target prefix", async () => {
+    it("for a Streams operation needs the DynamoDBStreams prefix in X-Amz-Target", async () => {
       const headers = { ...signedRequest("GetItem"), "x-amz-target": "DynamoDBStreams_20120810.ListStreams" };
       expect((await endpoint.send({ headers, body: "{}" })).status).toBe(200);
       expect((await endpoint.call("ListStreams", {})).status).toBe(400);
     });
 
-    it("has its invocation id ignored if that is empty or too long", async () => {
+    it("has its amz-sdk-invocation-id header ignored if that is empty or too long", async () => {
       await endpoint.call("PutItem", {}, { "amz-sdk-invocation-id": "x".repeat(65) });
       await endpoint.call("PutItem", {}, { "amz-sdk-invocation-id": "" });
       await endpoint.call("PutItem", {}, { "amz-sdk-invocation-id": "x".repeat(64) });
@@ -99,7 +99,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
     });
   });
 
-  it("gets a response of several slices in full, and the connection then serves the next request", async () => {
+  it("sends a 2 MB response in full, and then serves the next request on the connection", async () => {
     const text = randomBytes(1_000_000).toString("hex");
     endpoint.database.respond = () => ({ text });
     const client = await RawClient.connect(endpoint.port);
@@ -139,12 +139,15 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       expect(reply.headers["content-encoding"]).toBe("gzip");
     });
 
-    it.each(["identity", "gzip;q=0", "br"])("does not compress a long response for %s", async (accepted) => {
-      endpoint.database.respond = () => long;
-      const reply = await endpoint.call("GetItem", {}, { "accept-encoding": accepted });
-      expect(reply.headers["content-encoding"]).toBeUndefined();
-      expect(JSON.parse(reply.text)).toEqual(long);
-    });
+    it.each(["identity", "gzip;q=0", "br"])(
+      "does not compress a long response for Accept-Encoding: %s",
+      async (accepted) => {
+        endpoint.database.respond = () => long;
+        const reply = await endpoint.call("GetItem", {}, { "accept-encoding": accepted });
+        expect(reply.headers["content-encoding"]).toBeUndefined();
+        expect(JSON.parse(reply.text)).toEqual(long);
+      },
+    );
 
     it("does not compress a short response", async () => {
       const reply = await endpoint.call("GetItem", {}, { "accept-encoding": "gzip" });
@@ -183,13 +186,16 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
       ["plain text", "deflate", "{}"],
       ["nothing", "deflate", ""],
       ["plain text", "br", "{}"],
-    ])("responds with status 500 to %s that claims to be %s (as of mid-2026)", async (_, coding, body) => {
-      const headers = { ...signedRequest("PutItem"), "content-encoding": coding };
-      const reply = await endpoint.send({ headers, body });
-      expectError(reply, 500, "com.amazonaws.dynamodb.v20120810#InternalServerError", coding);
-      expect(endpoint.database.calls).toEqual([]);
-      expect(endpoint.logLines).toEqual([]);
-    });
+    ])(
+      "responds with 500 to a body of %s labeled Content-Encoding: %s (as of mid-2026)",
+      async (_, coding, body) => {
+        const headers = { ...signedRequest("PutItem"), "content-encoding": coding };
+        const reply = await endpoint.send({ headers, body });
+        expectError(reply, 500, "com.amazonaws.dynamodb.v20120810#InternalServerError", coding);
+        expect(endpoint.database.calls).toEqual([]);
+        expect(endpoint.logLines).toEqual([]);
+      },
+    );
   });
 
   describe("other HTTP requests", () => {
@@ -228,7 +234,7 @@ describe.each(WAYS)("the DynamoDB endpoint, served by %s", (way) => {
     });
   });
 
-  describe("stats", () => {
+  describe("Prometheus metrics", () => {
     it("count requests and errors by operation", async () => {
       await endpoint.call("GetItem", {});
       await endpoint.call("PutItem", "{");

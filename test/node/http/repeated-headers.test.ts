@@ -22,7 +22,7 @@ it.each([
 });
 
 it.each([0, 1_100, 2_100])(
-  "refuses a second Host after %i other headers, on both HTTP ports",
+  "the DynamoDB and admin ports refuse a duplicate Host header that follows %i other headers",
   async (count) => {
     const endpoint = await new Endpoint({}).start();
     onTestFinished(() => endpoint.stop());

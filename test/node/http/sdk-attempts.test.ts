@@ -26,11 +26,14 @@ describe("an SDK's attempt at a write", () => {
     ["attempt=2; max=3", true],
     ["attempt=11", true],
     [undefined, true],
-  ])("is a retry unless it says that it is the first: %s", async (sdkRequest, retry) => {
-    expect(await begin(new SdkAttempts(), sdkRequest)).toMatchObject({ retry });
-  });
+  ])(
+    "is treated as a retry unless its amz-sdk-request header says attempt=1: %s",
+    async (sdkRequest, retry) => {
+      expect(await begin(new SdkAttempts(), sdkRequest)).toMatchObject({ retry });
+    },
+  );
 
-  it("counts as a first attempt if this node refused all earlier ones", async () => {
+  it("is known not to be a duplicate if this node throttled all earlier attempts", async () => {
     const attempts = new SdkAttempts();
     for (const number of [1, 2, 3]) {
       const attempt = await begin(attempts, `attempt=${number}; max=9`);
@@ -48,14 +51,14 @@ describe("an SDK's attempt at a write", () => {
     ["is still under way", undefined],
     ["may have taken effect", new CoveyError("InternalServerError", "lost", { outcome: "unknown" })],
     ["got a response", new CoveyError("ConditionalCheckFailedException", "no")],
-  ])("is a retry if the previous attempt %s", async (_, error) => {
+  ])("is treated as a possible duplicate if the previous attempt %s", async (_, error) => {
     const attempts = new SdkAttempts();
     const first = await begin(attempts, "attempt=1");
     if (error !== undefined) expect(await attempts.failed(first, error)).toBe(error);
     expect(await begin(attempts, "attempt=2")).toMatchObject({ retry: true });
   });
 
-  it("counts as a retry if too many other requests were refused in between", async () => {
+  it("is treated as a possible duplicate once the record of its throttled first attempt is evicted", async () => {
     const attempts = new SdkAttempts(new RefusedAttempts(undefined, 2));
     for (const id of ["a", "b", "a", "c"])
       await attempts.failed(await begin(attempts, "attempt=1", id), throttled("writes"));
@@ -64,14 +67,14 @@ describe("an SDK's attempt at a write", () => {
   });
 });
 
-describe("an unresponsive node that tracks an SDK call's attempts", () => {
+describe("when the peer that records a write's throttled attempts does not respond", () => {
   function withSilentKeeper() {
     const send = vi.fn();
     const peers = { clock: new SystemClock(), transport: { send }, keeperOf: () => "keeper" };
     return { attempts: new SdkAttempts(new RefusedAttempts(peers)), send };
   }
 
-  it("only delays a refusal, and a later attempt counts as a retry", async () => {
+  it("the client still gets its throttling error, and a later attempt is treated as a possible duplicate", async () => {
     const { attempts, send } = withSilentKeeper();
     const first = await begin(attempts, "attempt=1; max=3");
     expect(await attempts.failed(first, throttled("writes"))).toMatchObject(THROTTLED);
@@ -79,7 +82,7 @@ describe("an unresponsive node that tracks an SDK call's attempts", () => {
     expect(send).toHaveBeenCalledTimes(2);
   });
 
-  it("is not contacted for reads, last attempts or requests without a valid signature", async () => {
+  it("reads, final attempts and requests without a valid signature do not try to contact that peer", async () => {
     const { attempts, send } = withSilentKeeper();
     for (const attempt of [
       await attempts.begin("GetItem", { invocationId: "call", sdkRequest: "attempt=2; max=3" }),
@@ -92,7 +95,7 @@ describe("an unresponsive node that tracks an SDK call's attempts", () => {
   });
 });
 
-describe("a request beyond the in-flight limit", () => {
+describe("an SDK's retry of a throttled write", () => {
   const CALL = { "amz-sdk-invocation-id": "call" };
 
   async function refused(operation: string, headers: Record<string, string>, times = 1): Promise<string[]> {
@@ -106,18 +109,18 @@ describe("a request beyond the in-flight limit", () => {
     return types;
   }
 
-  it("is throttled at every attempt as long as no attempt went to another node", async () => {
+  it("gets ThrottlingException again if this overloaded node also refused all earlier attempts", async () => {
     expect(await refused("PutItem", CALL, 3)).toEqual(new Array(3).fill("ThrottlingException"));
   });
 
-  it("has an unknown outcome when it is a write whose first attempt this node has not seen", async () => {
+  it("gets InternalServerError from an overloaded node that cannot tell if the first attempt was applied", async () => {
     const second = { ...CALL, "amz-sdk-request": "attempt=2" };
     expect(await refused("PutItem", second)).toEqual(["InternalServerError"]);
     expect(await refused("GetItem", second)).toEqual(["ThrottlingException"]);
     expect(await refused("PutItem", {})).toEqual(["ThrottlingException"]);
   });
 
-  it("reaches the database as a first attempt once there is room", async () => {
+  it("reaches the database marked as a first attempt, since the throttled one had no effect", async () => {
     const endpoint = await new Endpoint().start();
     endpoint.database.respond = () => {
       throw throttled("an index");

@@ -29,7 +29,7 @@ describe.each(WAYS)("requests from web pages, served by %s", (way) => {
       { host: "evil.example", origin: "http://evil.example" },
       /allowedHosts/,
     ],
-  ])("a request from %s does nothing and cannot be read", async (_, headers, message) => {
+  ])("a request from %s is denied, is not executed and gets no CORS headers", async (_, headers, message) => {
     const reply = await endpoint.call("GetItem", {}, headers);
     expect(reply.status).toBe(400);
     expect(JSON.parse(reply.text)).toEqual({
@@ -59,7 +59,7 @@ describe("web page requests other than POST", () => {
     endpoint = await new Endpoint().start();
   });
 
-  it("a preflight from a foreign origin gets no permission", async () => {
+  it("a CORS preflight from an origin that is not allowed gets 400 and no CORS headers", async () => {
     const headers = { origin: FOREIGN, "access-control-request-method": "POST" };
     const reply = await endpoint.send({ method: "OPTIONS", headers });
     expect(reply.status).toBe(400);
@@ -74,7 +74,7 @@ describe("web page requests other than POST", () => {
   });
 });
 
-it("the allowed origin * allows every origin, but no unknown host name", async () => {
+it("allowedOrigins = * accepts every origin, but an unknown Host header is still refused", async () => {
   endpoint = await new Endpoint({ pageGuard: new PageGuard({ hosts: [], origins: ["*"] }) }).start();
   const reply = await endpoint.call("GetItem", {}, { origin: "null" });
   expect([reply.status, reply.headers["access-control-allow-origin"]]).toEqual([200, "*"]);

@@ -30,7 +30,7 @@ async function settle(): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve));
 }
 
-it("reads as many pages concurrently as fit in memory, and queues the others in order", async () => {
+it("runs as many Query and Scan requests at once as fit in memory, and queues the others in order", async () => {
   const operations = ["Query", "Scan", "Query", "Scan"];
   const responses = operations.map((operation) => reads.execute(operation, {}, {}));
   expect(begun.map(({ operation }) => operation)).toEqual(["Query", "Scan"]);
@@ -45,7 +45,7 @@ it("reads as many pages concurrently as fit in memory, and queues the others in 
   expect(memory.bytes).toBe(0);
 });
 
-it("lets principals take turns, so that nobody waits behind another's whole backlog", async () => {
+it("reads that wait for memory take turns by principal, so nobody waits behind another's whole backlog", async () => {
   for (let i = 0; i < 10; i++) void reads.execute("Scan", {}, { clientScope: "noisy" });
   void reads.execute("Query", {}, { clientScope: "quiet" });
   for (const { finish } of begun) finish();
@@ -53,13 +53,13 @@ it("lets principals take turns, so that nobody waits behind another's whole back
   expect(begun.map(({ operation }) => operation)).toEqual(["Scan", "Scan", "Scan", "Query"]);
 });
 
-it("never queues single-item operations", () => {
+it("GetItem never has to queue for memory", () => {
   for (let i = 0; i < 10; i++) void reads.execute("GetItem", {}, {});
   void reads.execute("Query", {}, {});
   expect(begun).toHaveLength(11);
 });
 
-it("counts the keys of a batch, whatever else its request holds", () => {
+it("BatchGetItem reserves 400 KB of memory per key, and malformed parts of the request are ignored", () => {
   const Keys = [{}, {}];
   void reads.execute("BatchGetItem", { RequestItems: { a: { Keys }, b: null, c: { Keys: 7 } } }, {});
   expect(memory.bytes).toBe(2 * 400 * 1024);
@@ -68,7 +68,7 @@ it("counts the keys of a batch, whatever else its request holds", () => {
   expect(begun).toHaveLength(5);
 });
 
-it("throttles a read that has waited until its deadline", async () => {
+it("throttles a read that is still waiting for memory at its deadline", async () => {
   void reads.execute("Query", {}, {});
   void reads.execute("Query", {}, {});
   const late = reads.execute("Query", {}, { deadlineMs: clock.monotonicMs() + 100 });
@@ -100,14 +100,20 @@ it.each<[string, object, number]>([
   ["ExecuteTransaction", { TransactStatements: [SELECT, SELECT, SELECT] }, 1200],
   ["GetRecords", {}, 2048],
   ...RETURNING_WRITES.map(([operation, input]): [string, object, number] => [operation, input, 400]),
-])("reserves memory for the result of %s %j", (operation, input, kibibytes) => {
-  void reads.execute(operation, input, {});
-  expect(memory.bytes).toBe(kibibytes * 1024);
-});
+])(
+  "reserves memory for the largest possible result of %s with the input %j",
+  (operation, input, kibibytes) => {
+    void reads.execute(operation, input, {});
+    expect(memory.bytes).toBe(kibibytes * 1024);
+  },
+);
 
-it.each(RETURNING_WRITES)("does not start a %s whose response would not fit", async (operation, input) => {
-  results.add(results.bytesMax);
-  await expect(reads.execute(operation, input, {})).rejects.toThrow(/limit: memory for responses/);
-  expect(begun).toEqual([]);
-  expect(memory.bytes).toBe(0);
-});
+it.each(RETURNING_WRITES)(
+  "does not start a %s that may return items when the memory for responses is full",
+  async (operation, input) => {
+    results.add(results.bytesMax);
+    await expect(reads.execute(operation, input, {})).rejects.toThrow(/limit: memory for responses/);
+    expect(begun).toEqual([]);
+    expect(memory.bytes).toBe(0);
+  },
+);

@@ -3,7 +3,7 @@ import { Registry } from "prom-client";
 import { MemoryAccount } from "../../../node/memory/memory-account.js";
 import { MemoryShare } from "../../../node/memory/memory-share.js";
 
-it("a memory share refuses what does not fit, and reserves an eighth for small allocations", () => {
+it("a memory pool refuses what does not fit, and reserves an eighth of its size for small allocations", () => {
   const share = new MemoryShare("things", 800_000);
   share.take(600_000);
   expect(() => share.take(150_000)).toThrow("too many requests in flight (limit: memory for things)");
@@ -16,7 +16,7 @@ it("a memory share refuses what does not fit, and reserves an eighth for small a
   expect(share).toMatchObject({ bytes: 0, refused: 4 });
 });
 
-it("a memory account has a metric for each share, and the shares add up to the total", async () => {
+it("each memory pool has a usage metric, and the pools' limits add up to the node's total", async () => {
   const registry = new Registry();
   const account = new MemoryAccount(8_000);
   account.register(registry);
@@ -26,7 +26,7 @@ it("a memory account has a metric for each share, and the shares add up to the t
   expect(await registry.metrics()).toMatch(/^covey_memory_held_bytes\{share="responses"\} 100$/m);
 });
 
-it("a memory share without a limit accepts large allocations", () => {
+it("a memory pool without a limit accepts large allocations", () => {
   const share = new MemoryShare("things", Infinity);
   expect([share.fits(1e9), share.of("alice").fits(1e9), share.freeBytes]).toEqual([true, true, Infinity]);
 });

@@ -25,7 +25,7 @@ describe("metrics by table", () => {
     );
   }
 
-  it("count requests, errors and units of tables that exist", async () => {
+  it("count requests, errors and consumed capacity units, but only for tables that exist", async () => {
     const node = new SingleNode({ meter: metrics });
     await node.run("CreateTable", tableRequest("chat", "id:S"));
     const large = "x".repeat(2_000);
@@ -52,7 +52,7 @@ describe("metrics by table", () => {
     expect(await stats("covey_consumed_read_units_total")).toEqual({ '{table="chat"}': 1.5 });
   });
 
-  it("combine the tables beyond a limit into one series, until other tables have been idle for an hour", async () => {
+  it("combine tables beyond the first 100 into one series, until an hour of idleness frees a slot", async () => {
     for (let i = 0; i < 150; i++) metrics.consumed(`table-${i}`, "write", 1);
     const before = await stats("covey_consumed_write_units_total");
     expect(Object.keys(before)).toHaveLength(101);

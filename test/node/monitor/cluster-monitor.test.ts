@@ -93,7 +93,7 @@ async function start() {
   return { world, clock, launch, pass, at: (name: string) => monitors.get(name)! };
 }
 
-it("computes percentiles from all nodes' requests, and takes the leader with the newest ballot", async () => {
+it("the monitor merges all nodes' latencies, and of two claimed leaders shows the one elected later", async () => {
   const { at, pass } = await start();
   await pass(3);
   const { total, nodes } = await at("c").nodes();
@@ -105,7 +105,7 @@ it("computes percentiles from all nodes' requests, and takes the leader with the
   ]);
 });
 
-it("waits one second for a frozen node, and shares one poll among all callers", async () => {
+it("concurrent status requests share one poll of the nodes, which gives up on a frozen node after a second", async () => {
   const { at, pass, world } = await start();
   await pass(3);
   world.frozen.add("b");
@@ -116,7 +116,7 @@ it("waits one second for a frozen node, and shares one poll among all callers", 
   expect((await responses)[1].nodes.map(({ reachable }) => reachable)).toEqual([true, false, true]);
 });
 
-it("keeps an hour of history and usage across a restart, and no more", async () => {
+it("the monitor keeps the last hour of load history and table usage, even across a node's restart", async () => {
   const { at, pass, launch } = await start();
   await pass(120);
   launch("a");
@@ -134,7 +134,7 @@ it("keeps an hour of history and usage across a restart, and no more", async () 
   expect(await at("b").tables()).toMatchObject({ windowMs: 3_600_000, tables: [{ readUnits: 3_600_000 }] });
 });
 
-it("turns each change into one event, and keeps the latest 200", async () => {
+it("the event log gets one entry per change in node health, quorum or topology, and keeps the latest 200", async () => {
   const { at, pass, world } = await start();
   const { topology } = world;
   const [first, ...rest] = topology.partitions;
@@ -176,7 +176,7 @@ it("turns each change into one event, and keeps the latest 200", async () => {
   expect(new Set(events.map(({ atMs }) => atMs)).size).toBe(200);
 });
 
-it("dates new points and events correctly once a clock that was a day ahead is set right", async () => {
+it("load history and events get correct timestamps once a clock that was a day ahead is corrected", async () => {
   const { at, pass, world, clock } = await start();
   const wallMs = vi.spyOn(clock, "wallMs").mockImplementation(() => clock.nowMs + 86_400_000);
   world.states.set("c", "suspect");
@@ -191,7 +191,7 @@ it("dates new points and events correctly once a clock that was a day ahead is s
   expect(events.at(-1)!.atMs).toBeLessThan(clock.nowMs);
 });
 
-it("says whether a member that did not confirm a drain may have begun it", async () => {
+it("a failed request to drain another node says whether that node may have received it", async () => {
   const { at, pass, world } = await start();
   world.states.set("b", "dead");
   await expect(at("a").drainMember({ node: "b", draining: true })).rejects.toThrow("nothing was changed");
@@ -200,7 +200,7 @@ it("says whether a member that did not confirm a drain may have begun it", async
   await Promise.all([expect(draining).rejects.toThrow("may have got the request"), pass(9)]);
 });
 
-it("does not reply to a node outside the cluster", async () => {
+it("the monitor ignores a request for statistics from a node outside the cluster", async () => {
   const { at, world } = await start();
   const ask = Buffer.from(JSON.stringify({ kind: "ask", id: 1, question: "hot" }));
   for (const from of ["stranger", "b"]) at("a").receive(from, ask);

@@ -49,7 +49,7 @@ it.each<[string, object[], string]>([
   ["the key attributes", [allow("Scan", "*", only("id"))], "mine theirs"],
   ["other attributes", [allow("Scan", "*", only("text"))], ""],
 ])(
-  "shows a principal that is allowed %s only the keys that it may read (H4)",
+  "the hot key report shows a principal with access to %s only keys that it may scan (H4)",
   async (_, statements, shown) => {
     const { keys } = (await start()).hot(statements);
     expect(keys).toHaveLength(3);
@@ -59,7 +59,7 @@ it.each<[string, object[], string]>([
   },
 );
 
-it("adds up the hot key rates of all nodes", async () => {
+it("the hot key report adds up each key's request rate over all nodes", async () => {
   const { hot } = await start();
   expect(hot([], 3)).toMatchObject({
     perSecond: 3.6,
@@ -67,7 +67,7 @@ it("adds up the hot key rates of all nodes", async () => {
   });
 });
 
-it("does not show the keys of a deleted table to the readers of a new one with its name", async () => {
+it("the hot key report omits the keys of a deleted table after a new table takes its name", async () => {
   const { node, create, hot } = await start();
   await node.run("DeleteTable", { TableName: "chat" });
   await create();

@@ -52,9 +52,9 @@ function read(bytes: Uint8Array): Frame {
   return frame;
 }
 
-describe("peer frames", () => {
+describe("binary frames between nodes", () => {
   for (const [kind, arbitrary] of Object.entries(messagesByKind)) {
-    it(`carry ${kind} unchanged`, () => {
+    it(`carry a message of type ${kind} unchanged`, () => {
       fc.assert(
         fc.property(arbitrary as fc.Arbitrary<PeerMessage>, (message) => {
           expect(read(write([message])).messages).toEqual([message]);
@@ -76,7 +76,7 @@ describe("peer frames", () => {
     );
   });
 
-  it("use the names and numbers of the .proto file", () => {
+  it("use the field names and numbers of the .proto file", () => {
     expect(numbersOf("Frame")).toEqual(fields.FRAME);
     const kinds = Object.entries(RECORDS).map(([kind, { number }]) => [kind, number]);
     expect(numbersOf("Record")).toEqual(Object.fromEntries(kinds));
@@ -87,7 +87,7 @@ describe("peer frames", () => {
   });
 
   for (const [kind, schema] of Object.entries(SCHEMAS)) {
-    it(`have the .proto file's fields in ${kind}, in ascending order`, () => {
+    it(`encode a message of type ${kind} with the .proto file's fields, in ascending order`, () => {
       const type = contract.lookupType("covey.peer.v1.Record").fields[kind]!.type;
       const compare = (name: string, schema: Schema<object>): void => {
         const nested: [string, Schema<object>][] = [];
@@ -104,7 +104,7 @@ describe("peer frames", () => {
     });
   }
 
-  it("encode an accept's ballot once for the message and all its entries", () => {
+  it("encode the Paxos ballot once per accept message instead of once per log entry", () => {
     const ballot = { round: 7, nodeId: "00112233445566aa", boot: 2 };
     const entry = (index: number) => ({ index, ballot: { ...ballot }, bytes: Uint8Array.of(index) });
     const accept: Accept = {
@@ -139,7 +139,7 @@ describe("peer frames", () => {
     expect(received.entries[1]!.ballot).toBe(received.ballot);
   });
 
-  it("carry a hello, a goodbye and heartbeats", () => {
+  it("carry handshake, disconnect and heartbeat messages", () => {
     const writer = new FrameWriter();
     writer.hello(HELLO);
     writer.goodbye({ reason: "wrongStore", detail: "why" });
@@ -156,7 +156,7 @@ describe("peer frames", () => {
     });
   });
 
-  it("hand out views of the received bytes, not copies", () => {
+  it("are decoded without copying their payload bytes", () => {
     const bytes = write([{ kind: "control", topic: "t", bytes: Uint8Array.of(1, 2, 3) }]);
     const [message] = read(bytes).messages as [ControlMessage];
     expect(message.bytes.buffer).toBe(bytes.buffer);
@@ -188,7 +188,7 @@ describe("peer frames", () => {
     expect(frame.messages).toEqual([{ kind: "digest", wallMs: 0, partitions: [] }]);
   });
 
-  it("keep the outcome of an error whose code is from a newer version", () => {
+  it("decode an unknown error code as InternalServerError, keeping whether the write was applied", () => {
     const error = { code: "NewException", message: "new", outcome: "none", retryable: false };
     const reply = { kind: "forwardReply", requestId: 1, partition: 2, error, leader: "", index: 0 };
     expect(read(write([reply as PeerMessage])).messages).toEqual([
@@ -196,7 +196,7 @@ describe("peer frames", () => {
     ]);
   });
 
-  it("are refused if a field is out of order, because its value would be missed", () => {
+  it("are refused if their protobuf fields are out of order", () => {
     // A Digest whose position has the epoch field before the partition field.
     const bytes = Buffer.from([(6 << 3) | 2, 8, (8 << 3) | 2, 6, (1 << 3) | 2, 4, 2 << 3, 1, 1 << 3, 1]);
     expect(readFrame(bytes, new StringCache())).toEqual({
@@ -205,7 +205,7 @@ describe("peer frames", () => {
     });
   });
 
-  it("never cause a throw if they are garbage", () => {
+  it("that consist of random bytes never make the decoder throw", () => {
     const strings = new StringCache();
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
@@ -215,7 +215,7 @@ describe("peer frames", () => {
     );
   });
 
-  it("never cause a throw if they were damaged in transit", () => {
+  it("that are corrupted or truncated never make the decoder throw", () => {
     const strings = new StringCache();
     const damage = fc.record({ at: fc.nat(), to: fc.nat(255), cut: fc.nat() });
     fc.assert(
@@ -238,7 +238,7 @@ describe("peer frames", () => {
     expect(readFrame(bytes, new StringCache())).toEqual({ kind: "refused", why: "truncated" });
   });
 
-  it("leave out a message that no frame can carry, and keep the others", () => {
+  it("stay intact when adding a message that cannot be encoded throws", () => {
     const writer = new FrameWriter();
     const good: PeerMessage = { kind: "catchUp", partition: 1, epoch: 1, fromIndex: 5 };
     writer.message(good);

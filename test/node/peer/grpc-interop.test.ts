@@ -34,7 +34,7 @@ async function serve(exchange: (call: ServerDuplexStream<Buffer, Buffer>) => voi
   return `127.0.0.1:${port}`;
 }
 
-it("links two nodes through a grpc-js server and client, and ends the call with OK", async () => {
+it("two nodes can talk through a standard grpc-js proxy, and the call ends with status OK", async () => {
   const [a, b] = [await peers.node("a"), await peers.node("b")];
   const client = new Client(b.address, credentials.createInsecure());
   onTestFinished(() => client.close());
@@ -74,27 +74,33 @@ async function failureAt(address: string): Promise<string> {
   return JSON.stringify(a.logged[0]);
 }
 
-it("reports the status with which a server refuses the call", async () => {
+it("a node logs the gRPC status with which a peer refuses its call", async () => {
   const address = await serve((call) => call.emit("error", { code: status.UNAVAILABLE, details: "not now" }));
   expect(await failureAt(address)).toContain("gRPC status 14: not now");
 });
 
-it("reports why it cannot connect to a peer", async () => {
+it("a node logs why it cannot connect to a peer", async () => {
   expect(await failureAt("127.0.0.1:1")).toContain("ECONNREFUSED");
 });
 
-it.each(["", "host", "host:70000", "a\n\0b:1"])("survives dialing the peer address %j", async (address) => {
-  expect(await failureAt(address)).toContain("is not host:port");
-});
+it.each(["", "host", "host:70000", "a\n\0b:1"])(
+  "a node logs an error instead of crashing when a peer has the malformed address %j",
+  async (address) => {
+    expect(await failureAt(address)).toContain("is not host:port");
+  },
+);
 
 it.each([
   ["application/grpc", 200],
   ["text/plain", 415],
-])("closes a call of type %s with a huge frame, although its caller keeps it open", async (type, code) => {
-  const session = connect(`http://${(await peers.node("b")).address}`);
-  const stream = session.request({ ":method": "POST", ":path": path, "content-type": type });
-  stream.resume().write(Buffer.from([0, 127, 0, 0, 0]));
-  const [[headers]] = await Promise.all([once(stream, "response"), once(stream, "close")]);
-  session.destroy();
-  expect(headers[":status"]).toBe(code);
-});
+])(
+  "a node closes a peer's call with content type %s that announces a huge message and stays open",
+  async (type, code) => {
+    const session = connect(`http://${(await peers.node("b")).address}`);
+    const stream = session.request({ ":method": "POST", ":path": path, "content-type": type });
+    stream.resume().write(Buffer.from([0, 127, 0, 0, 0]));
+    const [[headers]] = await Promise.all([once(stream, "response"), once(stream, "close")]);
+    session.destroy();
+    expect(headers[":status"]).toBe(code);
+  },
+);

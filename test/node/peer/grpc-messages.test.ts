@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { MessageReader, withPrefix } from "../../../node/peer/call/grpc-messages.js";
 
-it("reads the same messages wherever the stream is cut into chunks", () => {
+it("the gRPC message reader returns the same messages however the byte stream is split into chunks", () => {
   const messages = fc.array(fc.oneof(fc.uint8Array(), fc.uint8Array({ minLength: 300, maxLength: 300 })));
   const sizes = fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1 });
   fc.assert(
@@ -24,6 +24,6 @@ it.each([
   ["compressed", [1, 0, 0, 0, 0]],
   ["too large", [0, 0, 0, 1, 45]],
   ["too large", [0, 255, 255, 255, 255]],
-])("refuses a message that is %s, based on its prefix %j", (why, prefix) => {
+])("the gRPC message reader refuses a message that is %s, based on its 5-byte header %j", (why, prefix) => {
   expect(new MessageReader(300, () => expect.unreachable()).read(Buffer.from(prefix))).toContain(why);
 });

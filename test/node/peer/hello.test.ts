@@ -33,7 +33,7 @@ const EXPECTATION: Expectation = {
   isOutdated: ({ startGeneration }) => startGeneration < 5,
 };
 
-describe("a peer's hello", () => {
+describe("a peer's handshake message", () => {
   it.each([
     ["of the expected peer", {}, undefined],
     ["of a node without a cluster", { clusterId: "" }, undefined],
@@ -69,23 +69,23 @@ describe("a peer's hello", () => {
     ["of another node", { nodeId: "c" }, "wrongNode"],
     ["of another store", { storeId: "other" }, "wrongStore"],
     ["with the id of this node", { nodeId: "b" }, "wrongNode"],
-  ])("%s is correctly accepted or refused", (_name, change, reason) => {
+  ])("%s gets the expected verdict: accepted, or refused with a specific reason", (_name, change, reason) => {
     expect(validateHello({ ...HELLO, ...change }, EXPECTATION)?.reason).toBe(reason);
   });
 
-  it("from an unknown node is refused with the most informative reason", () => {
+  it("from an unknown node is refused as an unknown node, or as from another cluster if that applies", () => {
     const outsider = { ...EXPECTATION, peer: undefined };
     expect(validateHello(HELLO, outsider)?.reason).toBe("unknownNode");
     expect(validateHello({ ...HELLO, clusterId: "c2" }, outsider)?.reason).toBe("foreignCluster");
   });
 
-  it("of a peer whose store is not known is accepted unless the store is fenced", () => {
+  it("is accepted with any data directory id if none is on record, unless that id has been banned", () => {
     const anyStore = { ...EXPECTATION, peer: { nodeId: "a", storeId: undefined } };
     expect(validateHello({ ...HELLO, storeId: "other" }, anyStore)).toBeUndefined();
     expect(validateHello({ ...HELLO, storeId: "fenced" }, anyStore)?.reason).toBe("fencedStore");
   });
 
-  it("that names a node with a key is accepted only from that node", () => {
+  it("is accepted only if it is signed with the private key of the node that it claims to come from", () => {
     const key = NodeKey.create();
     const { nodeId } = key;
     const expectation = { ...EXPECTATION, peer: { nodeId, storeId: "store-a" } };
@@ -99,7 +99,7 @@ describe("a peer's hello", () => {
     for (const hello of forged) expect(validateHello(hello, expectation)?.reason).toBe("unknownNode");
   });
 
-  it("that was meant for another node cannot be replayed by its receiver", () => {
+  it("cannot be replayed by its receiver to a third node", () => {
     const key = NodeKey.create();
     const { nodeId } = key;
     const expectation = { ...EXPECTATION, peer: { nodeId, storeId: "store-a" } };
@@ -107,7 +107,7 @@ describe("a peer's hello", () => {
     expect(validateHello({ ...received, targetNodeId: "b" }, expectation)?.reason).toBe("unknownNode");
   });
 
-  it("from a later boot is newer than any from an earlier boot", () => {
+  it("sent after a restart ranks as newer than any sent before the restart", () => {
     expect(compareStreams({ bootCount: 2, attempt: 1 }, { bootCount: 1, attempt: 9 })).toBeGreaterThan(0);
     expect(compareStreams({ bootCount: 2, attempt: 1 }, { bootCount: 2, attempt: 2 })).toBeLessThan(0);
   });

@@ -15,8 +15,8 @@ function topicsOf(bytes: Buffer): string[] {
   return frame.messages.map((message) => (message.kind === "control" ? message.topic : message.kind));
 }
 
-describe("a peer link's outbox", () => {
-  it("returns exactly the messages that it accepted, in order, under any mix of offers and takes", () => {
+describe("the send queue to a peer", () => {
+  it("yields exactly the messages that it accepted, in order, under any mix of enqueues and dequeues", () => {
     const step = fc.oneof(
       fc.record({ offer: fc.integer({ min: 0, max: 6_000 }) }),
       fc.constant("take" as const),
@@ -45,7 +45,7 @@ describe("a peer link's outbox", () => {
     );
   });
 
-  it("starts a new frame when one is large enough, and says why it refused a message", () => {
+  it("packs messages into frames of limited size, and tells an invalid message from a full queue", () => {
     const outbox = new Outbox(LIMITS, MEMORY);
     expect(outbox.offer(numbered(1, new Uint8Array(990)))).toBe("taken");
     expect(outbox.offer(numbered(2))).toBe("taken");

@@ -34,7 +34,7 @@ describe("peers", () => {
     );
   });
 
-  it("with an unexpected store are refused by the dialing node", async () => {
+  it("with an unexpected data directory id are refused by the dialing node", async () => {
     const [a, b] = [await peers.node("a"), await peers.node("b")];
     a.transport.setPeers(new Map([["b", { storeId: "another", address: b.address }]]));
     b.setPeers([a]);
@@ -42,7 +42,7 @@ describe("peers", () => {
     expect(b.linkChanges).toEqual([]);
   });
 
-  it("with an unexpected store are refused by the accepting node", async () => {
+  it("with an unexpected data directory id are refused by the accepting node", async () => {
     const [a, b] = [await peers.node("a"), await peers.node("b")];
     a.setPeers([b]);
     b.transport.setPeers(new Map([["a", { storeId: "another", address: a.address }]]));
@@ -51,7 +51,7 @@ describe("peers", () => {
     expect(b.linkChanges).toEqual([]);
   });
 
-  it("whose store is not known yet are accepted", async () => {
+  it("whose data directory id is not known yet are accepted, and dropped if it turns out to be wrong", async () => {
     const [a, b] = [await peers.node("a"), await peers.node("b")];
     a.transport.setPeers(new Map([["b", { address: b.address }]]));
     b.transport.setPeers(new Map([["a", { address: a.address }]]));
@@ -63,7 +63,7 @@ describe("peers", () => {
     expect(a.isLinked(b)).toBe(false);
   });
 
-  it("with a fenced store lose their link and cannot reconnect", async () => {
+  it("whose data directory has been banned from the cluster are disconnected and cannot reconnect", async () => {
     const [a, b] = await peers.pair();
     b.transport.setFencedStores(new Set([a.storeId]));
     expect(b.isLinked(a)).toBe(false);
@@ -90,8 +90,8 @@ describe("peers", () => {
   });
 });
 
-describe("nodes without a cluster", () => {
-  it("exchange control messages and nothing else until both name the same cluster", async () => {
+describe("nodes that have not joined a cluster yet", () => {
+  it("exchange control messages but no replication traffic until both are in the same cluster", async () => {
     const [a, b] = [await peers.node("a", { clusterId: "" }), await peers.node("b")];
     a.setPeers([b]);
     b.setPeers([a]);
@@ -147,7 +147,7 @@ describe("an unknown peer", () => {
     expect(await goodbyeTo(b, [Buffer.from("GET / HTTP/1.1")])).toMatchObject({ reason: "protocolError" });
   });
 
-  it("that sends messages before a hello is refused", async () => {
+  it("that sends messages before the handshake is refused", async () => {
     const b = await peers.node("b");
     const frame = new FrameWriter();
     frame.message(CATCH_UP);

@@ -27,7 +27,7 @@ async function beatAndHear(a: PeerNode, b: PeerNode): Promise<void> {
   );
 }
 
-describe("a peer link", () => {
+describe("a connection between two nodes", () => {
   it("comes up at both ends and keeps the order of messages both ways", async () => {
     const [a, b] = await peers.pair();
     const numbers = Array.from({ length: 500 }, (_, i) => i);
@@ -44,7 +44,7 @@ describe("a peer link", () => {
     expect(b.linkChanges).toEqual([{ peer: "a", up: true }]);
   });
 
-  it("sends all messages of one turn in one frame", async () => {
+  it("batches all messages sent in one event loop turn into one frame", async () => {
     const [a, b] = await peers.pair();
     const before = a.linkTo(b).exchange;
     for (let i = 0; i < 100; i++) a.sendNumber(b, i);
@@ -56,7 +56,7 @@ describe("a peer link", () => {
     expect(b.linkTo(a).exchange.messagesReceived).toBe(100);
   });
 
-  it("splits what one turn sends into frames of bounded size", async () => {
+  it("splits a large batch of messages into frames of bounded size", async () => {
     const [a, b] = await peers.pair({ limits: { frameBytes: 10_000 } });
     const before = a.linkTo(b).exchange.framesSent;
     for (let i = 0; i < 40; i++) a.transport.send("b", numbered(i, new Uint8Array(1_000)));
@@ -115,7 +115,7 @@ describe("a peer link", () => {
     expect(a.linkTo(b).exchange.roundTripMs).toBeGreaterThanOrEqual(0);
   });
 
-  it("sends nothing to the node itself", async () => {
+  it("is never opened from a node to itself, and sending to oneself throws", async () => {
     const a = await peers.node("a");
     a.setPeers([a]);
     expect(a.transport.links()).toEqual([]);
@@ -124,8 +124,8 @@ describe("a peer link", () => {
   });
 });
 
-describe("a peer link that breaks", () => {
-  it("goes down at both ends when its connection closes, and reconnects", async () => {
+describe("failure handling on a connection between two nodes", () => {
+  it("both ends notice a closed socket, and reconnect", async () => {
     const [a, b, proxy] = await peers.pairThroughProxy();
     proxy.drop();
     await until(() => a.linkChanges.length >= 2 && b.linkChanges.length >= 2);
@@ -134,7 +134,7 @@ describe("a peer link that breaks", () => {
     expect(b.linkChanges.map(({ up }) => up)).toEqual([true, false, true]);
   });
 
-  it("goes down when the peer's server is destroyed, and reconnects at the new address", async () => {
+  it("the connection goes down with the peer's server, and comes back at the peer's new address", async () => {
     const [a, b] = await peers.pair();
     b.breakServer();
     await until(() => !a.isLinked(b) && !b.isLinked(a));
@@ -147,7 +147,7 @@ describe("a peer link that breaks", () => {
     expect(a.linkTo(b).exchange.reconnects).toBe(1);
   });
 
-  it("goes down at both ends when its connections hang, and reconnects", async () => {
+  it("both ends detect a hung socket by missed heartbeats, and reconnect", async () => {
     const [a, b, proxy] = await peers.pairThroughProxy();
     proxy.hang();
     for (let i = 0; i <= DEFAULT_PEER_LIMITS.silentHeartbeatsMax; i++) beat(a, b);
@@ -162,13 +162,13 @@ describe("a peer link that breaks", () => {
     await until(() => a.received.length === 1 && b.received.length === 1);
   });
 
-  it("stays up over many heartbeats when nothing but heartbeats passes", async () => {
+  it("an idle connection stays up as long as heartbeats arrive", async () => {
     const [a, b] = await peers.pair();
     for (let i = 1; i <= 3 * DEFAULT_PEER_LIMITS.silentHeartbeatsMax; i++) await beatAndHear(a, b);
     expect(a.linkChanges).toHaveLength(1);
   });
 
-  it("is replaced even if the accepting node has not noticed that the dialing node lost it", async () => {
+  it("a new connection replaces the old one even if the accepting node has not noticed that it broke", async () => {
     const [a, b, proxy] = await peers.pairThroughProxy();
     proxy.dropClients();
     await until(() => b.linkTo(a).exchange.reconnects === 1 && a.linkTo(b).exchange.reconnects === 1);
@@ -178,7 +178,7 @@ describe("a peer link that breaks", () => {
     await until(() => a.received.length === 1);
   });
 
-  it("is redialed immediately when gossip sees the peer again, however long the backoff", async () => {
+  it("a node reconnects as soon as gossip reports the peer alive, however long the backoff", async () => {
     const [a, b] = [
       await peers.node("a", { limits: { backoffMinMs: 3_600_000, backoffMaxMs: 3_600_000 } }),
       await peers.node("b"),
@@ -190,7 +190,7 @@ describe("a peer link that breaks", () => {
     await linked(a, b);
   });
 
-  it("is reset when its queue reaches the limit, and the lost messages are counted", async () => {
+  it("the connection is reset when its send queue is full, and the lost messages are counted", async () => {
     const limits = { queueBytesMax: 300_000, inFlightBytesMax: 100_000, frameBytes: 50_000 };
     const [a, b, proxy] = await peers.pairThroughProxy({ limits });
     proxy.hang();
@@ -212,7 +212,7 @@ describe("a peer link that breaks", () => {
   });
 });
 
-describe("the bulk stream", () => {
+describe("the stream for bulk data between two nodes", () => {
   it("is opened on its own connection when the dialing node first sends bulk data", async () => {
     const [a, b, proxy] = await peers.pairThroughProxy();
     expect(proxy.connections).toBe(1);
@@ -224,7 +224,7 @@ describe("the bulk stream", () => {
     expect(proxy.connections).toBe(2);
   });
 
-  it("times out later than the exchange stream would if it hangs, and leaves the link up", async () => {
+  it("has a longer timeout than the main stream, and its failure leaves the main stream up", async () => {
     const [a, b, proxy] = await peers.pairThroughProxy();
     a.transport.sendBulk("b", CATCH_UP);
     await until(() => b.received.length === 1);
@@ -238,7 +238,7 @@ describe("the bulk stream", () => {
     expect([...a.linkChanges, ...b.linkChanges]).toHaveLength(2);
   });
 
-  it("is requested when the accepting node first sends bulk data", async () => {
+  it("is also opened when the node that accepted the connection is the first to send bulk data", async () => {
     const [a, b] = await peers.pair();
     b.transport.sendBulk("a", CATCH_UP);
     b.transport.sendBulk("a", { ...CATCH_UP, fromIndex: 2 });
@@ -247,7 +247,7 @@ describe("the bulk stream", () => {
     expect(b.linkTo(a).bulk).toMatchObject({ open: true, dropped: 0 });
   });
 
-  it("closes with the exchange stream, and reopens when it is needed again", async () => {
+  it("closes with the main stream, and reopens when it is needed again", async () => {
     const [a, b] = await peers.pair();
     a.transport.sendBulk("b", CATCH_UP);
     await until(() => b.received.length === 1);
@@ -263,7 +263,7 @@ describe("the bulk stream", () => {
 });
 
 describe("stopping the peer transport", () => {
-  it("says goodbye and leaves no socket and no timer", async () => {
+  it("notifies the peers and leaves no socket or timer open", async () => {
     const handles = () =>
       process
         .getActiveResourcesInfo()

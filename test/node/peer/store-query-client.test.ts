@@ -4,7 +4,7 @@ import { createStoresService, StoreQueryClient } from "../../../node/peer/store-
 import { startFixture } from "../grpc/grpc-fixture.js";
 import { CutProxy } from "./cut-proxy.js";
 
-it("the store query client replaces a connection that has gone silent", async () => {
+it("the client that asks peers about their data directories reconnects when its connection hangs", async () => {
   const own = { storeId: "store-b", generation: 1, bootCount: 1, startId: "", startGeneration: 0 };
   const services = [createStoresService("b", () => ({ own, yours: undefined }))];
   const node = await startFixture({ services, shutdownGraceMs: 50 });

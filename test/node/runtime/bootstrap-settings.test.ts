@@ -9,7 +9,7 @@ function configOf(flags: ConfigSources["flags"]) {
   return resolveConfig({ flags: { dataDirectory: "data", name: "n", ...flags }, environment: {} }).config;
 }
 
-it("warns about a bootstrap setting that differs from the cluster's, unless it is a default", () => {
+it("a node warns if its explicit partition count or replication factor differs from the cluster's", () => {
   expect(ignoredSettings(configOf({}), topology)).toEqual([]);
   expect(ignoredSettings(configOf({ partitions: "16", replicationFactor: "3" }), topology)).toEqual([]);
   expect(ignoredSettings(configOf({ partitions: "64", replicationFactor: "5" }), topology)).toEqual([
@@ -18,7 +18,7 @@ it("warns about a bootstrap setting that differs from the cluster's, unless it i
   ]);
 });
 
-it("treats the region and account id as bootstrap settings", () => {
+it("a node warns if its explicit region or account id differs from the cluster's", () => {
   const arnScope = { region: "eu-west-1", accountId: "123456789012" };
   const warningsOf = (flags: ConfigSources["flags"]) =>
     ignoredSettings(configOf(flags), { ...topology, arnScope });

@@ -107,29 +107,32 @@ async function expectNeverReady(services: ClusterServices): Promise<void> {
   expect(services.startupNotReadyReason).not.toBe("");
 }
 
-describe("a learner of the system group", () => {
+describe("a non-voting replica of the cluster metadata", () => {
   beforeEach(() => found("a", "b"));
 
   it.each([
     ["starts without a needed secret", [NEW]],
     ["drops a needed secret while its copy is empty", [OLD, NEW]],
-  ])("that %s is ready only once the secret is put back", async (_what, secrets) => {
-    expect(topology.voters).toEqual(["a"]);
-    const { services, give } = await start("b", secrets);
-    await give(NEW);
-    await expectNeverReady(services);
-    expect(services.startupNotReadyReason).toContain(OLD.fingerprint);
-    await give(NEW, OLD);
-    expect(services.startupNotReadyReason).toBe("");
-  });
+  ])(
+    "that %s is not ready until it has the secret that decrypts the table encryption keys",
+    async (_what, secrets) => {
+      expect(topology.voters).toEqual(["a"]);
+      const { services, give } = await start("b", secrets);
+      await give(NEW);
+      await expectNeverReady(services);
+      expect(services.startupNotReadyReason).toContain(OLD.fingerprint);
+      await give(NEW, OLD);
+      expect(services.startupNotReadyReason).toBe("");
+    },
+  );
 
-  it("is not ready with an empty copy while it reaches no voter", async () => {
+  it("is not ready while it has no metadata yet and cannot reach a voting replica", async () => {
     network.detach("a");
     await expectNeverReady((await start("b", [NEW])).services);
   });
 });
 
-it("a voter that has the log of the system group is not ready before it has read the keys", async () => {
+it("a voting metadata replica is not ready until it has checked that it can decrypt the encryption keys", async () => {
   await found("a", "b", "c");
   const { services } = await start("c", [NEW]);
   const { view } = services.replication.replicaOf(services.replication.systemPartition)!;

@@ -30,7 +30,7 @@ function control(topic: string, text: string) {
   return { kind: "control", topic, bytes: Buffer.from(text, "latin1") } as const;
 }
 
-it("unreadable control messages are refused, with one log line per sender, topic and interval", () => {
+it("malformed control messages from peers are ignored, and logged once a minute per sender and topic", () => {
   const lines: string[] = [];
   const clock = new SteppedClock();
   const logger = pino({ level: "warn" }, { write: (line) => lines.push(line) });
@@ -66,7 +66,7 @@ it("unreadable control messages are refused, with one log line per sender, topic
   expect(lines).toHaveLength(9);
 });
 
-it("control messages with unknown topics are reported, with one log line per sender and interval", () => {
+it("control messages with unknown topics are logged only once for the same sender", () => {
   const lines: string[] = [];
   const logger = pino({ level: "warn" }, { write: (line) => lines.push(line) });
   const messages = new ControlMessages({ clock: new SteppedClock(), logger, isMember: () => true }, {});
@@ -89,7 +89,7 @@ it("an error thrown by the receiver of a control message is not swallowed", () =
   expect(() => messages.receive("a", control("topology", "null"))).toThrow(fault);
 });
 
-it("control messages from outside the cluster are read only up to 1 MiB", () => {
+it("control messages over 1 MiB are ignored unless they come from a cluster member", () => {
   const read: string[] = [];
   const messages = new ControlMessages(
     {

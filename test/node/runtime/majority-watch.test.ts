@@ -44,7 +44,7 @@ async function lose(groups: number[], forMs: number): Promise<void> {
   await world.run(world.nowMs + forMs);
 }
 
-it("logs each loss of a majority once, with its effects and the missing nodes, and again when it ends", async () => {
+it("a node logs each loss of quorum once, with its effects and the missing nodes, and logs the recovery", async () => {
   for (const groups of [ALL, [], [2], [], [SYSTEM_GROUP]]) await lose(groups, MINUTE_MS);
   const line = (effects: string) =>
     `majority lost: this node cannot reach db-b, db-c; ${effects}; see docs/runbooks/CoveyMajorityLost.md`;
@@ -58,7 +58,7 @@ it("logs each loss of a majority once, with its effects and the missing nodes, a
   ]);
 });
 
-it("logs no lost majority while the other nodes start or reconnect", async () => {
+it("a node does not log a brief loss of quorum while other nodes start or reconnect", async () => {
   await lose(ALL, 12_000);
   for (let i = 0; i < 10; i++) {
     await lose([], 2_000);
@@ -67,7 +67,7 @@ it("logs no lost majority while the other nodes start or reconnect", async () =>
   expect(logged).toEqual([]);
 });
 
-it("logs no lost majority while the node drains, or after it has stopped", async () => {
+it("a node does not log a loss of quorum while it drains, or after it has stopped", async () => {
   isDraining = true;
   await lose(ALL, MINUTE_MS);
   watch.stop();
@@ -76,7 +76,7 @@ it("logs no lost majority while the node drains, or after it has stopped", async
   expect(logged).toEqual([]);
 });
 
-it("reports the node as cut off only if most partitions are unavailable", () => {
+it("a node reports itself as cut off only if more than half of the partitions have no reachable quorum", () => {
   lost = [0, 1, SYSTEM_GROUP];
   expect(watch.cutOffReason).toBe("");
   lost = [0, 1, 2];

@@ -17,7 +17,7 @@ let parent: string;
 beforeEach(async () => (parent = await makeDirectory()));
 afterEach(() => removeDirectory(parent));
 
-it("a store that belongs to another node is set aside intact, and the node has no vote", async () => {
+it("a node that finds another node's database files moves them aside intact, and reports not ready", async () => {
   const theirs = await start("theirs", 4);
   await theirs.store.write([{ family: 0, key: KEY, value: KEY }], { sync: "always" });
   await theirs.stop();
@@ -37,7 +37,7 @@ it("a store that belongs to another node is set aside intact, and the node has n
   await again.stop();
 });
 
-it("a store with more partitions than the cluster is refused, and is left as it was", async () => {
+it("database files with more partitions than the cluster has are refused and left unchanged", async () => {
   await (await start("theirs", 8)).stop();
   await (await start("mine", 4)).stop();
   await rename(join(parent, "mine", "store"), join(parent, "lost"));
@@ -48,7 +48,7 @@ it("a store with more partitions than the cluster is refused, and is left as it 
 });
 
 it.each([false, true])(
-  "a node that lost its journal has no vote unless the loss is accepted (%s)",
+  "a node that lost its write-ahead log distrusts its data unless an operator accepts the loss (%s)",
   async (isAccepted) => {
     const running = await start("running", 4);
     await cp(join(parent, "running"), join(parent, "crashed"), { recursive: true });

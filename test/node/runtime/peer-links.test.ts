@@ -3,7 +3,7 @@ import { PeerLinks } from "../../../node/runtime/peer-links.js";
 import { SystemClock } from "../../../core/system.js";
 import type { Member } from "../../../gossip/wire/member.js";
 
-it("peer links use the address at which gossip reaches a node, not the one from DNS", () => {
+it("a node connects to a peer at the IP address known from gossip, not at its DNS name", () => {
   const addresses: string[] = [];
   const node = { storeId: "s", grpcAddress: "covey-1.covey:7000", state: "alive", status: { clusterId: "" } };
   const members = [

@@ -46,7 +46,7 @@ it("a starting node is not ready until it has caught up with every other replica
   expect(world.catchUp.notReadyReason).toBe("");
 });
 
-it("a starting node waits a while for links to live nodes, but not to dead ones", () => {
+it("a starting node delays readiness up to 10 s to connect to live peers, but does not wait for dead ones", () => {
   const world = new World();
   world.linked.clear();
   expect(world.catchUp.notReadyReason).not.toBe("");
@@ -59,7 +59,7 @@ it("a starting node waits a while for links to live nodes, but not to dead ones"
   expect(alone.catchUp.notReadyReason).toBe("");
 });
 
-it("a replacement node is not ready until it has taken over from the old node", () => {
+it("a replacement node is not ready until it has copied the partitions of the node that it replaces", () => {
   const world = new World();
   world.hasCaughtUpWith.add("b").add("c");
   const replacing = bootstrapped.members.map((member) =>

@@ -26,7 +26,7 @@ function shapeAt(shape: Shape | undefined, path: string[]): Shape | undefined {
     : undefined;
 }
 
-it("every operation that changes a table declares audited fields that exist in its request", () => {
+it("every operation that changes a table's definition names valid request fields for the audit log", () => {
   for (const { name, effect, audit, shape } of OPERATIONS) {
     expect(audit !== undefined, name).toBe(effect === "definition");
     for (const path of Object.values(audit?.request ?? {}))
@@ -64,7 +64,7 @@ it.each([
     { resourceArn: "t", tagKeys: ["k"] },
   ],
 ])(
-  "the audit record says what %s touched, and ignores fields that the operation does not have",
+  "the audit record of %s names the affected resources, and ignores unrelated request fields",
   async (operation, input, parameters) => {
     const { requestParameters } = await eventOf(operation, { TableName: "decoy", Other: 1, ...input });
     const members = Object.keys(input).filter((name) => name !== "ResourceArn");
@@ -72,7 +72,7 @@ it.each([
   },
 );
 
-it("the audit record names a new backup", async () => {
+it("the audit record of CreateBackup includes the new backup's ARN", async () => {
   const response = { BackupDetails: { BackupArn: "arn" } };
   expect(await eventOf("CreateBackup", { TableName: "t", BackupName: "b" }, response)).toMatchObject({
     requestParameters: { tableName: "t", backupName: "b" },
@@ -83,16 +83,19 @@ it("the audit record names a new backup", async () => {
 it.each([
   ["PutResourcePolicy", "Policy"],
   ["CreateTable", "ResourcePolicy"],
-])("records the whole policy of %s, whatever else the request holds", async (operation, member) => {
-  const policy = "{}".padEnd(20_480, "\n");
-  const padding = "\u0001".repeat(1_024);
-  const others = { TableName: padding, ResourceArn: padding, Policy: "decoy", ResourcePolicy: "decoy" };
-  expect(await eventOf(operation, { ...others, [member]: policy })).toMatchObject({
-    requestParameters: { policy },
-  });
-});
+])(
+  "the audit record of %s includes the whole resource policy, even if other fields are oversized",
+  async (operation, member) => {
+    const policy = "{}".padEnd(20_480, "\n");
+    const padding = "\u0001".repeat(1_024);
+    const others = { TableName: padding, ResourceArn: padding, Policy: "decoy", ResourcePolicy: "decoy" };
+    expect(await eventOf(operation, { ...others, [member]: policy })).toMatchObject({
+      requestParameters: { policy },
+    });
+  },
+);
 
-it("white space cannot push a policy or its user out of the audit record", () => {
+it("padding a policy with white space cannot truncate its text or the user name in the audit record", () => {
   const { audit, events } = new TestGate();
   const parameters = { policyDocument: `{${" ".repeat(100_000)}"Statement":1}`, userName: "eve" };
   audit.changed({ service: "iam", name: "PutUserPolicy", parameters });
@@ -102,7 +105,7 @@ it("white space cannot push a policy or its user out of the audit record", () =>
 });
 
 it.each(["\u0001", "€", "\udc00", "😀"])(
-  "keeps an audit line full of %j within 48 KiB, without losing its short values",
+  "an audit record with huge values made of %j is truncated to 48 KiB and keeps its short values",
   (character) => {
     let line = "";
     const log = new AuditLog(

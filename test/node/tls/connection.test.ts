@@ -69,7 +69,7 @@ async function grpcCaller(
     new Promise((resolve) => client.makeUnaryRequest("/a/b", Buffer.from, String, "", resolve)).then(String);
 }
 
-it("a command's TLS connection follows a rotation of the secret, and trusts no other cluster", async () => {
+it("a CLI command trusts only the cluster whose secret is in its secret file, and rereads that file", async () => {
   const secrets = new ClusterSecrets([OLD]);
   const signer = await serve(tlsOf(secrets));
   const clock = new SteppedClock();
@@ -84,7 +84,7 @@ it("a command's TLS connection follows a rotation of the secret, and trusts no o
 });
 
 it(
-  "a command needs only an access key and either the cluster's or the operator's CA certificate",
+  "a CLI command connects over TLS with just an access key and the cluster's or a custom CA certificate",
   needs("openssl"),
   async () => {
     const files = operatorFiles();
@@ -101,7 +101,7 @@ it(
   },
 );
 
-it("a command falls back to plaintext only for a loopback address, and never if COVEY_TLS is true", async () => {
+it("a CLI command falls back to plaintext only for a loopback address, and never if COVEY_TLS is true", async () => {
   const signer = await serve();
   const options = { clusterSecretFile: fileWith(OLD.toLine()) };
   expect(await signer(Connection.of(options, {}))).toBe(administratorKey(OLD).accessKeyId);
@@ -109,7 +109,7 @@ it("a command falls back to plaintext only for a loopback address, and never if 
   await expect(signer(Connection.of(options, { COVEY_TLS: "true" }))).rejects.toThrow(/does not use TLS/);
 });
 
-it("lets a running client trust a changed CA file, and reports a broken one", async () => {
+it("a running gRPC client picks up a changed CA file, and reports an error if the file is empty", async () => {
   const clock = new SteppedClock();
   const caFile = fileWith(authorityCertificates([OLD]));
   const errors: Error[] = [];
@@ -125,7 +125,7 @@ it("lets a running client trust a changed CA file, and reports a broken one", as
   await expect.poll(call).toMatch(/UNIMPLEMENTED/);
 });
 
-it("makes the client check the name in a certificate", async () => {
+it("the gRPC client rejects a server certificate that does not match the expected host name", async () => {
   const call = await grpcCaller(OLD, { ca: authorityCertificates([OLD]), serverName: "other.example" });
   expect(await call()).toMatch(/does not match certificate/);
 });

@@ -66,17 +66,17 @@ function anonymousClient(address: string): Client {
 describe.each([
   ["opener", "a", "b"],
   ["acceptor", "b", "a"],
-] as const)("the %s of a peer stream", (_role, suspect, judge) => {
+] as const)("the %s of a TLS connection between two nodes", (_role, suspect, judge) => {
   it.each([
     ["node", { nodeId: "c" }],
     ["store", { storeId: "other" }],
-  ])("is refused with the certificate of another %s", async (what, wrong) => {
+  ])("is refused if it presents a certificate issued for a different %s id", async (what, wrong) => {
     const nodes = await pair({ [suspect]: { certificates: certificatesOf(suspect, ours(), wrong) } });
     await logs(nodes[judge], new RegExp(`is not for ${what}`));
     expect(nodes[judge].linkChanges).toEqual([]);
   });
 
-  it("is refused with a certificate of a foreign authority", async () => {
+  it("is refused if its certificate comes from an untrusted certificate authority", async () => {
     const certificates = certificatesOf(suspect, new ClusterSecrets([NEW, OLD]));
     const nodes = await pair({ [suspect]: { certificates } });
     await logs(
@@ -86,7 +86,7 @@ describe.each([
     expect(nodes[judge].linkChanges).toEqual([]);
   });
 
-  it("loses the stream when its certificate authority is no longer trusted", async () => {
+  it("is disconnected once the other node stops trusting its certificate authority", async () => {
     const secrets = ours();
     const nodes = await pair({ [judge]: { certificates: certificatesOf(judge, secrets) } });
     await linked(nodes.a, nodes.b);
@@ -99,7 +99,7 @@ describe.each([
   });
 });
 
-it("a peer stream survives a rotation of the secret and the expiry of its certificates", async () => {
+it("a connection between nodes survives rotating the cluster secret and the expiry of its certificates", async () => {
   let aheadMs = 0;
   const clock = { wallMs: () => Date.now() + aheadMs };
   const [ofA, ofB] = [ours(), ours()];
@@ -118,7 +118,7 @@ it("a peer stream survives a rotation of the secret and the expiry of its certif
   expect([...a.linkChanges, ...b.linkChanges].map(({ up }) => up)).toEqual([true, true]);
 });
 
-it("an attacker with the old secret cannot stay connected by presenting the real node's new certificate", () => {
+it("an attacker with a rotated-out cluster secret cannot stay connected by replaying a node's new certificate", () => {
   const secrets = new ClusterSecrets([NEW]);
   const sslPeerCertificate = certificatesOf("a", ours()).current.certificate.toLegacyObject();
   const thief = new PeerIdentity(
@@ -131,7 +131,7 @@ it("an attacker with the old secret cannot stay connected by presenting the real
 });
 
 it(
-  "nodes can link while they present the operator's RSA certificate to clients",
+  "nodes connect to each other even if one serves clients with a custom RSA certificate",
   needs("openssl"),
   async () => {
     const { a, b } = await pair({ b: { operator: await OperatorCertificate.open(operatorFiles(), SILENT) } });
@@ -140,21 +140,24 @@ it(
   },
 );
 
-it.each(Object.values(PEER_PATHS))("closes a client's call of %s, even if it takes no data", async (path) => {
-  const { b } = await pair();
-  const session = connect(`https://${b.address}`, {
-    rejectUnauthorized: false,
-    settings: { initialWindowSize: 0 },
-  });
-  onTestFinished(() => session.destroy());
-  const call = session.request({ ":method": "POST", ":path": path, "content-type": "application/grpc" });
-  const [headers] = await once(call.resume(), "response");
-  expect(headers["grpc-status"]).toBe(String(status.UNAUTHENTICATED));
-  await until(() => call.closed);
-  expect(b.logged).toEqual([]);
-});
+it.each(Object.values(PEER_PATHS))(
+  "rejects and closes a call of the node-only method %s without a certificate, even if the caller never reads",
+  async (path) => {
+    const { b } = await pair();
+    const session = connect(`https://${b.address}`, {
+      rejectUnauthorized: false,
+      settings: { initialWindowSize: 0 },
+    });
+    onTestFinished(() => session.destroy());
+    const call = session.request({ ":method": "POST", ":path": path, "content-type": "application/grpc" });
+    const [headers] = await once(call.resume(), "response");
+    expect(headers["grpc-status"]).toBe(String(status.UNAUTHENTICATED));
+    await until(() => call.closed);
+    expect(b.logged).toEqual([]);
+  },
+);
 
-describe("store requests between nodes", () => {
+describe("requests that ask a peer for the identity of its data store", () => {
   const own = { storeId: "store-of-b", generation: 1, bootCount: 1, startId: "s", startGeneration: 1 };
   const clock = new SystemClock();
 
@@ -185,13 +188,16 @@ describe("store requests between nodes", () => {
   it.each([
     ["c", "b"],
     ["a", "c"],
-  ])("from a to b fail with the certificates of %s and %s", async (from, to) => {
-    await expect
-      .poll(asker(await serve(certificatesOf(to, ours())), certificatesOf(from, ours())))
-      .toBe("unreachable");
-  });
+  ])(
+    "from node a to node b fail if the two present the certificates of nodes %s and %s",
+    async (from, to) => {
+      await expect
+        .poll(asker(await serve(certificatesOf(to, ours())), certificatesOf(from, ours())))
+        .toBe("unreachable");
+    },
+  );
 
-  it("are refused without a certificate", async () => {
+  it("are refused without a client certificate", async () => {
     const client = anonymousClient(await serve(certificatesOf("b", ours())));
     const { path, requestSerialize, responseDeserialize } = storesService.Compare;
     const error = await new Promise((resolve) =>

@@ -41,32 +41,38 @@ it.each([
   [400, 0],
   [60_000, 0],
   [500_000, 1],
-])("serves a body of %i bytes, with %i connections leaving the fast path", async (bytes, handedOver) => {
-  const endpoint = await serve();
-  const body = JSON.stringify({ text: "x".repeat(bytes) });
-  expect(await echo(endpoint, body)).toBe(body);
-  expect(await endpoint.handedOver()).toBe(handedOver);
-  await expect.poll(() => endpoint.stat("covey_http_connections")).toBe(0);
-});
+])(
+  "serves a %i-byte request over TLS, passing %i connections from the fast HTTP parser to node:http",
+  async (bytes, handedOver) => {
+    const endpoint = await serve();
+    const body = JSON.stringify({ text: "x".repeat(bytes) });
+    expect(await echo(endpoint, body)).toBe(body);
+    expect(await endpoint.handedOver()).toBe(handedOver);
+    await expect.poll(() => endpoint.stat("covey_http_connections")).toBe(0);
+  },
+);
 
-it.each(["localhost", "node.covey.invalid"])("refuses CBC suites in TLS 1.2, as %s", async (servername) => {
-  const { port } = await serve();
-  const handshake = async (ciphers: string): Promise<void> => {
-    const socket = connectTls({
-      host: "127.0.0.1",
-      port,
-      servername,
-      ciphers,
-      maxVersion: "TLSv1.2",
-      rejectUnauthorized: false,
-    });
-    await once(socket, "secureConnect").finally(() => socket.destroy());
-  };
-  await handshake("ECDHE-ECDSA-AES128-GCM-SHA256");
-  await expect(handshake("ALL:!AESGCM:!CHACHA20")).rejects.toThrow();
-});
+it.each(["localhost", "node.covey.invalid"])(
+  "the HTTPS endpoint refuses CBC cipher suites in TLS 1.2 for the server name %s",
+  async (servername) => {
+    const { port } = await serve();
+    const handshake = async (ciphers: string): Promise<void> => {
+      const socket = connectTls({
+        host: "127.0.0.1",
+        port,
+        servername,
+        ciphers,
+        maxVersion: "TLSv1.2",
+        rejectUnauthorized: false,
+      });
+      await once(socket, "secureConnect").finally(() => socket.destroy());
+    };
+    await handshake("ECDHE-ECDSA-AES128-GCM-SHA256");
+    await expect(handshake("ALL:!AESGCM:!CHACHA20")).rejects.toThrow();
+  },
+);
 
-it("tells a client without TLS what to do, and executes nothing", async () => {
+it("answers a plain HTTP request to the TLS port with advice to use https, and does not execute it", async () => {
   const endpoint = await serve();
   expect(await endpoint.call("PutItem", {})).toMatchObject({
     status: 400,
@@ -78,7 +84,7 @@ it("tells a client without TLS what to do, and executes nothing", async () => {
 describe.each([
   ["nothing", ""],
   ["a part of a handshake", "\x16\x03\x01"],
-])("connections that send %s", (_what, bytes) => {
+])("connections to the TLS port that send %s and then stall", (_what, bytes) => {
   async function stall({ port }: Endpoint) {
     const socket = connect(port, "127.0.0.1")
       .on("error", () => undefined)
@@ -88,12 +94,12 @@ describe.each([
     return socket;
   }
 
-  it("are closed after the timeout", async () => {
+  it("are closed after the handshake timeout", async () => {
     const socket = await stall(await serve({ handshakeTimeoutMs: 50 }));
     await expect.poll(() => socket.closed).toBe(true);
   });
 
-  it("stay within the limit, lock nobody out, and do not delay shutdown", async () => {
+  it("stay within the connection limit, do not lock out other clients, and do not block shutdown", async () => {
     const endpoint = await serve();
     for (let i = 0; i < 4 * CONNECTIONS_MAX; i++) await stall(endpoint);
     expect(await echo(endpoint)).toBe("{}");
@@ -102,23 +108,27 @@ describe.each([
   });
 });
 
-it("keeps the operator's certificate until the new one and its key match", needs("openssl"), async () => {
-  const files = operatorFiles();
-  const first = readFileSync(files.tlsCertFile, "utf8");
-  const errors: string[] = [];
-  const logger = pino({ level: "error" }, { write: (line) => errors.push(line) });
-  const operator = await OperatorCertificate.open(files, logger);
-  const endpoint = await serve({ operator });
-  const next = certificatesOf("x", new ClusterSecrets([new ClusterSecret()])).current.pem;
+it(
+  "keeps serving the old TLS certificate until the new certificate and key files match",
+  needs("openssl"),
+  async () => {
+    const files = operatorFiles();
+    const first = readFileSync(files.tlsCertFile, "utf8");
+    const errors: string[] = [];
+    const logger = pino({ level: "error" }, { write: (line) => errors.push(line) });
+    const operator = await OperatorCertificate.open(files, logger);
+    const endpoint = await serve({ operator });
+    const next = certificatesOf("x", new ClusterSecrets([new ClusterSecret()])).current.pem;
 
-  writeFileSync(files.tlsCertFile, next.cert);
-  await operator.reload();
-  await operator.reload();
-  expect(errors).toEqual([expect.stringContaining("does not match")]);
-  expect(await echo(endpoint, "{}", first)).toBe("{}");
-  await expect(OperatorCertificate.open(files, logger)).rejects.toThrow(/tlsKeyFile .* does not match/);
+    writeFileSync(files.tlsCertFile, next.cert);
+    await operator.reload();
+    await operator.reload();
+    expect(errors).toEqual([expect.stringContaining("does not match")]);
+    expect(await echo(endpoint, "{}", first)).toBe("{}");
+    await expect(OperatorCertificate.open(files, logger)).rejects.toThrow(/tlsKeyFile .* does not match/);
 
-  writeFileSync(files.tlsKeyFile, next.key);
-  await operator.reload();
-  expect(await echo(endpoint, "{}", next.ca)).toBe("{}");
-});
+    writeFileSync(files.tlsKeyFile, next.key);
+    await operator.reload();
+    expect(await echo(endpoint, "{}", next.ca)).toBe("{}");
+  },
+);

@@ -12,12 +12,12 @@ function loggerAt(level: "info" | "debug", lines: string[] = []) {
 }
 
 describe("a request tracer", () => {
-  it("is not created without a tracing SDK or the log level debug", () => {
+  it("is not created if there is no tracing SDK and the log level is not debug", () => {
     expect(RequestTracer.create("n1", loggerAt("info"), clock)).toBeUndefined();
     expect(RequestTracer.create("n1", loggerAt("debug"), clock)).toBeDefined();
   });
 
-  it("logs the parts of a request under its id, on another node too", () => {
+  it("logs each span of a request with the request id, including spans continued on another node", () => {
     const lines: string[] = [];
     const tracer = RequestTracer.create("n1", loggerAt("debug", lines), clock)!;
     const request = tracer.begin("PutItem", "ID1")!;
@@ -33,7 +33,7 @@ describe("a request tracer", () => {
     ]);
   });
 
-  it("drops requests that are not sampled", () => {
+  it("traces only requests that the tracing SDK samples, as children of the client's span", () => {
     const started: { readonly kind: SpanKind | undefined; readonly parent: string | undefined }[] = [];
     const tracer = (isRecording: boolean) =>
       new RequestTracer({ node: "n1", logger: undefined, clock, tracer: sdkTracer(isRecording, started) });

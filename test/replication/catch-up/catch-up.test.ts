@@ -113,8 +113,8 @@ class Scene {
   }
 }
 
-describe("a replica that was down", () => {
-  it("gets the entries that it missed, while its peers have them", async () => {
+describe("a replica that returns after downtime", () => {
+  it("fetches the log entries that it missed, without a snapshot, if its peers still have them", async () => {
     const scene = await new Scene({
       consensus: { ...DEFAULT_REPLICA_SETTINGS, tailBytesMax: 500 },
       chunkBytesMax: 500,
@@ -130,7 +130,7 @@ describe("a replica that was down", () => {
     expect(scene.delivered["transferChunk"]).toBeUndefined();
   });
 
-  it("gets the missed entries only as fast as client load allows (S25)", async () => {
+  it("fetches the missed entries at a throttled rate, to leave capacity for clients (S25)", async () => {
     const scene = await new Scene({ chunkBytesMax: 500, consensus: SHORT_LOG.consensus! }, 1).start();
     await scene.put(5);
     scene.away.crash({ powerCut: false });
@@ -144,7 +144,7 @@ describe("a replica that was down", () => {
     expect(scene.away.driver.handoff).toMatchObject({ transfersBegun: 0, transfersFinished: 0 });
   });
 
-  it("does not yield to clients whose writes have no quorum without it (S25)", async () => {
+  it("catches up unthrottled if writes have no quorum without it (S25)", async () => {
     const scene = await new Scene({ chunkBytesMax: 500, consensus: SHORT_LOG.consensus! }, 1).start();
     await scene.put(5);
     scene.away.crash({ powerCut: false });
@@ -155,7 +155,7 @@ describe("a replica that was down", () => {
     expect(scene.isCaughtUp).toBe(true);
   });
 
-  it("stops yielding to clients who write faster than it would catch up (S25)", async () => {
+  it("stops throttling its catch-up if clients write faster than it would catch up (S25)", async () => {
     const scene = await new Scene({ chunkBytesMax: 500, consensus: SHORT_LOG.consensus! }, 1).start();
     await scene.put(5);
     scene.away.crash({ powerCut: false });
@@ -173,7 +173,7 @@ describe("a replica that was down", () => {
     { others: "are a quorum without it", isYielding: true },
     { others: "need it for a quorum", isYielding: false },
   ])(
-    "gets a snapshot in background steps on both sides only if the others $others (S25)",
+    "has its snapshot transfer throttled only if it can be spared: the other replicas $others (S25)",
     async ({ isYielding }) => {
       const scene = await new Scene(SHORT_LOG, 20).start();
       await scene.missMuch();
@@ -193,7 +193,7 @@ describe("a replica that was down", () => {
     { limit: "size", settings: { hintBytesMax: 8_000 } },
     { limit: "age", settings: { hintBytesMax: 1e9, hintWindowMs: 8_000 } },
   ])(
-    "finishes a snapshot before steady writes take the log beyond its $limit limit (S25)",
+    "finishes receiving a snapshot before ongoing writes push the peers' log past its $limit limit (S25)",
     async ({ settings }) => {
       const scene = await new Scene({ ...SHORT_LOG, ...settings }, 1).start();
       await scene.put(5);
@@ -212,7 +212,7 @@ describe("a replica that was down", () => {
     },
   );
 
-  it("does not wait for another partition's slow snapshot to fetch its entries (S25)", async () => {
+  it("fetches missed entries without waiting for another partition's slow snapshot transfer (S25)", async () => {
     const scene = await new Scene({ ...SHORT_LOG, hintBytesMax: 4_000, catchUpsMax: 1 }, 1, 2).start();
     const { leader, away, world } = scene;
     away.crash({ powerCut: false });
@@ -229,7 +229,7 @@ describe("a replica that was down", () => {
     expect(away.driver.replicaOf(1)!.visibleIndex).toBeGreaterThan(3);
   });
 
-  it("knows when it has caught up with its peers' state at its return, even while writes continue", async () => {
+  it("detects when it has all entries committed before its return, even while writes continue", async () => {
     const scene = await new Scene({ chunkBytesMax: 500 }, 1).start();
     await scene.put(5);
     scene.away.crash({ powerCut: false });
@@ -258,7 +258,7 @@ describe("a replica that was down", () => {
     expect(scene.local(INSTALLING_KEY)).toBe(false);
   });
 
-  it("loses the rows that its source does not have: the source is authoritative (R18)", async () => {
+  it("drops rows that were deleted meanwhile when it installs a peer's snapshot (R18)", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
     for (let i = 0; i < 10; i++) await scene.write({ kind: "delete", key: `k${i}` });
@@ -269,7 +269,7 @@ describe("a replica that was down", () => {
     expect(await scene.read("k0", "k9", "k10")).toEqual([null, null, 110]);
   });
 
-  it("votes again once it has its snapshot, even if it restarts right after", async () => {
+  it("counts toward the quorum again after installing a snapshot, even if it then loses power", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
     await scene.cluster.startNode(scene.away);
@@ -283,7 +283,7 @@ describe("a replica that was down", () => {
   });
 });
 
-describe("a transfer", () => {
+describe("a snapshot transfer to a lagging replica", () => {
   it("whose bytes were corrupted in transit is rejected and requested again", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
@@ -299,7 +299,7 @@ describe("a transfer", () => {
     expect(await scene.read("k0", "k19")).toEqual([100, 119]);
   });
 
-  it("that is interrupted leaves a replica without a vote until one is complete (R16)", async () => {
+  it("that is interrupted leaves the replica unable to vote until a later transfer completes (R16)", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
     await scene.cluster.startNode(scene.away);
@@ -323,7 +323,7 @@ describe("a transfer", () => {
     expect(await scene.read("k0", "k19")).toEqual([100, 119]);
   });
 
-  it("may be older than an interrupted one, if it has everything that the replica had accepted", async () => {
+  it("may carry an older snapshot than an interrupted one did, if it covers all the replica had accepted", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
     const [first, second] = scene.cluster.nodes;
@@ -380,7 +380,7 @@ describe("a transfer", () => {
     expect(scene.isCaughtUp).toBe(true);
   });
 
-  it("that is corrupt right after it is written is requested again, and the node keeps running (R15)", async () => {
+  it("is repeated if the data is corrupt on disk right after it is written; the node keeps running (R15)", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
     const { disk } = scene.away;
@@ -421,7 +421,7 @@ describe("a transfer", () => {
     expect(await scene.read("k0", "k19")).toEqual([100, 119]);
   });
 
-  it("that is restarted ends the previous one, whose snapshot the source releases", async () => {
+  it("that starts over cancels the sender's previous transfer to that replica", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.put(40);
     const replies: TransferChunk[] = [];
@@ -442,7 +442,7 @@ describe("a transfer", () => {
     expect(await ask("n2", 5, key)).toMatchObject({ transferId: 5, refused: false });
   });
 
-  it("is not served by a replica that has no complete copy itself", async () => {
+  it("is refused by a peer that has no complete copy of the data itself", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.put(5);
     const replies: PeerMessage[] = [];
@@ -458,7 +458,7 @@ describe("a transfer", () => {
   });
 });
 
-describe("a replica without a vote whose own promise is higher than its peers' ballots", () => {
+describe("a replica that may not vote until it gets a snapshot with a higher ballot than the leader's", () => {
   /**
    * Quarantines the replica as if it had accepted entries under its own ballot. To regain its vote, it then needs a
    * snapshot with a higher ballot.
@@ -478,7 +478,7 @@ describe("a replica without a vote whose own promise is higher than its peers' b
     };
   }
 
-  it("asks a peer to start a new ballot, and asks the leader only if there is no other peer", async () => {
+  it("asks a follower to start an election, and asks the leader only if no follower is reachable", async () => {
     const scene = await new Scene({}).start();
     await scene.put(5);
     const { network } = scene.cluster;
@@ -528,7 +528,7 @@ describe("a replica without a vote whose own promise is higher than its peers' b
     expect(await asked("n1", "n1")).toEqual(["n1"]);
   });
 
-  it("gets its copy even if the peer that it asks is the leader", async () => {
+  it("regains its vote even if the only peer that it hears from is the leader", async () => {
     const scene = await new Scene({}).start();
     await scene.put(5);
     onlyFirstTells(scene.cluster);
@@ -539,7 +539,7 @@ describe("a replica without a vote whose own promise is higher than its peers' b
     expect(scene.canVote).toBe(true);
   });
 
-  it("gets its copy although another of its peers has no vote either", async () => {
+  it("regains its vote even if a second replica is in the same state", async () => {
     const world = new World(1);
     const cluster = new ReplicaCluster(world, { nodeCount: 5, partitionCount: 1, replicationFactor: 5 });
     await cluster.start();

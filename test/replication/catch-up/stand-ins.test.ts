@@ -70,8 +70,8 @@ class Scene {
   }
 }
 
-describe("a stand-in", () => {
-  it("keeps the entries that a replica misses after a while, so that they are on three nodes again", async () => {
+describe("a node that keeps hints (missed log entries) for a replica that is down", () => {
+  it("stores the missed entries after a delay, so that they are on three nodes again", async () => {
     const scene = new Scene();
     await scene.missTen();
     expect(scene.kept).toBe(10);
@@ -82,13 +82,13 @@ describe("a stand-in", () => {
     expect(scene.kept).toBe(13);
   });
 
-  it("keeps nothing for a replica that returns quickly", async () => {
+  it("stores nothing while the replica has been down for only a short time", async () => {
     const scene = new Scene({ standInAfterMs: 60_000 });
     await scene.missTen();
     expect(scene.kept).toBe(0);
   });
 
-  it("drops its hints once the replica has them", async () => {
+  it("drops the hints once the replica is back and has caught up", async () => {
     const scene = new Scene();
     await scene.missTen();
     await scene.cluster.startNode(scene.nodes[2]);
@@ -101,7 +101,7 @@ describe("a stand-in", () => {
     expect(scene.standIn.driver.standInHints().size).toBe(0);
   });
 
-  it("hands its hints over when no other replica is up, but does not vote", async () => {
+  it("delivers the hints even if all other replicas are down, but does not count toward a quorum", async () => {
     const scene = new Scene();
     await scene.missTen();
     const [first, second, third] = scene.nodes;
@@ -124,7 +124,7 @@ describe("a stand-in", () => {
     expect(scene.kept).toBe(10);
   });
 
-  it("keeps its hints through a power cut, and continues from there", async () => {
+  it("keeps the hints through a power cut, and then fetches the entries written meanwhile", async () => {
     const scene = new Scene();
     await scene.missTen();
     scene.standIn.crash({ powerCut: true });
@@ -175,7 +175,7 @@ describe("a stand-in", () => {
     expect(replies[0]!.entries.at(-1)!.index).toBe(commitIndex);
   });
 
-  it("drops its hints when the partition's configuration changes, because a recovery may have discarded them (R33)", async () => {
+  it("drops the hints when the replica configuration changes, since they may no longer be valid (R33)", async () => {
     const scene = new Scene();
     await scene.missTen();
     // Crash the other replicas, so that the stand-in receives nothing under the new epoch.

@@ -36,7 +36,7 @@ describe("a log entry", () => {
     );
   });
 
-  it("that opens a ballot carries nothing else", () => {
+  it("that marks the start of a leader's ballot decodes with no payload", () => {
     expect(decodeEntry(encodeOpenEntry(BALLOT_NONE))).toEqual({ kind: "open" });
   });
 
@@ -83,7 +83,7 @@ describe("a log entry", () => {
     );
   });
 
-  it("is malformed if its kind, or the kind of one of its effects, is unknown", () => {
+  it("is reported as malformed if its type, or the type of one of its mutations, is unknown", () => {
     const key = Uint8Array.of(7, 7, 7);
     const entry: WriteEntry = {
       kind: "write",
@@ -102,8 +102,8 @@ describe("a log entry", () => {
   });
 });
 
-describe("the operation of an entry", () => {
-  it("is read without the entry's effects, and only if it has an id", () => {
+describe("reading the idempotency data of a log entry", () => {
+  it("returns the request's id, hash and result, or nothing if the request had no id", () => {
     fc.assert(
       fc.property(writeEntry, (entry) => {
         const { operationId, commandHash, result } = entry;
@@ -114,7 +114,7 @@ describe("the operation of an entry", () => {
     );
   });
 
-  it("is absent from an entry that opens a ballot", () => {
+  it("returns nothing for the no-op entry that starts a leader's ballot", () => {
     expect(operationOf(encodeOpenEntry(BALLOT_NONE))).toBeUndefined();
     expect(operationOf(new Uint8Array())).toBeUndefined();
   });

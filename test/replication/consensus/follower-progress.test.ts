@@ -78,7 +78,7 @@ describe("the leader's tracking of a follower", () => {
     expect(sent()).toEqual([]);
   });
 
-  it("waits for entries to carry a commit index, unless asked to send it now", () => {
+  it("delays a new commit index until it can piggyback on entries, unless told to send it now", () => {
     sent();
     follower.accepted(1, 1);
     commitIndex = 1;
@@ -102,7 +102,7 @@ describe("the leader's tracking of a follower", () => {
     expect(sent().at(0)).toEqual([3, 4]);
   });
 
-  it("does not start over for each refusal of the messages streamed after the first refused one", () => {
+  it("backs up only once when the follower refuses several pipelined messages in a row", () => {
     append(9);
     follower = new FollowerProgress(8, 0);
     expect(sent()).toHaveLength(3);
@@ -113,7 +113,7 @@ describe("the leader's tracking of a follower", () => {
     expect(sent()).toEqual([]);
   });
 
-  it("clamps a follower's request for entries that it has already accepted, or that do not exist", () => {
+  it("clamps the index that a follower asks to resume from between its match index and the log's end", () => {
     append(4);
     sent();
     follower.accepted(3, 1);
@@ -148,7 +148,7 @@ describe("the leader's tracking of a follower", () => {
     expect(sent(9_999)).toEqual([]);
   });
 
-  it("resumes from the last match when the link reconnects", () => {
+  it("resends from the follower's match index after a reconnect", () => {
     append(4);
     sent();
     follower.accepted(2, 1);
@@ -161,7 +161,7 @@ describe("the leader's tracking of a follower", () => {
     ]);
   });
 
-  it("probes with the first entry in memory if the follower needs older ones", () => {
+  it("sends only its oldest in-memory entry, as a probe, while the follower needs even older ones", () => {
     append(9);
     tail.release(6, 0);
     expect(sent(0)).toEqual([[6, 7]]);
@@ -179,7 +179,7 @@ describe("the leader's tracking of a follower", () => {
     ]);
   });
 
-  it("does not probe in a loop if the follower's log is short and conflicts below the entries in memory", () => {
+  it("does not probe endlessly if the follower's log diverges before the oldest in-memory entry", () => {
     append(9);
     tail.release(3, 0);
     follower = new FollowerProgress(10, 0);
@@ -193,7 +193,7 @@ describe("the leader's tracking of a follower", () => {
     expect(asked).toEqual([9, 7, 3]);
   });
 
-  it("records the follower's highest confirmed read round, and when it last replied", () => {
+  it("records the latest leadership check for reads that the follower confirmed, and when it last replied", () => {
     follower.confirmed(3, 10);
     follower.confirmed(2, 20);
     expect(follower.confirmedRound).toBe(3);

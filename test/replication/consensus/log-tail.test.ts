@@ -33,8 +33,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant("reset" as const), at: fc.nat(1_000) }) },
 );
 
-describe("the tail of a log", () => {
-  it("agrees with a plain list under any mixture of appending, cutting, releasing and resetting", () => {
+describe("the in-memory tail of a replica's log", () => {
+  it("behaves like a plain list under random appends, truncations, evictions and resets", () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
         const tail = new LogTail();
@@ -74,7 +74,7 @@ describe("the tail of a log", () => {
     );
   });
 
-  it("knows the ballot of the entry before its first one, and nothing below that or above its end", () => {
+  it("knows the ballot of the entry just before its first one, but of no other entry outside it", () => {
     const tail = new LogTail(5, ballot(3));
     tail.append(entry(6, 4));
     expect(tail.ballotAt(5)).toEqual(ballot(3));
@@ -84,13 +84,13 @@ describe("the tail of a log", () => {
     expect(tail.ballotAt(7)).toBeUndefined();
   });
 
-  it("refuses an entry that leaves a gap or comes again", () => {
+  it("refuses to append an entry that leaves a gap or repeats an index", () => {
     const tail = tailOf(2);
     expect(() => tail.append(entry(4))).toThrow("does not follow");
     expect(() => tail.append(entry(2))).toThrow("does not follow");
   });
 
-  it("returns at least one entry, then as many as fit", () => {
+  it("returns as many entries as fit in a read's byte limit, but always at least one", () => {
     const tail = tailOf(10);
     expect(tail.slice(3, 1).map(({ index }) => index)).toEqual([3]);
     expect(tail.slice(3, 350).map(({ index }) => index)).toEqual([3, 4, 5]);
@@ -104,7 +104,7 @@ describe("the tail of a log", () => {
     expect(tail.slice(7, Infinity)).toEqual([]);
   });
 
-  it("releases nothing above the given index and always keeps its last entry", () => {
+  it("evicts no entry above the given index, and always keeps its last entry", () => {
     const tail = tailOf(10);
     tail.release(4, 0);
     expect(tail.baseIndex).toBe(4);
@@ -113,7 +113,7 @@ describe("the tail of a log", () => {
     expect(tail.lastBallot).toEqual(ballot(10));
   });
 
-  it("releases no more entries than its byte limit requires", () => {
+  it("evicts no more entries than its byte limit requires", () => {
     const tail = tailOf(10);
     const { bytes } = tail;
     tail.release(10, bytes / 2);
@@ -121,7 +121,7 @@ describe("the tail of a log", () => {
     expect(tail.bytes).toBeGreaterThan(bytes / 2 - 200);
   });
 
-  it("counts no bytes once everything is cut", () => {
+  it("reports a size of zero once all its entries are truncated", () => {
     const tail = tailOf(10);
     tail.truncateFrom(1);
     expect([tail.bytes, tail.lastIndex]).toEqual([0, 0]);

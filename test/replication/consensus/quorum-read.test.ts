@@ -25,8 +25,8 @@ function outcomeOf(replies: string, configuration = THREE): QuorumReadOutcome["k
   return outcome.kind === "served" ? Buffer.from(outcome.result).toString() : outcome.kind;
 }
 
-describe("a quorum read (R8)", () => {
-  it("completes when a majority has no entries beyond those it has applied", () => {
+describe("a strong read from a quorum of replicas, without the leader (R8)", () => {
+  it("completes once a majority has replied and none of them has unapplied entries", () => {
     expect(outcomeOf("a7/7")).toBe("open");
     expect(outcomeOf("a7/7 b7/7")).toBe("a");
     expect(outcomeOf("b0/0 c0/0")).toBe("b");
@@ -56,13 +56,13 @@ describe("a quorum read (R8)", () => {
     expect(outcomeOf("a6/6 b6/7 c7/7")).toBe("c");
   });
 
-  it("counts voters, each once, and nobody else", () => {
+  it("counts each voter's reply once, and does not count replies of learners", () => {
     expect(outcomeOf("a7/7 a7/7")).toBe("open");
     expect(outcomeOf("a7/7 d7/7")).toBe("open");
     expect(outcomeOf("a6/6 d9/9 b6/6")).toBe("a");
   });
 
-  it("needs a majority of either set while a move is in its joint step (R30)", () => {
+  it("needs a majority of both the old and the new voters during joint consensus (R30)", () => {
     const joint: Configuration = {
       epoch: 2,
       voters: [
@@ -115,8 +115,8 @@ class Scene {
   }
 }
 
-describe("a strong read whose leader is frozen", () => {
-  it("is served by the other replicas, through any node, without a ballot change", async () => {
+describe("a strongly consistent read's fallback from the leader to a quorum of replicas", () => {
+  it("serves the read through any node while the leader is frozen, without an election", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [leader, replica, , outsider] = scene.nodes;
     leader.clock.pauseUntil(scene.world.nowMs + 60_000);
@@ -129,7 +129,7 @@ describe("a strong read whose leader is frozen", () => {
     expect(replica.driver.replicaOf(0)!.consensus.promised.nodeId).toBe(leader.nodeId);
   });
 
-  it("waits for a leader while the outcome of an entry is not known", async () => {
+  it("waits for a new leader if the followers cannot tell whether their last entry was committed", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [leader, replica, third] = scene.nodes;
     // The entry reaches both followers, but neither learns whether it was committed.
@@ -153,7 +153,7 @@ describe("a strong read whose leader is frozen", () => {
     expect(replica.driver.quorumReads.replied).toBe(0);
   });
 
-  it("completes once with the first result, and does not go to a quorum while the leader replies", async () => {
+  it("is not used while the leader replies in time", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [, replica] = scene.nodes;
     for (let i = 0; i < 5; i++) expect((await scene.read(replica)).value).toBe(1);
@@ -161,7 +161,7 @@ describe("a strong read whose leader is frozen", () => {
     expect(replica.driver.quorumReads).toEqual({ begun: 0, replied: 0, pending: 0 });
   });
 
-  it("counts only replies that match its epoch and request id", async () => {
+  it("ignores replies that carry another request's id", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [leader, replica] = scene.nodes;
     leader.clock.pauseUntil(scene.world.nowMs + 60_000);
@@ -184,8 +184,8 @@ describe("a strong read whose leader is frozen", () => {
   });
 });
 
-describe("strong reads whose replies exceed the links' bandwidth", () => {
-  it("do not go to a quorum immediately while their leader is replying to other reads", async () => {
+describe("strongly consistent reads on a congested network", () => {
+  it("delay falling back to a quorum read while the leader is still answering other reads", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [, replica] = scene.nodes;
     let lost = false;
@@ -218,7 +218,7 @@ describe("strong reads whose replies exceed the links' bandwidth", () => {
     expect((await scene.read(replica)).value).toBe(2);
   });
 
-  it("do not cause additional replies from a quorum", async () => {
+  it("get no replies to their fallback quorum read until the congestion clears", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [leader, replica] = scene.nodes;
     leader.clock.pauseUntil(scene.world.nowMs + 60_000);

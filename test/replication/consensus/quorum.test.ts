@@ -32,7 +32,7 @@ function slowReached({ voters: sets }: Configuration, reached: ReadonlyMap<strin
   return 0;
 }
 
-describe("the highest index that a quorum has reached", () => {
+describe("the highest log index that a quorum has reached", () => {
   it("agrees with a brute-force count", () => {
     const numbers = fc.array(fc.nat(10), { minLength: NODES.length, maxLength: NODES.length });
     fc.assert(
@@ -50,14 +50,14 @@ describe("the highest index that a quorum has reached", () => {
     [["a", "b", "c"], 2],
     [["a", "b", "c", "d"], 3],
     [["a", "b", "c", "d", "e"], 3],
-  ])("among the voters %j needs %d of them", (set, needed) => {
+  ])("advances, with the voters %j, only once %d of them have reached the index", (set, needed) => {
     const reachedBy = (count: number): number =>
       quorumReached(stable(...set), (id) => (set.indexOf(id) < count ? 5 : 0));
     expect(reachedBy(needed)).toBe(5);
     expect(reachedBy(needed - 1)).toBe(0);
   });
 
-  it("in a joint configuration is what a majority of both sets has reached", () => {
+  it("during joint consensus is the index that majorities of both voter sets have reached", () => {
     const reachedBy = (...nodes: string[]): number =>
       quorumReached(joint, (id) => (nodes.includes(id) ? 7 : 3));
     expect(reachedBy("a", "b", "d")).toBe(3);
@@ -66,15 +66,15 @@ describe("the highest index that a quorum has reached", () => {
   });
 });
 
-describe("a voter", () => {
-  it("is a member of any voter set, unlike a learner", () => {
+describe("a node counts as a voter", () => {
+  it("if it is in either voter set of a joint configuration, but not if it is a learner", () => {
     for (const id of ["a", "b", "c", "d", "e"]) expect(isVoter(joint, id)).toBe(true);
     expect(isVoter(stable("a"), "x")).toBe(false);
   });
 });
 
 describe("a tally of votes", () => {
-  it("is open until a majority agrees or can no longer agree", () => {
+  it("is undecided until a majority agrees or can no longer agree", () => {
     const tally = new Tally(stable("a", "b", "c"));
     expect(tally.outcome).toBe("open");
     tally.add("a", true);

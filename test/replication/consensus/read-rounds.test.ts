@@ -3,8 +3,8 @@ import { ReadRounds } from "../../../replication/consensus/read-rounds.js";
 
 const ids = (reads: readonly { id: number }[]): number[] => reads.map(({ id }) => id);
 
-describe("read rounds", () => {
-  it("share one round among all reads of a turn", () => {
+describe("the heartbeat rounds that confirm leadership for strong reads", () => {
+  it("serve all reads that arrived before a round was sent with that one round", () => {
     const rounds = new ReadRounds();
     rounds.request({ id: 1, index: 0 });
     rounds.request({ id: 2, index: 0 });
@@ -36,7 +36,7 @@ describe("read rounds", () => {
     expect(ids(rounds.takeReady(3, 0))).toEqual([3]);
   });
 
-  it("hold a confirmed read until what it depends on is committed", () => {
+  it("hold back a confirmed read until the log entry that it depends on is committed", () => {
     const rounds = new ReadRounds();
     rounds.request({ id: 1, index: 7 });
     rounds.request({ id: 2, index: 5 });
@@ -59,7 +59,7 @@ describe("read rounds", () => {
     expect(rounds.seal(600)).toBeUndefined();
   });
 
-  it("are resent on request only while a read is waiting", () => {
+  it("can be resent on demand, but only while a read is waiting for confirmation", () => {
     const rounds = new ReadRounds();
     rounds.sendAgain();
     expect(rounds.seal(0)).toBeUndefined();

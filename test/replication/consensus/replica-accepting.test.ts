@@ -5,7 +5,7 @@ import type { Accept, AcceptRefused } from "../../../replication/consensus/messa
 import { asText, diskOf, logOf, ReplicaGroup } from "./replica-group.js";
 import { is, THREE } from "./replica-scenario.js";
 
-describe("accepting in order (R4)", () => {
+describe("a follower that receives log entries (R4)", () => {
   /** The ballot that `logOf` gives to the entries of round 9. */
   const leader: Ballot = { round: 9, nodeId: "z", boot: 1 };
 
@@ -46,14 +46,14 @@ describe("accepting in order (R4)", () => {
     expect(group.log("b")).toBe("1open 1x");
   });
 
-  it("refuses a mismatch, and says where the conflicting ballot begins", () => {
+  it("refuses them if its preceding entry conflicts, and reports where that entry's ballot begins", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 2open 2x 2y") } });
     accept(group, "1open 1p 1q 1r 9open", { previousIndex: 4, previousRound: 1 });
     expect(refusal(group).nextIndex).toBe(2);
     expect(group.log("b")).toBe("1open 2open 2x 2y");
   });
 
-  it("truncates only an uncommitted suffix", () => {
+  it("overwrites conflicting uncommitted entries, but never committed ones", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y 1z") } });
     accept(group, "1open 1x", { previousIndex: 0, previousRound: 0, commitIndex: 2 });
     group.persist("b");
@@ -71,7 +71,7 @@ describe("accepting in order (R4)", () => {
     expect(group.inFlight).toEqual([]);
   });
 
-  it("can truncate and append before either change is on disk", () => {
+  it("stores the right log when two leaders overwrite its entries in turn before it writes to disk", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y") } });
     const replica = group.replica("b");
     const send = (text: string, ballot: Ballot, previousIndex: number): void => {
@@ -110,7 +110,7 @@ describe("accepting in order (R4)", () => {
     expect(group.applied("b")).toBe("1open 9open");
   });
 
-  it("refuses entries from a superseded ballot, and names the higher one", () => {
+  it("refuses entries from a superseded ballot, and replies with the higher ballot that it promised", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 10open") } });
     accept(group, "9open", { previousIndex: 0, previousRound: 0 });
     expect(refusal(group).promised.round).toBe(10);
@@ -124,7 +124,7 @@ describe("accepting in order (R4)", () => {
     expect(group.member("b").disk.promised).toEqual(leader);
   });
 
-  it("makes a follower's log match the leader's, however much they differ", () => {
+  it("ends up with the leader's log, even if its own diverged over several ballots", () => {
     const group = new ReplicaGroup(THREE, {
       disks: { a: diskOf("1open 1x 4open 4y"), b: diskOf("1open 2open 2p 2q 3open 3r") },
     });

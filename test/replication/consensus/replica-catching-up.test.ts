@@ -6,7 +6,7 @@ import { is, THREE } from "./replica-scenario.js";
 import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
 import { BALLOT_NONE } from "../../../core/ballot.js";
 
-describe("catching up (R9)", () => {
+describe("a replica that is sent committed entries by a peer to catch up (R9)", () => {
   const caughtUp = (text: string, commitIndex = text.split(" ").length): CaughtUp => ({
     kind: "caughtUp",
     partition: 0,
@@ -16,7 +16,7 @@ describe("catching up (R9)", () => {
     trimmed: false,
   });
 
-  it("accepts committed entries, and truncates those that conflict with them", () => {
+  it("accepts them, and truncates its own uncommitted entries that conflict", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y") } });
     group.at("b", (replica) => replica.receive("c", caughtUp("1open 2open 2z"), 0));
     group.persist("b");
@@ -24,21 +24,21 @@ describe("catching up (R9)", () => {
     expect(asText(group.member("b").disk.log)).toBe("1open 2open 2z");
   });
 
-  it("ignores entries that conflict with committed ones (R40)", () => {
+  it("ignores them if they conflict with entries that it has committed (R40)", () => {
     const group = new ReplicaGroup(THREE);
     group.at("b", (replica) => replica.receive("c", caughtUp("1open 1x 1y"), 0));
     group.at("b", (replica) => replica.receive("c", caughtUp("1open 2x 2y 2z"), 0));
     expect(group.log("b")).toBe("1open 1x 1y");
   });
 
-  it("ignores entries that leave a gap", () => {
+  it("ignores them if they would leave a gap in its log", () => {
     const group = new ReplicaGroup(THREE);
     const message = caughtUp("1open 1x 1y");
     group.at("b", (replica) => replica.receive("c", { ...message, entries: message.entries.slice(1) }, 0));
     expect(group.log("b")).toBe("");
   });
 
-  it("is ignored by a leader, which commits its own entries", () => {
+  it("ignores them if it is the leader", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");
@@ -46,7 +46,7 @@ describe("catching up (R9)", () => {
     expect(group.log("a")).toBe("1open 1x");
   });
 
-  it("raises the promise to the ballot that committed the entries, so that no entry is newer than the promise", () => {
+  it("raises its promised ballot to that of the entries, and then refuses lower ballots", () => {
     const group = new ReplicaGroup(THREE);
     group.at("b", (replica) => replica.receive("c", caughtUp("1open 4open 4x"), 0));
     group.persist("b");
@@ -61,7 +61,7 @@ describe("catching up (R9)", () => {
     expect(group.inFlight.find(is("promised", "b", "a"))?.message).toMatchObject({ granted: false });
   });
 
-  it("ends a candidate's attempt when someone else was elected since", () => {
+  it("abandons its own election if the entries show that another leader was elected meanwhile", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x") } });
     group.isolate("c");
     group.campaign("a");
@@ -75,8 +75,8 @@ describe("catching up (R9)", () => {
   });
 });
 
-describe("a replica without its data (R16)", () => {
-  it("promises nothing, accepts nothing and does not campaign until a copy is installed", () => {
+describe("a replica that has discarded its data (R16)", () => {
+  it("does not vote, accept entries or run for leader until a snapshot is installed", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.at("c", (replica) => replica.forget());
@@ -93,7 +93,7 @@ describe("a replica without its data (R16)", () => {
     expect(group.replica("c").commitIndex).toBe(2);
   });
 
-  it("loses the ballot that it held", () => {
+  it("stops being the leader", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.at("a", (replica) => replica.forget());
@@ -101,7 +101,7 @@ describe("a replica without its data (R16)", () => {
     expect(group.propose("a", "x")).toBeUndefined();
   });
 
-  it("throws if a copy is installed that is older than what it has committed", () => {
+  it("throws if it is given a snapshot older than its commit index", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     expect(() => group.replica("a").installed(0, BALLOT_NONE)).toThrow("older");

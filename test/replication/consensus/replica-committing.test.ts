@@ -4,8 +4,8 @@ import type { Accept } from "../../../replication/consensus/messages.js";
 import { asText, ReplicaGroup } from "./replica-group.js";
 import { is, THREE } from "./replica-scenario.js";
 
-describe("sending to followers", () => {
-  it("resends a lost accept", () => {
+describe("a leader that replicates entries to followers", () => {
+  it("resends an entry whose message was lost", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");
@@ -18,7 +18,7 @@ describe("sending to followers", () => {
     expect(group.applied("a")).toBe("1open 1x");
   });
 
-  it("retries when a reply is lost", () => {
+  it("resends an entry whose acknowledgments were lost, and then commits it", () => {
     const group = acceptedByFollowers();
     group.drop();
     group.advance(400);
@@ -26,7 +26,7 @@ describe("sending to followers", () => {
     expect(group.applied("a")).toBe("1open 1x");
   });
 
-  it("puts entries that arrive out of order in the right order", () => {
+  it("gets every follower's log into the right order even if messages are reordered", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     for (const content of ["x", "y", "z"]) group.propose("a", content);
@@ -69,7 +69,7 @@ describe("sending to followers", () => {
     expect(group.log("c")).toContain("1x19 1last");
   });
 
-  it("uses a reconnected link immediately", () => {
+  it("sends a follower its missing entries as soon as it reconnects, without waiting for a timeout", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("c");

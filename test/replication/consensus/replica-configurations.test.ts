@@ -5,7 +5,7 @@ import type { Configuration } from "../../../ring/configuration.js";
 import { ReplicaGroup } from "./replica-group.js";
 import { FIVE, SILENCE_MS, THREE } from "./replica-scenario.js";
 
-describe("a replica configuration", () => {
+describe("a replica group's membership configuration", () => {
   const JOINT: Configuration = {
     epoch: 2,
     voters: [
@@ -15,7 +15,7 @@ describe("a replica configuration", () => {
     learners: [],
   };
 
-  it("in its joint step needs both majorities to elect", () => {
+  it("during joint consensus needs majorities of both voter sets to elect a leader", () => {
     const group = new ReplicaGroup(JOINT);
     group.isolate("d", "e");
     group.campaign("a");
@@ -27,7 +27,7 @@ describe("a replica configuration", () => {
     group.elect("a");
   });
 
-  it("in its joint step needs both majorities to commit and to read", () => {
+  it("during joint consensus needs majorities of both voter sets to commit and to read", () => {
     const group = new ReplicaGroup(JOINT);
     group.elect("a");
     group.isolate("d", "e");
@@ -43,7 +43,7 @@ describe("a replica configuration", () => {
     expect(group.member("a").readsReady).toEqual([1]);
   });
 
-  it("that changes makes the leader commit a new OPEN entry with a quorum of the new voters", () => {
+  it("that changes makes the leader commit a no-op entry with a quorum of the new voters", () => {
     const before: Configuration = { epoch: 1, voters: [["a", "b", "c"]], learners: ["d", "e"] };
     const group = new ReplicaGroup(before);
     group.elect("a");
@@ -60,7 +60,7 @@ describe("a replica configuration", () => {
     expect(group.applied("a")).toBe("1open 1open");
   });
 
-  it("counts only acknowledgments that were made under it", () => {
+  it("that changes does not count acknowledgments sent under the previous configuration", () => {
     const group = new ReplicaGroup({ epoch: 1, voters: [["a", "b", "c"]], learners: ["d"] });
     group.elect("b");
     // Isolate the leader with a learner, whose replies do not count.
@@ -77,7 +77,7 @@ describe("a replica configuration", () => {
     expect(group.applied("b")).toBe("1open 1x 1open");
   });
 
-  it("counts only read confirmations that were made under it", () => {
+  it("that changes does not count leadership confirmations for reads sent under the previous one", () => {
     const group = new ReplicaGroup(FIVE);
     group.elect("b");
     // Only one of the four other nodes confirms. The remaining three could have elected a leader and committed on their
@@ -94,7 +94,7 @@ describe("a replica configuration", () => {
     expect(group.member("b").readsReady).toEqual([1]);
   });
 
-  it("that removes the leader from the voters ends the leader's ballot", () => {
+  it("that removes the leader from the voters makes the leader step down", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     const without: Configuration = { epoch: 2, voters: [["b", "c", "d"]], learners: [] };
@@ -112,13 +112,13 @@ describe("a replica configuration", () => {
     expect(group.replica("a").isCampaigning).toBe(false);
   });
 
-  it("that is older than the present one changes nothing", () => {
+  it("is ignored if it is older than the one that the replica has", () => {
     const group = new ReplicaGroup(JOINT);
     group.at("a", (replica) => replica.configure(THREE, group.nowMs));
     expect(group.replica("a").configuration).toBe(JOINT);
   });
 
-  it("sends entries to learners but never counts them toward a quorum", () => {
+  it("with a learner has entries sent to the learner, but never counts it toward a quorum", () => {
     const group = new ReplicaGroup({ epoch: 1, voters: [["a", "b", "c"]], learners: ["d"] });
     group.elect("a");
     group.propose("a", "x");

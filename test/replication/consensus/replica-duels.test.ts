@@ -29,7 +29,7 @@ describe("competing for leadership (R12)", () => {
     }
   });
 
-  it("a refused candidate disturbs nobody, however often it tries", () => {
+  it("a replica that keeps failing pre-votes while cut off does not depose the leader when it returns", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("c");
@@ -45,7 +45,7 @@ describe("competing for leadership (R12)", () => {
     expect(group.replica("a").isOpen).toBe(true);
   });
 
-  it("two simultaneous candidates end with at most one open leader", () => {
+  it("of two simultaneous candidates, exactly one becomes leader", () => {
     const group = new ReplicaGroup(THREE);
     for (const nodeId of ["a", "b"])
       group.at(nodeId, (replica) => replica.campaign(0, { skipPreVote: true }));
@@ -53,7 +53,7 @@ describe("competing for leadership (R12)", () => {
     expect(group.ids.filter((nodeId) => group.replica(nodeId).isOpen)).toEqual(["b"]);
   });
 
-  it("hand-over goes only to a follower that is up to date", () => {
+  it("leadership is transferred only to a follower that is up to date", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");
@@ -69,7 +69,7 @@ describe("competing for leadership (R12)", () => {
     expect(group.replica("a").isLeading).toBe(false);
   });
 
-  it("a leader proposes nothing during a hand-over, and resumes if nobody takes over in time", () => {
+  it("a leader proposes nothing during a leadership transfer, and resumes if the transfer times out", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.at("a", (replica) => replica.handOver("b", group.nowMs));
@@ -79,7 +79,7 @@ describe("competing for leadership (R12)", () => {
     expect(group.propose("a", "x")).toBe(2);
   });
 
-  it("a leader whose disk hangs gives up its ballot with an entry in flight, which the next leader commits", () => {
+  it("a leader whose disk hangs steps down, and the next leader keeps the entry that was in flight", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");
@@ -103,7 +103,7 @@ describe("competing for leadership (R12)", () => {
     expect(group.kinds("a", "c")).not.toContain("takeOver");
   });
 
-  it("a hand-over of a ballot that is no longer promised is ignored", () => {
+  it("a delayed leadership transfer message is ignored once a newer leader has been elected", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.at("a", (replica) => replica.handOver("b", group.nowMs));
@@ -120,7 +120,7 @@ describe("competing for leadership (R12)", () => {
 });
 
 describe("a partial network partition (R13)", () => {
-  it("a leader without a quorum steps down, and says that its ballot is lost", () => {
+  it("a leader that cannot reach a quorum for a write steps down after a timeout", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("a");
@@ -133,7 +133,7 @@ describe("a partial network partition (R13)", () => {
     expect(group.member("a").lost).toBe(1);
   });
 
-  it("an idle leader keeps its ballot however long it hears nothing", () => {
+  it("an isolated leader with no pending requests does not step down", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("a");
@@ -155,8 +155,8 @@ describe("a partial network partition (R13)", () => {
   });
 });
 
-describe("losing a ballot (R6, R10)", () => {
-  it("is reported once, and entries in flight may still be committed", () => {
+describe("a leader that is superseded by a higher ballot (R6, R10)", () => {
+  it("reports the loss of leadership once, and its entry in flight can be committed by the next leader", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");
@@ -175,7 +175,7 @@ describe("losing a ballot (R6, R10)", () => {
     for (const nodeId of group.ids) expect(group.applied(nodeId)).toBe("1open 1x 2open");
   });
 
-  it("happens at the first refusal that names a higher ballot", () => {
+  it("steps down as soon as one follower refuses an entry and cites the higher ballot", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.at("b", (replica) =>

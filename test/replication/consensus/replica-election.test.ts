@@ -7,8 +7,8 @@ import type { Fetched } from "../../../replication/consensus/messages.js";
 import { asText, diskOf, ReplicaGroup } from "./replica-group.js";
 import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
 
-describe("choosing a log in an election (R2)", () => {
-  it("a log with a higher last ballot wins over a longer one", () => {
+describe("a candidate that adopts the most up-to-date log among its voters (R2)", () => {
+  it("prefers a log with a higher last ballot to a longer one", () => {
     const group = new ReplicaGroup(THREE, {
       disks: { a: diskOf("1open 1x 1y 1z"), b: diskOf("1open 2open") },
     });
@@ -18,7 +18,7 @@ describe("choosing a log in an election (R2)", () => {
     expect(asText(group.member("a").disk.log)).toBe("1open 2open 3open");
   });
 
-  it("of two logs with the same last ballot the longer one wins", () => {
+  it("prefers the longer of two logs with the same last ballot", () => {
     const group = new ReplicaGroup(THREE, {
       disks: { a: diskOf("1open 1x"), b: diskOf("1open 1x 1y") },
     });
@@ -27,7 +27,7 @@ describe("choosing a log in an election (R2)", () => {
     expect(group.log("a")).toBe("1open 1x 1y 2open");
   });
 
-  it("never merges logs: entries that only the candidate has are dropped", () => {
+  it("never merges logs: entries that only its own log has are dropped", () => {
     const group = new ReplicaGroup(THREE, {
       disks: { a: diskOf("1open 1x 1y"), b: diskOf("1open 2open 2z") },
     });
@@ -38,7 +38,7 @@ describe("choosing a log in an election (R2)", () => {
     expect(group.applied("a")).toBe("1open 2open 2z 3open");
   });
 
-  it("keeps the candidate's own log when no other one is ahead", () => {
+  it("keeps its own log when no voter's log is ahead", () => {
     const group = new ReplicaGroup(THREE, {
       disks: { a: diskOf("1open 2open 2x"), b: diskOf("1open 1y 1y 1y") },
     });
@@ -48,7 +48,7 @@ describe("choosing a log in an election (R2)", () => {
     expect(group.log("b")).toBe("1open 2open 2x 3open");
   });
 
-  it("fetches a long log in parts", () => {
+  it("fetches a voter's long log in several messages", () => {
     const long = `1open ${"1x ".repeat(20)}1y`;
     const group = new ReplicaGroup(THREE, {
       disks: { b: diskOf(long) },
@@ -59,7 +59,7 @@ describe("choosing a log in an election (R2)", () => {
     expect(group.log("a")).toBe(`${long} 2open`);
   });
 
-  it("fetches from the source's disk the entries that are no longer in its memory", () => {
+  it("also gets the entries that the voter has only on disk, no longer in memory", () => {
     const group = new ReplicaGroup(THREE, { settings: { tailBytesMax: 0 } });
     group.isolate("c");
     group.elect("a");
@@ -74,7 +74,7 @@ describe("choosing a log in an election (R2)", () => {
     expect(group.replica("c").isOpen).toBe(true);
   });
 
-  it("fails when the source has trimmed what is needed, and tells the source to lead", () => {
+  it("gives up if the voter has trimmed the needed entries, and asks that voter to become leader", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y") } });
     group.isolate("c");
     group.campaign("a");
@@ -93,8 +93,8 @@ describe("choosing a log in an election (R2)", () => {
   });
 });
 
-describe("a log that a candidate fetches", () => {
-  it("is requested once per page, even if a page arrives twice", () => {
+describe("a candidate that fetches a voter's log", () => {
+  it("requests each page once, even if the previous page arrives twice", () => {
     const disks = { b: diskOf("1open 1x 1y") };
     const group = new ReplicaGroup(THREE, { disks, settings: { acceptBytesMax: 1 } });
     group.isolate("c");
@@ -108,7 +108,7 @@ describe("a log that a candidate fetches", () => {
     expect(group.log("a")).toBe("1open 1x 1y 2open");
   });
 
-  it("fails the election if it lacks the requested entries", () => {
+  it("does not become leader if the reply lacks the requested entries", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y") } });
     group.isolate("c");
     group.campaign("a");
@@ -120,8 +120,8 @@ describe("a log that a candidate fetches", () => {
   });
 });
 
-describe("opening a ballot (R3)", () => {
-  it("an old entry on a majority does not count until OPEN is committed (Raft, figure 8)", () => {
+describe("a new leader that has not yet committed its initial no-op entry (R3)", () => {
+  it("does not commit an earlier ballot's entry even if a majority has it (Raft, figure 8)", () => {
     const group = new ReplicaGroup(THREE, { settings: { acceptBytesMax: 1 } });
     group.elect("a");
     // Only node `a` receives entry x.
@@ -159,7 +159,7 @@ describe("opening a ballot (R3)", () => {
     expect(group.log("b")).toBe(group.log("c"));
   });
 
-  it("allows neither a write nor a read before OPEN is committed", () => {
+  it("accepts neither writes nor reads", () => {
     const group = new ReplicaGroup(THREE);
     group.campaign("a");
     group.settleUntil(() => group.replica("a").isLeading);

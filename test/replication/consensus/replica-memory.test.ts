@@ -4,15 +4,15 @@ import type { Configuration } from "../../../ring/configuration.js";
 import { ReplicaGroup } from "./replica-group.js";
 import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
 
-describe("the log in memory", () => {
-  it("is released once every replica has it, except for the last entry", () => {
+describe("log entries cached in memory", () => {
+  it("are evicted once every replica has them, except for the last entry", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     propose(group, "x", "y");
     expect(baseIndexes(group)).toEqual([2, 2, 2]);
   });
 
-  it("is kept while a replica lacks it, on followers as well as on the leader", () => {
+  it("are kept while any replica lacks them, on followers as well as on the leader", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("c");
@@ -25,7 +25,7 @@ describe("the log in memory", () => {
     expect(baseIndexes(group)).toEqual([3, 3, 3]);
   });
 
-  it("lets a follower that takes over bring a third replica up to date", () => {
+  it("let a follower that becomes leader bring a lagging third replica up to date", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("c");
@@ -37,7 +37,7 @@ describe("the log in memory", () => {
     expect(group.log("c")).toBe("1open 1x 1y 2open");
   });
 
-  it("need not reach back to where a follower's log diverges for that log to be repaired", () => {
+  it("suffice for a new leader to repair a restarted follower's divergent log, even after evictions", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     propose(group, "x", "y");
@@ -62,7 +62,7 @@ describe("the log in memory", () => {
     expect(group.log("b")).toBe("1open 1x 1y 2open 2u 2v");
   });
 
-  it("need not hold the entries that a candidate with a stale commit index fetches", () => {
+  it("may be evicted without keeping a restarted candidate from fetching the log and winning", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     propose(group, "x", "y");
@@ -76,7 +76,7 @@ describe("the log in memory", () => {
     expect(group.log("c")).toBe("1open 1x 1y 1z 2open");
   });
 
-  it("need not hold the entries that a newly added replica lacks, which catches up first", () => {
+  it("may be evicted before a new replica joins, which then catches up from a peer's disk", () => {
     const without: Configuration = { epoch: 1, voters: [["a", "b", "c"]], learners: [] };
     const group = new ReplicaGroup({ ...without, learners: ["d"] });
     group.at("a", (replica) => replica.configure(without, group.nowMs));
@@ -96,7 +96,7 @@ describe("the log in memory", () => {
     expect(group.applied("d")).toBe("1open 1x 1y 1z");
   });
 
-  it("is released beyond its size limit, even if a replica lacks it", () => {
+  it("are evicted when they exceed the size limit, even if a replica lacks them", () => {
     const group = new ReplicaGroup(THREE, { settings: { tailBytesMax: 0 } });
     group.elect("a");
     group.isolate("c");
@@ -104,7 +104,7 @@ describe("the log in memory", () => {
     expect(baseIndexes(group).slice(0, 2)).toEqual([2, 2]);
   });
 
-  it("is kept for a learner as well", () => {
+  it("are kept while a learner lacks them", () => {
     const group = new ReplicaGroup({ epoch: 1, voters: [["a", "b", "c"]], learners: ["d"] });
     group.elect("a");
     group.isolate("d");

@@ -9,7 +9,7 @@ import { diskOf, logOf, ReplicaGroup } from "./replica-group.js";
 import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
 import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
 
-describe("a promise (R1)", () => {
+describe("a Paxos promise (R1)", () => {
   it("is not requested from others before the candidate's own promise is durable", () => {
     const group = new ReplicaGroup(THREE);
     group.campaign("a");
@@ -42,7 +42,7 @@ describe("a promise (R1)", () => {
     expect(group.replica("a").isOpen).toBe(true);
   });
 
-  it("of the candidate does not count just because an earlier write became durable", () => {
+  it("of the candidate itself is not treated as durable when only an earlier disk write completes", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open") } });
     const replica = group.replica("a");
     const accept: Accept = {
@@ -126,7 +126,7 @@ describe("a promise (R1)", () => {
     expect(replies).toMatchObject([{ granted: true }, { granted: true }]);
   });
 
-  it("binds the node across restarts: a restarted leader never continues its old ballot", () => {
+  it("is not reused after a restart: the former leader must win a higher ballot to lead again", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     const before = group.replica("a").promised;

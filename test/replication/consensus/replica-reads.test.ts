@@ -4,7 +4,7 @@ import { ReplicaGroup } from "./replica-group.js";
 import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
 
 describe("a strong read (R7)", () => {
-  it("is ready once a majority has confirmed the ballot after the read arrived", () => {
+  it("can be served once a majority has confirmed the leader's ballot after the read arrived", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     expect(group.at("a", (replica) => replica.requestRead(1, 0))).toBe(true);
@@ -17,7 +17,7 @@ describe("a strong read (R7)", () => {
     expect(group.member("a").readsReady).toEqual([1, 2]);
   });
 
-  it("at a deposed leader is not confirmed", () => {
+  it("is not served by a leader that does not yet know that it was deposed", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("a");
@@ -33,7 +33,7 @@ describe("a strong read (R7)", () => {
     expect(group.member("a").lost).toBe(1);
   });
 
-  it("waits for the entries that it depends on", () => {
+  it("waits until the log entry that it depends on is committed", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     const index = group.propose("a", "x")!;
@@ -47,7 +47,7 @@ describe("a strong read (R7)", () => {
     expect(group.member("a").readsReady).toEqual([1]);
   });
 
-  it("is retried if its confirmation round was lost", () => {
+  it("still completes if the messages that confirm leadership are lost, because they are resent", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.at("a", (replica) => replica.requestRead(1, 0));
@@ -57,7 +57,7 @@ describe("a strong read (R7)", () => {
     expect(group.member("a").readsReady).toEqual([1]);
   });
 
-  it("is not confirmed by replies to an earlier ballot's rounds", () => {
+  it("is not served on leadership confirmations that were sent for an earlier ballot", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.at("a", (replica) => replica.requestRead(1, 0));

@@ -43,13 +43,13 @@ const MOVES: readonly Configuration[] = [
   { epoch: 6, voters: [["c", "d", "a"]], learners: [] },
 ];
 
-describe("replicas under any schedule", () => {
+describe("consensus under random message loss, delays, restarts and network partitions", () => {
   it.each([
     ["three", [THREE]],
     ["five", [FIVE]],
     ["a joint configuration of five", [JOINT]],
     ["three that are replaced one by one", MOVES],
-  ])("%s agree on what is committed, and serve no stale read", (_name, configurations) => {
+  ])("agrees on the committed entries and serves no stale read (replicas: %s)", (_name, configurations) => {
     let committed = 0;
     let released = 0;
     fc.assert(

@@ -33,8 +33,8 @@ beforeEach(() => {
   notices = new CommitNotices({ transport, clock, waitMs: WAIT_MS, systemPartition: SYSTEM });
 });
 
-describe("a commit notice", () => {
-  it("is sent on its own after each delay", () => {
+describe("a message that only tells a follower the new commit index", () => {
+  it("is held back for a short delay, and then sent on its own", () => {
     for (const partition of [0, 1]) {
       notices.send("a", notice(partition));
       expect(sent).toEqual([]);
@@ -43,7 +43,7 @@ describe("a commit notice", () => {
     }
   });
 
-  it("is sent before the next message to its receiver, unless that message has entries of the same partition", () => {
+  it("is sent before the next message to that node, or dropped if that has the same partition's entries", () => {
     const entries = { ...notice(0), entries: [{ index: 2, ballot: BALLOT_NONE, bytes: Uint8Array.of(1) }] };
     notices.send("b", notice(0));
     for (const message of [notice(0), notice(1), entries]) notices.send("a", message);
@@ -55,7 +55,7 @@ describe("a commit notice", () => {
     expect(sent).toEqual([["b", notice(0)]]);
   });
 
-  it("for the system group is sent immediately", () => {
+  it("is sent immediately if it is for the cluster metadata partition", () => {
     notices.send("a", notice(SYSTEM));
     expect(sent).toEqual([["a", notice(SYSTEM)]]);
   });

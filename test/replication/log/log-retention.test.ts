@@ -82,7 +82,7 @@ class Scene {
   }
 }
 
-describe("a log", () => {
+describe("a replica's log on disk", () => {
   it("is trimmed to about its size limit, without a gap, once every replica has applied it", async () => {
     const scene = await new Scene(1, { logBytesKept: 3_000 }).start();
     await scene.addMany("a", 100);
@@ -103,7 +103,7 @@ describe("a log", () => {
     expect(scene.log.firstIndex).toBe(1);
   });
 
-  it("is kept as hints for an unavailable replica, up to the size limit for hints", async () => {
+  it("keeps the entries that a down replica lacks, up to the size limit for hinted handoff", async () => {
     const scene = await new Scene(3, { logBytesKept: 1_000, hintBytesMax: 12_000 }).start();
     await scene.add("first");
     await scene.pass(2_000);
@@ -120,14 +120,14 @@ describe("a log", () => {
   });
 });
 
-describe("hints", () => {
+describe("log entries kept as hints for a replica that is down", () => {
   const window = {
     hintWindowMs: 6_000,
     operationWindowMs: 3_000,
     consensus: { ...DEFAULT_REPLICA_SETTINGS, tailBytesMax: 200 },
   };
 
-  it("are kept for their window and not longer; then the replica gets a transfer (R17)", async () => {
+  it("are dropped after the hint window, so the replica gets a snapshot when it returns (R17)", async () => {
     const scene = await new Scene(3, window).start();
     const away = scene.cluster.nodes[2]!;
     await scene.addMany("a", 5);
@@ -160,7 +160,7 @@ describe("hints", () => {
     expect(scene.node.driver.oldestHintAgeMs()).toBe(0);
   });
 
-  it("are kept after a restart, whatever their age, until the other replicas have had time to report their positions", async () => {
+  it("survive a restart, however old, until the other replicas have had time to report their progress", async () => {
     const scene = await new Scene(3, window).start();
     await scene.addMany("a", 5);
     await scene.pass(1_000);
@@ -175,7 +175,7 @@ describe("hints", () => {
 });
 
 describe("trimming the log", () => {
-  it("does not touch the new log if a transfer finishes first", async () => {
+  it("leaves the log alone if a snapshot is installed while the trim is in progress", async () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     await scene.addMany("a", 60);
     const replica = scene.node.driver.replicaOf(0)!;
@@ -202,7 +202,7 @@ describe("trimming the log", () => {
     expect(scene.indexesOnDisk).toEqual(before);
   });
 
-  it("reads no entry whose operation is known from memory", async () => {
+  it("needs no disk read for entries whose request ids and results are still in memory", async () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     await scene.addMany("a", 60);
     await scene.pass(4_000);
@@ -232,7 +232,7 @@ describe("the tracked size of the log", () => {
     expect(scene.log.bytes).toBe(rows.reduce((bytes, { value }) => bytes + value.length, 0));
   });
 
-  it("does not grow when a second's writes exceed one trim batch", async () => {
+  it("stays within the limit even if more entries are written per second than one trim batch removes", async () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     const add = encodeCommand({ kind: "add", key: "x", value: 1 });
     for (let i = 0; i < 3; i++) {
@@ -246,7 +246,7 @@ describe("the tracked size of the log", () => {
   });
 });
 
-describe("an operation whose entry was trimmed", () => {
+describe("a retried write whose original log entry was trimmed", () => {
   it("returns its original result, however large that result is", async () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     const large = 1_000_000_000_000;
@@ -260,7 +260,7 @@ describe("an operation whose entry was trimmed", () => {
     expect(await scene.value()).toBe(2 * large + 80);
   });
 
-  it("is still recognized, even after a restart (R11)", async () => {
+  it("is not executed again, even after a restart (R11)", async () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     expect(await scene.add("early")).toBeNull();
     await scene.addMany("a", 80);
@@ -275,7 +275,7 @@ describe("an operation whose entry was trimmed", () => {
     expect(await scene.value()).toBe(81);
   });
 
-  it("is recognized throughout its window, whatever the wall clock says (R11)", async () => {
+  it("is not executed again within the deduplication window, even if the wall clock jumps (R11)", async () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     for (const hours of [5, -9, 0]) {
       scene.node.skew.wallOffsetMs += hours * 3_600_000;
@@ -291,7 +291,7 @@ describe("an operation whose entry was trimmed", () => {
     }
   });
 
-  it("is dropped once its window is over, and then counts as new", async () => {
+  it("is executed as a new write once the deduplication window is over", async () => {
     const window = { operationWindowMs: 18_000, arrivalMs: 1_000, requestTimeoutMs: 1_000 };
     const scene = await new Scene(1, { logBytesKept: 2_000, ...window }).start();
     await scene.add("early");
@@ -309,7 +309,7 @@ describe("an operation whose entry was trimmed", () => {
   });
 });
 
-test("a retry gets a large result immediately, even before it has reached the leader's disk", async () => {
+test("a retried write gets its large original result at once, even before that is on the leader's disk", async () => {
   const scene = new Scene(3, {});
   const { disk } = scene.node;
   const open = disk.open.bind(disk);
@@ -338,7 +338,7 @@ test("a retry gets a large result immediately, even before it has reached the le
   expect(replies).toMatchObject([{ kind: "done" }]);
 });
 
-describe("the result of an operation", () => {
+describe("the stored result of an earlier write, looked up for a retry", () => {
   const result = Uint8Array.of(1, 2, 3);
   const find = async (
     store: MemoryStore,
@@ -346,7 +346,7 @@ describe("the result of an operation", () => {
     operationId: string,
   ): Promise<Uint8Array | undefined> => (await findOperation(store, 0, index, operationId))?.result;
 
-  it("is found in the log, if the entry there is that operation's", async () => {
+  it("is read from the log entry at its index, but only if the request id matches", async () => {
     const store = new MemoryStore({ partitionCount: 1 });
     const bytes = encodeWriteEntry({
       kind: "write",
@@ -362,7 +362,7 @@ describe("the result of an operation", () => {
     expect(await find(store, 7, "two")).toBeUndefined();
   });
 
-  it("is found among the trimmed operations, in the record that begins at or below its index", async () => {
+  it("is read from the deduplication records once its log entry has been trimmed", async () => {
     const store = new MemoryStore({ partitionCount: 1 });
     for (const first of [1, 5, 9]) {
       const operations = [0, 1].map((i) => ({
@@ -379,7 +379,7 @@ describe("the result of an operation", () => {
     expect(await find(store, 7, "operation 7")).toBeUndefined();
   });
 
-  it("is not found once its record has been dropped", async () => {
+  it("is not found if neither the log nor a deduplication record has it", async () => {
     expect(await find(new MemoryStore({ partitionCount: 1 }), 3, "one")).toBeUndefined();
   });
 });

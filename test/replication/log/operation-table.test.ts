@@ -18,14 +18,14 @@ function tableOf(count: number): OperationTable {
 const isKnown = (table: OperationTable, index: number): boolean =>
   table.find(`operation ${index}`)?.index === index;
 
-describe("the table of operations", () => {
+describe("the table that deduplicates retried operations by id", () => {
   it("finds the operations that were added, and no others", () => {
     const table = tableOf(3);
     expect(table.find("operation 2")).toEqual({ index: 2, known: operation(2) });
     expect(table.find("operation 4")).toBeUndefined();
   });
 
-  it("remembers a million operations, in about 30 bytes each", () => {
+  it("remembers a million operations in under 45 bytes each", () => {
     const table = tableOf(1_000_000);
     let missing = 0;
     for (let index = 1; index <= 1_000_000; index += 37) if (!isKnown(table, index)) missing++;
@@ -50,7 +50,7 @@ describe("the table of operations", () => {
     expect(table.bytes).toBe(emptyBytes);
   });
 
-  it("forgets an operation after it has known it for the whole window, and not before", () => {
+  it("forgets an operation once the deduplication window has passed, and not before", () => {
     const table = tableOf(5);
     table.expire(1_000);
     for (let index = 6; index <= 8; index++) table.add(operation(index));
@@ -63,7 +63,7 @@ describe("the table of operations", () => {
     expect(table.size).toBe(3);
   });
 
-  it("knows up to what time it has forgotten operations", () => {
+  it("tells from an operation's start time whether it may already have been forgotten", () => {
     const table = tableOf(5);
     expect(table.mayHaveForgotten(-1e9)).toBe(false);
     table.expire(1_000);
@@ -79,7 +79,7 @@ describe("the table of operations", () => {
     ]);
   });
 
-  it("forgets the oldest operations early on request, and records up to what time", () => {
+  it("can be told to evict its oldest operations early, and then reports them as possibly forgotten", () => {
     const table = tableOf(60);
     table.expire(1_000);
     for (let index = 61; index <= 100; index++) table.add(operation(index));
@@ -93,7 +93,7 @@ describe("the table of operations", () => {
     expect(table.expiredTo).toBe(0);
   });
 
-  it("never forgets the newest operations, however many there are", () => {
+  it("does not evict operations younger than a minimum age, even when told to free memory", () => {
     const table = tableOf(500);
     table.expire(1_000);
     table.forgetSome(1_499);
@@ -102,7 +102,7 @@ describe("the table of operations", () => {
     expect([125, 126].map((index) => isKnown(table, index))).toEqual([false, true]);
   });
 
-  it("forgets the operations of truncated entries, and accepts new ones at their indexes", () => {
+  it("forgets the operations of truncated log entries, and accepts new ones at their log indexes", () => {
     const table = tableOf(5);
     table.expire(1_000);
     table.removeFrom(4);
@@ -115,7 +115,7 @@ describe("the table of operations", () => {
     expect(table.find("another")?.index).toBe(4);
   });
 
-  it("accepts new operations at indexes that had expired before they were truncated", () => {
+  it("accepts a new operation at a truncated log index whose previous operation had already expired", () => {
     const table = tableOf(5);
     table.expire(1_000);
     table.expire(1_000 + WINDOW_MS);
@@ -125,7 +125,7 @@ describe("the table of operations", () => {
     expect(table.expiredTo).toBe(3);
   });
 
-  it("finds an operation of which only the index is left in memory", () => {
+  it("returns only the log index of an operation whose result is too large for memory or was trimmed", () => {
     const table = new OperationTable({ windowMs: WINDOW_MS, windowMsMin: 500 });
     table.add({ ...operation(1), result: new Uint8Array(33) });
     table.add(operation(2));
@@ -134,7 +134,7 @@ describe("the table of operations", () => {
     expect(table.find("operation 2")).toEqual({ index: 2, known: undefined });
   });
 
-  it("can be cleared, and then accepts earlier indexes", () => {
+  it("can be cleared, and then accepts operations at lower log indexes than before", () => {
     const table = tableOf(5);
     table.clear();
     expect([table.size, isKnown(table, 5)]).toEqual([0, false]);

@@ -13,8 +13,8 @@ function recentOf(count: number): RecentOperations {
   return recent;
 }
 
-describe("recent operations", () => {
-  it("keep a copy of a short result, but do not keep a long one", () => {
+describe("the in-memory cache of recent writes' results", () => {
+  it("keeps a copy of a short result, but does not keep a long one", () => {
     const recent = new RecentOperations();
     const frame = new Uint8Array(1_000);
     recent.add({ ...operation(1), result: frame.subarray(0, 32) });
@@ -26,20 +26,20 @@ describe("recent operations", () => {
     expect(recent.between(1, 2)).toBeUndefined();
   });
 
-  it("do not confuse two operations at the same index", () => {
+  it("returns a result only if both the log index and the request id match", () => {
     const recent = recentOf(3);
     expect(recent.find(2, "operation 2")).toEqual(operation(2));
     expect(recent.find(2, "operation 3")).toBeUndefined();
     expect(recent.find(4, "operation 4")).toBeUndefined();
   });
 
-  it("keep only the newest 8,192, and return nothing for a range that starts earlier", () => {
+  it("keeps only the newest 8,192, and returns nothing for an index range that starts earlier", () => {
     const recent = recentOf(10_000);
     expect(recent.between(1_808, 1_900)).toBeUndefined();
     expect(recent.between(1_809, 10_000)).toHaveLength(8_192);
   });
 
-  it("stay a subset of a plain list under any order of adding, trimming and truncating", () => {
+  it("behaves like a plain list under random adding, trimming and truncating", () => {
     const step = fc.oneof(
       { weight: 6, arbitrary: fc.record({ add: fc.nat(60) }) },
       { weight: 1, arbitrary: fc.record({ cut: fc.nat(20) }) },

@@ -63,7 +63,7 @@ describe("stored replication records", () => {
     );
   });
 
-  it("round-trip promises, applied indexes and trimmed operations", () => {
+  it("round-trip promised ballots, applied indexes and request deduplication data", () => {
     fc.assert(
       fc.property(ballot, index, fc.array(operation, { maxLength: 5 }), (promised, applied, operations) => {
         expect(decodeBallot(encodeBallot(promised))).toEqual(promised);
@@ -102,7 +102,7 @@ describe("stored replication records", () => {
     );
   });
 
-  it("carry the version in front of a stored value", () => {
+  it("round-trip a value together with its version prefix", () => {
     fc.assert(
       fc.property(index, bytes, (version, value) => {
         const stored = withVersion(version, value);
@@ -114,8 +114,8 @@ describe("stored replication records", () => {
   });
 });
 
-describe("the keys of replication records", () => {
-  it("order log entries and trimmed operations by index, each within its range", () => {
+describe("the storage keys of replication records", () => {
+  it("sort log entries and deduplication records by log index, each kind within its own key range", () => {
     fc.assert(
       fc.property(index, index, (a, b) => {
         expect(Math.sign(compareBytes(logKey(a), logKey(b)))).toBe(Math.sign(a - b));
@@ -127,7 +127,7 @@ describe("the keys of replication records", () => {
     );
   });
 
-  it("are in the ranges that a transfer copies, except for the log and a replica's local state", () => {
+  it("are in the ranges that a snapshot transfer copies, except for the log and a replica's local state", () => {
     const isState = (key: Uint8Array): boolean => STATE_RANGES.some((range) => within(key, range));
     const states = [
       RecordKind.item,

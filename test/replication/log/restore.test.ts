@@ -60,7 +60,7 @@ class DiskByHand {
 }
 
 describe("a replica's state restored from disk", () => {
-  it("is empty at first", async () => {
+  it("is empty if the disk is empty", async () => {
     const restored = await new DiskByHand().restore();
     expect(isBlank(restored)).toBe(true);
     expect(restored).toMatchObject({ complete: true, firstIndex: 1, logBytes: 0 });
@@ -86,7 +86,7 @@ describe("a replica's state restored from disk", () => {
     expect(logBytes).toBeGreaterThan(0);
   });
 
-  it("starts at an entry whose ballot is known if the log was trimmed", async () => {
+  it("takes the oldest remaining entry and its ballot as the base of a trimmed log", async () => {
     const disk = await new DiskByHand().log(50, 65);
     const { tail, firstIndex } = await (await disk.applied(60)).restore();
     expect([tail.baseIndex, tail.lastIndex, firstIndex]).toEqual([50, 65, 50]);
@@ -99,14 +99,14 @@ describe("a replica's state restored from disk", () => {
     expect(tail.lastBallot).toEqual(ballot(1));
   });
 
-  it("starts with the first entry after the copy if there was a transfer", async () => {
+  it("continues the log right after the snapshot if one was installed", async () => {
     const disk = await new DiskByHand().applied(60);
     const { tail, firstIndex } = await (await disk.log(61, 63)).restore();
     expect([tail.baseIndex, tail.lastIndex, firstIndex]).toEqual([60, 63, 61]);
     expect(tail.ballotAt(60)).toEqual(ballot(1));
   });
 
-  it("keeps applied entries in memory only up to the limit, but all unapplied ones", async () => {
+  it("keeps all unapplied log entries in memory, but applied ones only up to the size limit", async () => {
     const disk = await new DiskByHand().log(1, 1_200);
     const { tail, operations, firstIndex } = await (await disk.applied(1_100)).restore();
     expect([tail.baseIndex, tail.lastIndex, firstIndex]).toEqual([1_100, 1_200, 1]);
@@ -117,7 +117,7 @@ describe("a replica's state restored from disk", () => {
     expect(restored.tail.baseIndex).toBeLessThan(1_195);
   });
 
-  it("recognizes operations in the log and those that were trimmed from it", async () => {
+  it("knows the request ids for deduplication, from both remaining and trimmed log entries", async () => {
     const disk = await new DiskByHand().log(5, 6);
     const trimmed = [1, 2].map((index) => ({
       operationId: `operation ${index}`,
@@ -133,7 +133,7 @@ describe("a replica's state restored from disk", () => {
     expect(operations.find("operation 2")?.known).toMatchObject({ commandHash: 2, result: Uint8Array.of(2) });
   });
 
-  it("skips entries without an operation", async () => {
+  it("records no request id for a leader's no-op entry", async () => {
     const disk = new DiskByHand();
     await disk.put(
       logKey(1),
@@ -143,7 +143,7 @@ describe("a replica's state restored from disk", () => {
     expect([operations.size, tail.lastIndex]).toEqual([0, 1]);
   });
 
-  it("is corrupt if its log ends before what is applied", async () => {
+  it("is reported as corrupt if its log ends before its applied index", async () => {
     const disk = await (await new DiskByHand().log(1, 3)).applied(5);
     const corruption = { message: "log entry 4 is missing" };
     expect(await disk.restore()).toMatchObject({ complete: false, corruption, accepted: { index: 5 } });
@@ -159,7 +159,7 @@ describe("a replica's state restored from disk", () => {
     expect(await disk.restore()).toMatchObject({ complete: false, corruption, accepted: { index: 3 } });
   });
 
-  it("is incomplete in the middle of a transfer, and says what it may have accepted before", async () => {
+  it("is incomplete after an interrupted snapshot transfer, but remembers how far its log had reached", async () => {
     const disk = new DiskByHand();
     await disk.put(INSTALLING_KEY, encodeApplied({ index: 40, ballot: ballot(1) }));
     const accepted = { index: 40, ballot: ballot(1) };

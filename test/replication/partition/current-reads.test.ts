@@ -10,7 +10,7 @@ import { World } from "../../simulator/world/world.js";
 /** Delays commit notices and digests for so long that a replica can only learn of a commit in time by asking for it. */
 const settings: Partial<ReplicationSettings> = { tellCommitMs: 5_000, digestMs: 5_000 };
 
-describe("an eventual read (R37)", () => {
+describe("an eventually consistent read (R37)", () => {
   let world: World;
   let cluster: ReplicaCluster;
   let nodes: readonly ReplicaNode[];
@@ -57,7 +57,7 @@ describe("an eventual read (R37)", () => {
     }
   });
 
-  it("at another replica also shows the write, with one commit index request shared by all waiting reads", async () => {
+  it("at a follower shows a write just made at the leader; 20 such reads ask for the commit index once", async () => {
     await put(0, 1);
     await world.run(world.nowMs + 5);
     const found = await Promise.all(Array.from({ length: 20 }, () => read(1)));
@@ -65,7 +65,7 @@ describe("an eventual read (R37)", () => {
     expect(requests()).toBe(1);
   });
 
-  it("does not share a commit index request that was already sent before the turn ended", async () => {
+  it("does not reuse a commit index request sent before it arrived, and so sees the latest write", async () => {
     await put(0, 1);
     await world.run(world.nowMs + 5);
     const { clock, driver } = nodes[1]!;
@@ -82,7 +82,7 @@ describe("an eventual read (R37)", () => {
     expect((await read(1)).value).toBe(2);
   });
 
-  it("at the coordinator needs no other node, because the commit notice came with the write's reply", async () => {
+  it("at the follower that forwarded a write sees it without asking the leader for the commit index", async () => {
     await put(1, 1);
     expect((await read(1)).value).toBe(1);
     expect(requests()).toBe(0);
@@ -95,7 +95,7 @@ describe("an eventual read (R37)", () => {
     expect(sent.filter((kind) => kind !== "digest")).toEqual([]);
   });
 
-  it("is soon served from the current state when the leader does not report its position", async () => {
+  it("falls back to the follower's possibly stale data after a short wait if the leader is frozen", async () => {
     await put(0, 1);
     await world.run(world.nowMs + 5);
     nodes[0]!.clock.pauseUntil(world.nowMs + 1_000);
@@ -104,7 +104,7 @@ describe("an eventual read (R37)", () => {
     expect(tookMs).toBeLessThan(50);
   });
 
-  it("shows what its session has written through another node", async () => {
+  it("shows what the same client session has written through another node", async () => {
     // Cut n2 off from new entries. n4 is not a replica, so it may forward the read to any replica, including n2.
     cluster.network.cut("n1", "n2", true);
     let writtenTo = 0;
@@ -118,7 +118,7 @@ describe("an eventual read (R37)", () => {
     for (let i = 0; i < 20; i++) expect((await read(3, session)).value).toBe(1);
   });
 
-  it("shows the value that has just made a condition fail", async () => {
+  it("shows the value that has just made a conditional write through the same node fail", async () => {
     cluster.network.cut("n1", "n2", true);
     await put(0, 1);
     const command = encodeCommand({ kind: "compareAndSet", key: "x", expected: 0, value: 2 });
@@ -145,7 +145,7 @@ describe("an eventual read (R37)", () => {
       expect(decodeRead(result)).toEqual([1]);
   });
 
-  it("is served by the leader when the replica lacks a write that the node has acknowledged", async () => {
+  it("shows a write that the same node acknowledged, even if one replica has not received it", async () => {
     // Cut n2 off from new entries. n4 is not a replica, so it may forward the read to any replica, including n2.
     cluster.network.cut("n1", "n2", true);
     await put(3, 1);

@@ -49,8 +49,8 @@ async function lostOnN3(writes: number, elections = 0) {
   return { cluster, n1, n2, n3, pass, put, read, start, quarantines };
 }
 
-describe("a replica whose last journal record is damaged", () => {
-  test("waits for the replica that has the write, and needs no transfer", async () => {
+describe("a replica that lost a committed write because its last journal record is damaged", () => {
+  test("holds up reads until the replica that has the write is back, and needs no snapshot", async () => {
     const { cluster, n1, n2, n3, read, start, quarantines } = await lostOnN3(1);
     n3.identity.hasDamagedTail = true;
     await start(n2, n3);
@@ -62,7 +62,7 @@ describe("a replica whose last journal record is damaged", () => {
     expect(quarantines()).toEqual([0, 0, 0]);
   });
 
-  test("elects no shorter log if the replica that has the write stops again after its reply", async () => {
+  test("helps elect no leader that lacks the write, even if the replica that has it returns only briefly", async () => {
     const { cluster, n1, n2, n3, pass, read, start } = await lostOnN3(1);
     n3.identity.hasDamagedTail = true;
     cluster.network.cut("n1", "n2", true);
@@ -88,7 +88,7 @@ describe("a replica whose last journal record is damaged", () => {
   });
 });
 
-describe("a replica whose committed entries the others have replaced", () => {
+describe("a replica that returns with committed entries that the majority lost and overwrote", () => {
   test.each([
     { lost: 1, later: 0, restarts: false },
     { lost: 1, later: 5, restarts: false },
@@ -96,7 +96,7 @@ describe("a replica whose committed entries the others have replaced", () => {
     { lost: 1, later: 5, restarts: true },
     { lost: 20, later: 1, restarts: false },
     { lost: 20, later: 1, restarts: true },
-  ])("is quarantined and copied: %o", async ({ lost, later, restarts }) => {
+  ])("discards its data and is rebuilt from a peer: %o", async ({ lost, later, restarts }) => {
     const { cluster, n1, n2, n3, pass, put, read, start, quarantines } = await lostOnN3(lost);
     await start(n2, n3);
     expect(await read(n2)).toBe(OLD);
@@ -117,7 +117,7 @@ describe("a replica whose committed entries the others have replaced", () => {
   });
 
   test.each([1, 20])(
-    "never overrules what was written after a loss was accepted (%i lost writes)",
+    "never overrides writes made after an operator accepted the data loss (%i lost writes)",
     async (lost) => {
       const { cluster, n1, n2, n3, pass, put, read, start, quarantines } = await lostOnN3(lost, 4);
       n3.identity.acceptLoss();
@@ -131,7 +131,7 @@ describe("a replica whose committed entries the others have replaced", () => {
   );
 });
 
-test("a voter does not give way to a learner that has kept a log from before an unsafe recovery", async () => {
+test("a voter keeps its data when a learner reports a conflicting log from before a forced recovery", async () => {
   const { n1, n2, n3, put, start, quarantines } = await lostOnN3(0);
   await start(n1, n2, n3);
   await put(n1, LATER);

@@ -4,15 +4,18 @@ import { AppliedState, type AppliedStateOptions } from "../../../replication/par
 it.each([
   [new RangeError("Maximum call stack size exceeded"), "refused", [1, 0]],
   [new Error("IO error"), "elsewhere", [0, 1]],
-])("a read that throws %s is settled as %s", async (error, kind, calls) => {
-  const [onBug, readFailed] = [vi.fn(), vi.fn()];
-  const options = {
-    context: { store: {} },
-    machine: { read: () => Promise.reject(error) },
-    onBug,
-    readFailed,
-  };
-  const state = new AppliedState(options as unknown as AppliedStateOptions);
-  expect(await new Promise((settle) => state.serve(new Uint8Array(), settle))).toMatchObject({ kind });
-  expect([onBug.mock.calls.length, readFailed.mock.calls.length]).toEqual(calls);
-});
+])(
+  "a read that throws is refused if the cause is a bug, and redirected if it is I/O (%s: %s)",
+  async (error, kind, calls) => {
+    const [onBug, readFailed] = [vi.fn(), vi.fn()];
+    const options = {
+      context: { store: {} },
+      machine: { read: () => Promise.reject(error) },
+      onBug,
+      readFailed,
+    };
+    const state = new AppliedState(options as unknown as AppliedStateOptions);
+    expect(await new Promise((settle) => state.serve(new Uint8Array(), settle))).toMatchObject({ kind });
+    expect([onBug.mock.calls.length, readFailed.mock.calls.length]).toEqual(calls);
+  },
+);

@@ -5,8 +5,8 @@ import { Overlay, type PendingValue } from "../../../replication/partition/overl
 const key = (name: string): Uint8Array => Buffer.from(name);
 const value = (number: number): Uint8Array => Uint8Array.of(number);
 
-describe("the overlay of entries in flight", () => {
-  it("shows the newest effect on each key, including a deletion", () => {
+describe("the leader's in-memory view of writes that are not yet applied", () => {
+  it("shows the newest write to each key, including a deletion", () => {
     const overlay = new Overlay();
     overlay.add(1, [{ key: key("x"), value: value(1) }]);
     overlay.add(2, [
@@ -19,7 +19,7 @@ describe("the overlay of entries in flight", () => {
     expect(overlay.get("z")).toBeUndefined();
   });
 
-  it("shows the last of several effects of one entry on one key", () => {
+  it("shows the last value when one log entry writes the same key twice", () => {
     const overlay = new Overlay();
     overlay.add(1, [
       { key: key("x"), value: value(1) },
@@ -36,7 +36,7 @@ describe("the overlay of entries in flight", () => {
     expect(overlay.size).toBe(0);
   });
 
-  it("forgets everything when the ballot is lost", () => {
+  it("is empty after it is cleared, and can then be used again", () => {
     const overlay = new Overlay();
     overlay.add(1, [{ key: key("x"), value: value(1) }]);
     overlay.clear();
@@ -46,7 +46,7 @@ describe("the overlay of entries in flight", () => {
     expect(overlay.get("x")?.value).toEqual(value(2));
   });
 
-  it("agrees with a list that is searched from its end, however it is pruned", () => {
+  it("returns each key's newest write, as a plain list would, under random adding and pruning", () => {
     const names = fc.array(fc.constantFrom("a", "b", "c", "d"), { maxLength: 3 });
     const step = fc.record({ names, deletes: fc.boolean(), pruneBehind: fc.option(fc.nat(8)) });
     fc.assert(

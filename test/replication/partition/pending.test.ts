@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { Pending } from "../../../replication/partition/pending.js";
 
-it("the pending table agrees with a plain map, and keeps its order", () => {
+it("the table of pending requests behaves like a plain map, and keeps insertion order", () => {
   const step = fc.oneof(
     { weight: 6, arbitrary: fc.record({ add: fc.integer({ min: 1, max: 3 }) }) },
     { weight: 5, arbitrary: fc.record({ take: fc.nat(12) }) },
@@ -41,7 +41,7 @@ it("the pending table agrees with a plain map, and keeps its order", () => {
   );
 });
 
-it("the pending table requires increasing ids, but accepts any id once it is empty", () => {
+it("the table of pending requests requires increasing ids, but accepts any id once it is empty", () => {
   const pending = new Pending<{ readonly name: string }>();
   pending.add(5, { name: "five" });
   expect(() => pending.add(5, { name: "again" })).toThrow("id 5 is not greater than the previous id");
@@ -55,7 +55,7 @@ it("the pending table requires increasing ids, but accepts any id once it is emp
   expect(pending.takeAll()).toEqual([{ name: "one" }]);
 });
 
-it("the pending table stays correct while one entry waits forever and many others come and go", () => {
+it("the table of pending requests stays correct while one waits forever and many others come and go", () => {
   const pending = new Pending<{ readonly id: number }>();
   pending.add(0, { id: 0 });
   for (let id = 1; id <= 1_000; id++) {

@@ -9,7 +9,7 @@ const configuration = (epoch: number, recoveryEpoch?: number): Configuration => 
   ...(recoveryEpoch !== undefined && { recoveryEpoch }),
 });
 
-it("entries keep their recovery epoch, and entries after an unsafe recovery get a new one", () => {
+it("log entries written after a forced recovery from quorum loss get a new epoch; earlier ones keep theirs", () => {
   const consensus = { configuration: configuration(1), lastIndex: 5 };
   const positions = new Positions(consensus);
   const recover = (epoch: number, lastIndex: number): void => {
@@ -27,6 +27,6 @@ it("entries keep their recovery epoch, and entries after an unsafe recovery get 
   expect([30, 31].map((index) => positions.at(index).recoveryEpoch)).toEqual([4, 6]);
 });
 
-it("a replica that starts after an unsafe recovery uses that recovery's epoch in its positions", () => {
+it("a replica that starts after a forced recovery from quorum loss labels entries with that recovery's epoch", () => {
   expect(new Positions({ configuration: configuration(5, 4), lastIndex: 5 }).at(5).recoveryEpoch).toBe(4);
 });

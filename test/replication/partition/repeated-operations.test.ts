@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, it } from "vitest";
 import { decodeResult, encodeCommand, type RegisterCommand } from "../../simulator/log/register-machine.js";
 import { done, Leader, results } from "./lone-leader.js";
 
-describe("a repeated operation (R11)", () => {
+describe("a write that is sent again with the same idempotency id (R11)", () => {
   let leader: Leader;
 
   beforeEach(async () => {
@@ -24,7 +24,7 @@ describe("a repeated operation (R11)", () => {
     expect(leader.consensus.lastIndex).toBe(2);
   });
 
-  it("is refused if the same id comes with a different request", async () => {
+  it("is refused if its content differs from the first request's", async () => {
     leader.add("x", { operationId: "one" });
     const other = leader.submit({ kind: "add", key: "x", value: 2 }, { operationId: "one" });
     await leader.finish();
@@ -33,7 +33,7 @@ describe("a repeated operation (R11)", () => {
     ]);
   });
 
-  it("gets a large result from the log, and has an unknown outcome if the result is gone", async () => {
+  it("gets a large original result from the log, or an unknown outcome if that result is gone", async () => {
     const commandHash = crc32(encodeCommand({ kind: "add", key: "x", value: 1 }));
     const large = new Uint8Array(200).fill(0x20);
     const operations = ["kept", "gone"].map((operationId, i) => ({
@@ -53,7 +53,7 @@ describe("a repeated operation (R11)", () => {
   });
 });
 
-describe("an operation that may have been forgotten (R11)", () => {
+describe("a write that began before the deduplication window (R11)", () => {
   it("is refused with an unknown outcome and not executed, while one that began later is executed", async () => {
     const leader = new Leader();
     await leader.open();
@@ -71,8 +71,8 @@ describe("an operation that may have been forgotten (R11)", () => {
   });
 });
 
-describe("a negative result for a retry (R11)", () => {
-  it("is logged, and is also returned to an attempt that arrives later", async () => {
+describe("a failed condition on a retried write (R11)", () => {
+  it("is recorded in the log, so the delayed first attempt fails too, even if its condition now holds", async () => {
     const leader = new Leader();
     await leader.open();
     const change: RegisterCommand = { kind: "compareAndSet", key: "x", expected: 5, value: 9 };
@@ -91,8 +91,8 @@ describe("a negative result for a retry (R11)", () => {
   });
 });
 
-describe("a transient refusal (R11)", () => {
-  it("is returned to a first attempt, but leaves the outcome of a retry unknown", async () => {
+describe("a temporary rejection of a write (R11)", () => {
+  it("is returned as such to a first attempt, but as an unknown outcome to a retry", async () => {
     const leader = new Leader();
     await leader.open();
     const { lastIndex } = leader.consensus;

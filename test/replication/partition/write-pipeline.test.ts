@@ -18,7 +18,7 @@ describe("a write at the leader", () => {
     expect(results(ends)).toEqual(done(null));
   });
 
-  it("waits until the ballot is open and the entries that it adopted are visible", async () => {
+  it("is queued until a newly elected leader has committed and applied its initial entries", async () => {
     const waiting = new Leader();
     const ends = waiting.add("x");
     expect(waiting.pipeline.waitingCount).toBe(1);
@@ -30,7 +30,7 @@ describe("a write at the leader", () => {
     expect(waiting.pipeline.count).toBe(0);
   });
 
-  it("is evaluated on the effects of those before it, without waiting for them to be committed", async () => {
+  it("sees the effects of earlier writes without waiting for them to be committed", async () => {
     const adds = Array.from({ length: 50 }, () => leader.add("x"));
     await leader.turn();
     expect(leader.consensus.lastIndex).toBe(51);
@@ -39,7 +39,7 @@ describe("a write at the leader", () => {
     expect(adds.map(results)).toEqual(adds.map((_, i) => done(i === 0 ? null : i)));
   });
 
-  it("sees a deletion that is still in flight", async () => {
+  it("sees an earlier deletion that is not yet committed", async () => {
     leader.add("x");
     await leader.finish();
     leader.submit({ kind: "delete", key: "x" });
@@ -48,7 +48,7 @@ describe("a write at the leader", () => {
     expect(results(ends)).toEqual(done(null));
   });
 
-  it("is not fooled by a read of the store that began before the entries ahead of it were applied", async () => {
+  it("sees earlier writes to its item even if its disk read began before they were applied", async () => {
     leader.holdsLoads = true;
     const first = leader.add("x");
     const second = leader.add("x");
@@ -66,7 +66,7 @@ describe("a write at the leader", () => {
     expect([first, second, third, fourth].map(results)).toEqual([null, 1, 2, 3].map((n) => done(n)));
   });
 
-  it("reads the store only for an item that is not in memory", async () => {
+  it("reads from disk only if its item is not in memory", async () => {
     leader.add("x");
     await leader.finish();
     leader.isCached = true;
@@ -80,7 +80,7 @@ describe("a write at the leader", () => {
     expect(leader.loadedKeys).toBe(2);
   });
 
-  it("stays in order behind a write that is still waiting for the store", async () => {
+  it("is not executed before an earlier write that is still waiting for a disk read", async () => {
     leader.holdsLoads = true;
     const slow = leader.add("slow");
     await leader.turn();
@@ -93,7 +93,7 @@ describe("a write at the leader", () => {
     expect([slow, quick].map(results)).toEqual([done(null), done(null)]);
   });
 
-  it("returns a negative result only once everything that it depended on is committed (R7)", async () => {
+  it("reports a failed condition only once the writes that made it fail are committed (R7)", async () => {
     leader.submit({ kind: "put", key: "x", value: 5 });
     const refused = leader.submit({ kind: "compareAndSet", key: "x", expected: 4, value: 6 });
     await leader.turn();
@@ -121,8 +121,8 @@ describe("a write at the leader", () => {
   });
 });
 
-describe("a command that depends on something this node has not learned yet", () => {
-  it("waits without a result until the node has learned it, and does not hold up other commands", async () => {
+describe("a write that arrives before the leader has the metadata needed to evaluate it", () => {
+  it("is held until the metadata arrives, and does not block other writes", async () => {
     const leader = new Leader();
     await leader.open();
     const decodeWrite = leader.machine.decodeWrite.bind(leader.machine);
@@ -140,7 +140,7 @@ describe("a command that depends on something this node has not learned yet", ()
     expect(leader.pipeline.count).toBe(0);
   });
 
-  it("is redirected when its deadline passes or the ballot is lost", async () => {
+  it("is redirected to another node when its deadline passes or the leader steps down", async () => {
     const leader = new Leader();
     await leader.open();
     leader.machine.decodeWrite = () => ({ keys: [], evaluate: () => ({ kind: "tooEarly" }) });
@@ -157,8 +157,8 @@ describe("a command that depends on something this node has not learned yet", ()
   });
 });
 
-describe("losing the ballot (R6, R10)", () => {
-  it("gives proposed writes an unknown outcome, and redirects all others", async () => {
+describe("a leader that loses leadership (R6, R10)", () => {
+  it("reports an unknown outcome for writes that it has proposed, and redirects all other writes", async () => {
     const leader = new Leader();
     await leader.open();
     const proposed = leader.add("x", { operationId: "one" });
@@ -192,7 +192,7 @@ describe("losing the ballot (R6, R10)", () => {
     expect(other.loadedKeys).toBe(loaded + 1);
   });
 
-  it("discards the effects of entries in flight", async () => {
+  it("queues a new write instead of evaluating it on uncommitted entries, and can redirect it", async () => {
     const leader = new Leader();
     await leader.open();
     leader.add("x");
@@ -206,8 +206,8 @@ describe("losing the ballot (R6, R10)", () => {
   });
 });
 
-describe("a write's deadline", () => {
-  it("keeps the write from being executed once it has passed", async () => {
+describe("a write whose deadline passes", () => {
+  it("is not executed if the leader has not started it yet", async () => {
     const leader = new Leader();
     await leader.open();
     leader.nowMs = 100;
@@ -216,7 +216,7 @@ describe("a write's deadline", () => {
     expect(late).toEqual([{ kind: "elsewhere", hint: undefined }]);
   });
 
-  it("redirects a write that was never proposed, and gives a proposed one an unknown outcome", async () => {
+  it("is redirected if it was never proposed, and has an unknown outcome if it was", async () => {
     const leader = new Leader();
     const waiting = leader.add("x", { deadlineMs: 100 });
     leader.pipeline.expire(99);
@@ -233,22 +233,25 @@ describe("a write's deadline", () => {
   });
 });
 
-it.each(["decoded", "evaluated"])("a command that throws while it is %s fails alone", async (step) => {
-  const leader = new Leader();
-  await leader.open();
-  const bug = new Error("a bug");
-  const evaluate = (): never => {
-    throw bug;
-  };
-  const before = leader.add("x");
-  vi.spyOn(leader.machine, "decodeWrite").mockImplementationOnce(
-    step === "decoded" ? evaluate : () => ({ keys: [], evaluate }),
-  );
-  const [poison, after] = [leader.add("x"), leader.add("x")];
-  await leader.finish();
-  expect(poison).toMatchObject([
-    { kind: "refused", error: { code: "InternalServerError", outcome: "unknown" } },
-  ]);
-  expect([results(before), results(after)]).toEqual([done(null), done(1)]);
-  expect([leader.bugs, leader.pipeline.count]).toEqual([[bug], 0]);
-});
+it.each(["decoded", "evaluated"])(
+  "a write that throws while it is being %s fails without affecting the writes around it",
+  async (step) => {
+    const leader = new Leader();
+    await leader.open();
+    const bug = new Error("a bug");
+    const evaluate = (): never => {
+      throw bug;
+    };
+    const before = leader.add("x");
+    vi.spyOn(leader.machine, "decodeWrite").mockImplementationOnce(
+      step === "decoded" ? evaluate : () => ({ keys: [], evaluate }),
+    );
+    const [poison, after] = [leader.add("x"), leader.add("x")];
+    await leader.finish();
+    expect(poison).toMatchObject([
+      { kind: "refused", error: { code: "InternalServerError", outcome: "unknown" } },
+    ]);
+    expect([results(before), results(after)]).toEqual([done(null), done(1)]);
+    expect([leader.bugs, leader.pipeline.count]).toEqual([[bug], 0]);
+  },
+);

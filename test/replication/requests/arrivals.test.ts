@@ -3,7 +3,7 @@ import { Arrivals } from "../../../replication/requests/arrivals.js";
 import { SimulatedClock, Skew } from "../../simulator/world/clock.js";
 import { World } from "../../simulator/world/world.js";
 
-describe("the arrival time of a message that was just read", () => {
+describe("the earliest time at which a message just read from a socket may have arrived", () => {
   let world: World;
   let skew: Skew;
   let clock: SimulatedClock;
@@ -17,11 +17,11 @@ describe("the arrival time of a message that was just read", () => {
     await world.run(10_000);
   });
 
-  it("is now if the process has been running normally", () => {
+  it("is the current time if the process has been running normally", () => {
     expect(arrivals.earliestMs()).toBe(10_000);
   });
 
-  it("may be any time since the process was frozen, for a few more passes of the event loop", async () => {
+  it("is the start of a process freeze, for a short while after the process resumes", async () => {
     clock.pauseUntil(70_000);
     await world.run(70_000);
     for (const passedMs of [0, 100, 200]) {
@@ -33,7 +33,7 @@ describe("the arrival time of a message that was just read", () => {
     expect(arrivals.suspensions).toBe(0);
   });
 
-  it("may be as early as the wall clock suggests after the machine was suspended", async () => {
+  it("is moved back by the length of a machine suspension, detected as a jump of the wall clock", async () => {
     skew.wallOffsetMs += 3_600_000;
     await world.run(10_100);
     expect(arrivals.earliestMs()).toBeLessThan(10_000 - 3_500_000);

@@ -51,7 +51,7 @@ describe("a request at the leader", () => {
     ["a failed condition", failing, {}],
     ["a retry", put(2), { operationId: "op", retry: true }],
   ])(
-    "settles by its deadline when an entry that it depends on is not committed: %s",
+    "does not hang when the log entry that it depends on is never committed: %s",
     async (_, command, options) => {
       hangDisksOfOthers();
       n1.write(0, put(2), { operationId: "op" }).catch(() => undefined);
@@ -81,7 +81,7 @@ describe("a request at the leader", () => {
     ["a write", () => n1.write(0, put(2), {})],
     ["a failed condition", () => n1.write(0, failing, {})],
     ["a strong read", () => n1.read(0, encodeRead(["x"]), { consistency: "strong" })],
-  ])("settles when the node stops: %s", async (_, begin) => {
+  ])("does not hang if the node stops while it is pending: %s", async (_, begin) => {
     for (const other of ["n2", "n3"]) cluster.network.cut(other, "n1", true);
     const requests = [begin()];
     await world.run(world.nowMs + 20);
@@ -95,7 +95,7 @@ describe("a request at the leader", () => {
   it.each([
     ["a write", () => n1.write(0, put(2), {})],
     ["a strong read", () => n1.read(0, encodeRead(["x"]), { consistency: "strong" })],
-  ])("settles when it starts after the node has stopped: %s", async (_, begin) => {
+  ])("does not hang if it is made after the node has stopped: %s", async (_, begin) => {
     await Promise.all([n1.stop(), world.run(world.nowMs + 1_000)]);
     expect(await endOf(begin(), 60_000)).toBeDefined();
   });

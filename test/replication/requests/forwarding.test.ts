@@ -43,8 +43,8 @@ interface Asked {
 const reply = ({ forward }: Asked, result: AttemptResult, leader?: string): ForwardReply =>
   replyOf(forward, result, leader);
 
-describe("a forwarded request", () => {
-  it("has the same result as at the node that ran it", () => {
+describe("a request forwarded to another node", () => {
+  it("returns the same result that the other node produced", () => {
     const refusal = new CoveyError("ThrottlingException", "too much");
     const results: AttemptResult[] = [
       { kind: "done", result: Uint8Array.of(7), index: 3 },
@@ -62,7 +62,7 @@ describe("a forwarded request", () => {
     }
   });
 
-  it("keeps the code and the outcome of a refusal", () => {
+  it("that is refused keeps the error code and the indication that it had no effect", () => {
     const node = new Asking();
     const asked = node.ask("write");
     const error = new CoveyError("IdempotentParameterMismatchException", "another request");
@@ -82,7 +82,7 @@ describe("a forwarded request", () => {
     expect(node.forwarding.leaderOf(0)).toBeUndefined();
   });
 
-  it("is settled once, and only by the node that was asked", () => {
+  it("takes only the first reply, and only from the node that it was sent to", () => {
     const node = new Asking();
     const asked = node.ask("write");
     node.forwarding.onReply("c", reply(asked, { kind: "done", result: Uint8Array.of(1) }));
@@ -93,7 +93,7 @@ describe("a forwarded request", () => {
     expect(asked.ends).toEqual([{ kind: "done", result: Uint8Array.of(2), index: 0 }]);
   });
 
-  it("whose link breaks has an unknown outcome if it is a write, and is redirected if it is a read", () => {
+  it("whose connection breaks has an unknown outcome if it is a write, and is rerouted if it is a read", () => {
     const node = new Asking({ forwardsMax: 1 });
     const write = node.ask("write");
     const read = node.ask("read");
@@ -115,8 +115,8 @@ describe("a forwarded request", () => {
   });
 });
 
-describe("all forwarded requests", () => {
-  it("are bounded in number", () => {
+describe("the requests that a node forwards to other nodes", () => {
+  it("are limited in how many can be in flight", () => {
     const node = new Asking({ forwardsMax: 2 });
     node.ask("read");
     expect(node.forwarding.isFull).toBe(false);
@@ -126,7 +126,7 @@ describe("all forwarded requests", () => {
     expect(node.forwarding.isFull).toBe(false);
   });
 
-  it("have different ids after a restart, so a reply meant for the previous run settles nothing", () => {
+  it("get different ids after a restart, so a late reply to a request from before it is ignored", () => {
     const [before, after] = [new Asking({ boot: 1 }), new Asking({ boot: 2 })];
     const asked = before.ask("write");
     const { ends } = after.ask("write");

@@ -74,7 +74,7 @@ const REFUSALS: readonly (readonly [string, string, () => Promise<Refusing>])[] 
   ],
 ];
 
-describe.each(REFUSALS)("a write refused by %s", (_, code, refusing) => {
+describe.each(REFUSALS)("a write that is refused because of %s", (_, code, refusing) => {
   async function refusal(attempt: WriteOptions): Promise<unknown> {
     const { world, driver, options } = await refusing();
     const written = driver.write(0, put(3), { ...attempt, ...options });
@@ -87,18 +87,18 @@ describe.each(REFUSALS)("a write refused by %s", (_, code, refusing) => {
   it.each([
     ["first attempt", FIRST],
     ["write without an id", NAMELESS],
-  ])("certainly has no effect when it is a %s", async (_name, attempt) => {
+  ])("is reported as having had no effect if it is a %s", async (_name, attempt) => {
     expect(await refusal(attempt)).toMatchObject({ code, outcome: "none" });
   });
 
-  it("has an unknown outcome when it is a retry, and the error says what refused it", async () => {
+  it("is reported with an unknown outcome and the refusal as its cause if it is a retry", async () => {
     const error = await refusal(RETRY);
     expect(error).toMatchObject({ code: "InternalServerError", outcome: "unknown", cause: { code } });
     expect((error as CoveyError).message).toContain(((error as CoveyError).cause as CoveyError).message);
   });
 });
 
-test("a retry that the state machine transiently refuses gets its reply immediately", async () => {
+test("a retried write that the leader rejects temporarily fails at once, with an unknown outcome", async () => {
   let evaluations = 0;
   const machine = new RegisterMachine();
   const decodeWrite = machine.decodeWrite.bind(machine);
@@ -125,7 +125,7 @@ test("a retry that the state machine transiently refuses gets its reply immediat
   expect(evaluations).toBe(1);
 });
 
-test("a retry that reuses an id for a different request is refused permanently", async () => {
+test("a retry that reuses an idempotency id for a different request is refused permanently", async () => {
   const { world, cluster } = await clusterOf(1);
   const { driver } = cluster.nodes[0]!;
   await world.within(2_000, driver.write(0, put(2), FIRST));

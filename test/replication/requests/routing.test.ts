@@ -25,13 +25,13 @@ describe("routing a write or a strong read", () => {
     expect(leaderOf(configuration, "a", view("x", "d"))).toBeUndefined();
   });
 
-  it("may pick a new replica while a partition moves", () => {
+  it("may pick a voter of the new replica set during joint consensus", () => {
     const joint = { ...configuration, voters: [["a"], ["e"]] };
     expect(leaderOf(joint, undefined, view("x", "e"))).toBe("e");
   });
 });
 
-describe("routing an eventual read", () => {
+describe("routing an eventually consistent read", () => {
   const random = new SeededRandom(1);
   const nobody = new Set<string>();
 
@@ -39,14 +39,14 @@ describe("routing an eventual read", () => {
     expect(anyReplicaOf(configuration, view("b", "a", "c"), random, nobody)).toBe("b");
   });
 
-  it("picks any reachable replica, and all of them over time", () => {
+  it("otherwise spreads reads over all reachable voting replicas", () => {
     const targets = Array.from({ length: 50 }, () =>
       anyReplicaOf(configuration, view("x", "a", "c", "d"), random, nobody),
     );
     expect(new Set(targets)).toEqual(new Set(["a", "c"]));
   });
 
-  it("avoids the replicas that could not serve the read, including this node", () => {
+  it("skips replicas that have already failed to serve the read, even this node", () => {
     expect(anyReplicaOf(configuration, view("b", "a", "c"), random, new Set(["b", "a"]))).toBe("c");
     expect(anyReplicaOf(configuration, view("b"), random, new Set(["b"]))).toBeUndefined();
   });

@@ -53,8 +53,8 @@ const put = (key: string, expectedVersion: number, text = key): SystemChange => 
   value: Buffer.from(text),
 });
 
-describe("a change of the system group", () => {
-  it("stores records under the index of its entry", async () => {
+describe("a write to the replicated cluster metadata", () => {
+  it("stores each record with the write's log index as its version", async () => {
     const group = new SystemGroupByHand();
     expect(await group.change(put("topology", 0, "one"))).toBe(1);
     expect(await group.change(put("table/x", 0))).toBe(2);
@@ -76,7 +76,7 @@ describe("a change of the system group", () => {
     expect(await group.names()).toEqual(["a", "b"]);
   });
 
-  it("deletes a record, which then counts as never seen", async () => {
+  it("can delete a record, which can then be created again as if it had never existed", async () => {
     const group = new SystemGroupByHand();
     await group.change(put("a", 0));
     expect(await group.change({ key: "a", expectedVersion: 1 })).toBe(2);
@@ -91,7 +91,7 @@ describe("a change of the system group", () => {
     expect(await readAll(group.view)).toMatchObject([{ key: "a", version: 1, value: new Uint8Array() }]);
   });
 
-  it("prefixes a value with a counter's next number, even while others draw numbers", async () => {
+  it("can prefix each value with the next number of a shared counter, without gaps or repeats", async () => {
     const group = new SystemGroupByHand();
     const numbered = (key: string): SystemChange => ({ ...put(key, 0), numberedBy: "count" });
     await group.change(put("count", 0, "41"));
@@ -104,7 +104,7 @@ describe("a change of the system group", () => {
     expect(records.get("count")!.toString()).toBe("44");
   });
 
-  it("advances the index of the last change, which a read returns", async () => {
+  it("that succeeds advances the metadata's last-change index, and a refused one does not", async () => {
     const group = new SystemGroupByHand();
     const read = async (): Promise<number | undefined> =>
       decodeOutcome(await group.machine.read(new Uint8Array(), group.view));
@@ -116,8 +116,8 @@ describe("a change of the system group", () => {
   });
 });
 
-describe("a copy of the system group", () => {
-  it("takes changed and deleted records from an entry's effects, and skips the bookkeeping rows", () => {
+describe("a node's copy of the cluster metadata", () => {
+  it("gets the changed and deleted records from a log entry, without internal bookkeeping rows", () => {
     const changes = [put("table/ä", 0), { key: "gone", expectedVersion: 0 }];
     const evaluation = new SystemMachine().decodeWrite(encodeChanges(changes)).evaluate({
       values: [],
@@ -131,7 +131,7 @@ describe("a copy of the system group", () => {
     ]);
   });
 
-  it("is read whole when it has more records than one scan takes", async () => {
+  it("is loaded completely even if it has more records than one scan page holds", async () => {
     const group = new SystemGroupByHand();
     const names = Array.from({ length: 2_001 }, (_, i) => `r${String(i).padStart(4, "0")}`);
     await group.change(...names.map((name) => put(name, 0)));

@@ -17,17 +17,17 @@ function groupWith(conflicts: number) {
   return { group: group as SystemGroup, calls };
 }
 
-it("refreshes before every attempt, and retries after a conflict", async () => {
+it("a metadata transaction rereads the metadata before every attempt, and retries after a conflict", async () => {
   const { group, calls } = groupWith(1);
   expect(await transact(group, LIMIT, () => group.compareAndSet([]))).toBe(7);
   expect(calls).toEqual(["refresh", "write", "refresh", "write"]);
 });
 
-it("treats false as a result, not as a conflict", async () => {
+it("a metadata transaction whose callback returns false returns that, and does not see it as a conflict", async () => {
   expect(await transact(groupWith(0).group, LIMIT, async () => false)).toBe(false);
 });
 
-it("throttles the caller after too many conflicts", async () => {
+it("a metadata transaction fails with ThrottlingException after too many conflicts", async () => {
   const { group } = groupWith(LIMIT.attemptsMax);
   await expect(transact(group, LIMIT, () => group.compareAndSet([]))).rejects.toMatchObject({
     code: "ThrottlingException",
@@ -35,7 +35,7 @@ it("throttles the caller after too many conflicts", async () => {
   });
 });
 
-it("tries to commit a plan 32 times", async () => {
+it("a conflicting metadata update is attempted 32 times, and then fails with ThrottlingException", async () => {
   const plan = () => [{ key: "a", expectedVersion: 0 }];
   expect(await commitPlan(groupWith(31).group, plan)).toBe(true);
   await expect(commitPlan(groupWith(32).group, plan)).rejects.toMatchObject({ code: "ThrottlingException" });

@@ -3,8 +3,8 @@ import { FlippedBits } from "./flipped-bits.js";
 
 const key = Uint8Array.of(1);
 
-describe("the simulator's flipped bits", () => {
-  it("are tracked with the row's original value, even after a second flip", () => {
+describe("the simulator's record of injected bit flips", () => {
+  it("remembers a row's original value, even after a second flip", () => {
     const flips = new FlippedBits();
     const original = Uint8Array.of(0, 0);
     const once = flips.flip("a", 0, { key, value: original }, { kind: "silent", position: 0 });
@@ -14,7 +14,7 @@ describe("the simulator's flipped bits", () => {
     expect(flips.originalOf(0, { key, value: twice })).toEqual(original);
   });
 
-  it("leave a row that counts as intact if they are flipped back", () => {
+  it("counts a row as intact again if the same bit is flipped back", () => {
     const flips = new FlippedBits();
     const original = Uint8Array.of(0, 0);
     const once = flips.flip("a", 0, { key, value: original }, { kind: "silent", position: 0 });

@@ -34,7 +34,7 @@ describe("the row cache", () => {
     return rows === MISS ? MISS : rows.map(({ key }) => Buffer.from(key).toString());
   }
 
-  it("does not cache rows that a transfer fills in, and invalidates their old entries", async () => {
+  it("does not cache rows bulk-loaded from a snapshot, and invalidates what it had cached for their keys", async () => {
     const { store } = underTest(ROOMY_CACHE_BYTES);
     await store.write([put(0, "a", "old"), put(1, "a", "other")], NOW);
     await store.get(0, bytes("b"));
@@ -61,7 +61,7 @@ describe("the row cache", () => {
     expect(store.cache.stats).toMatchObject({ hits: 2, misses: 1, evictions: 0 });
   });
 
-  it("merges ranges that were read, and keeps them up to date through writes", async () => {
+  it("merges adjacent scanned key ranges, and keeps them up to date on writes", async () => {
     const { store } = underTest(ROOMY_CACHE_BYTES);
     await store.write([put(0, "a1", ""), put(0, "a3", ""), put(0, "a5", "")], NOW);
     await store.scan(0, { gte: bytes("a"), lt: bytes("b"), limit: 2 });
@@ -71,7 +71,7 @@ describe("the row cache", () => {
     expect(cachedKeys(store, "a", "b")).toEqual(["a3", "a4", "a5"]);
   });
 
-  it("evicts a range when it has too many keys", async () => {
+  it("evicts a scanned key range once writes have added too many keys to it", async () => {
     const { store } = underTest(ROOMY_CACHE_BYTES);
     const range = { gte: bytes("a"), lt: bytes("b"), limit: 100 };
     await store.scan(0, range);
@@ -80,7 +80,7 @@ describe("the row cache", () => {
     expect(cachedKeys(store, "a", "b")).toBe(MISS);
   });
 
-  it("does not cache other record kinds, other families, scans of many collections, or snapshots", async () => {
+  it("does not cache log records, node-local data, scans across item collections, or snapshot reads", async () => {
     const { store, disk } = underTest(ROOMY_CACHE_BYTES);
     await disk.write([put(0, "a1", "1")], NOW);
     await store.write([put(0, "L1", "1"), put(store.nodeFamily, "a", "1")], NOW);
@@ -89,14 +89,14 @@ describe("the row cache", () => {
     expect(store.cache.stats.bytes).toBe(0);
   });
 
-  it("loses nothing when a range of another kind or family is deleted", async () => {
+  it("keeps a cached row when a range of log records or of another column family is deleted", async () => {
     const { store } = underTest(ROOMY_CACHE_BYTES);
     const trim = { family: 0, key: bytes("L1"), end: bytes("L9") };
     await store.write([put(0, "a", "1"), trim, { family: 1, key: bytes("a"), end: bytes("z") }], NOW);
     expect(store.cache.get(0, bytes("a"))).toEqual(bytes("1"));
   });
 
-  it("admits frequently used rows when it is full, and keeps them through a flood of others", async () => {
+  it("admits frequently read rows when it is full, and keeps them through a flood of other rows", async () => {
     const budgetBytes = 256 * 1_024;
     const { store } = underTest(budgetBytes);
     const rows = (name: string, length: number) =>

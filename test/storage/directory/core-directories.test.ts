@@ -24,7 +24,7 @@ async function runNodeIn(name: string, { retires = false, clusterId = "c" } = {}
   return directory.path;
 }
 
-it("finds the first core's node in the root folder, and keeps the other cores when it starts over", async () => {
+it("with one node per CPU core, resetting the first node's data directory keeps the others' subfolders", async () => {
   await runNodeIn("", { retires: true });
   const path = await runNodeIn("core-2");
   await runNodeIn("");
@@ -34,12 +34,12 @@ it("finds the first core's node in the root folder, and keeps the other cores wh
   ]);
 });
 
-it("refuses a directory with somebody else's files", async () => {
+it("the search for per-core data directories refuses a folder that contains unrelated files", async () => {
   writeFileSync(join(root, "notes.txt"), "");
   await expect(findCoreDirectories(root)).rejects.toThrow("it contains notes.txt");
 });
 
-it("refuses nodes of two clusters, which would share one DynamoDB port", async () => {
+it("the per-core data directories of one machine may not belong to different clusters", async () => {
   await runNodeIn("core-1");
   await runNodeIn("core-2", { clusterId: "other" });
   await expect(findCoreDirectories(root)).rejects.toThrow(
@@ -47,18 +47,18 @@ it("refuses nodes of two clusters, which would share one DynamoDB port", async (
   );
 });
 
-it("refuses a copy of a node's directory, which could decommission the original", async () => {
+it("a per-core data directory that is a copy of another one is refused", async () => {
   cpSync(await runNodeIn("core-1"), join(root, "core-2"), { recursive: true });
   await expect(findCoreDirectories(root)).rejects.toThrow(/core-2 belongs to the same node as .*core-1/);
 });
 
-it("deletes a directory only if its node has handed over all its data", async () => {
+it("a per-core data directory is deleted only if its node has been decommissioned", async () => {
   const paths = [await runNodeIn("core-2"), await runNodeIn("core-3", { retires: true })];
   expect(await Promise.all(paths.map(removeIfRetired))).toEqual([false, true]);
   expect(paths.map(existsSync)).toEqual([true, false]);
 });
 
-it("only empties a directory that is a mount point", async () => {
+it("a decommissioned node's data directory is emptied instead of deleted if it is a mount point", async () => {
   const path = await runNodeIn("core-2", { retires: true });
   writeFileSync(join(path, "data"), "");
   vi.mocked(rm).mockImplementation(async (target, options) => {

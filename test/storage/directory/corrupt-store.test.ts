@@ -22,7 +22,7 @@ let directory: string;
 beforeEach(async () => (directory = await makeDirectory()));
 afterEach(() => removeDirectory(directory));
 
-it("corruption found by a compaction is recorded with RocksDB's message, and blocks the next open", async () => {
+it("corruption found by a compaction is recorded with RocksDB's message, and the store then refuses to open", async () => {
   await fill(0);
   // Reopening flushes the write to an SST file.
   await (await openStore(directory)).close();
@@ -46,7 +46,7 @@ it("corruption found by a compaction is recorded with RocksDB's message, and blo
   expect(existsSync(join(directory, "rocksdb.corrupt"))).toBe(false);
 });
 
-it("a corrupt store that was set aside survives setting aside another, even if a crash repeats that", async () => {
+it("moving a corrupt database aside keeps one moved aside earlier, even if the move is repeated", async () => {
   for (let i = 0; i < 2; i++) {
     await (await openStore(directory)).close();
     markCorrupt(directory, "for a reason");

@@ -30,7 +30,7 @@ describe("a data directory", () => {
     });
   }
 
-  it("gets an identity when it is created, and keeps it", async () => {
+  it("gets a node id and a store id when it is created, and keeps them when reopened", async () => {
     const made = await open();
     const { nodeId, storeId } = made;
     expect(nodeId).toMatch(/^[0-9a-f]{16}$/);
@@ -43,7 +43,7 @@ describe("a data directory", () => {
     await again.close();
   });
 
-  it("takes its node id from the key that it is created with, and refuses another key", async () => {
+  it("derives its node id from the node's key pair, and refuses to open if that key is replaced", async () => {
     const made = await open({ newKey: () => NodeKey.create() });
     expect(made.key?.nodeId).toBe(made.nodeId);
     await made.close();
@@ -58,7 +58,7 @@ describe("a data directory", () => {
     }
   });
 
-  it("is emptied and gets a new node id after it is retired, even if the next start is interrupted", async () => {
+  it("is emptied and gets a new node id after decommissioning, even if the next start is interrupted", async () => {
     const first = await open();
     await first.joinCluster({ clusterId: "c", partitionCount: 8, clusterVersion: 1 });
     await mkdir(first.storePath);
@@ -75,7 +75,7 @@ describe("a data directory", () => {
     await second.close();
   });
 
-  it("counts its boots, including runs that were killed", async () => {
+  it("counts how often it was opened, including by processes that were killed", async () => {
     const counts: number[] = [];
     for (let i = 0; i < 3; i++) {
       const directory = await open();
@@ -86,7 +86,7 @@ describe("a data directory", () => {
     expect(counts).toEqual([1, 2, 3]);
   });
 
-  it("syncs the new boot count and its directory entry before startup continues", async () => {
+  it("syncs its incremented start counter to disk, file and folder, before startup continues", async () => {
     const synced: string[] = [];
     const directory = await open({
       fileSync: {
@@ -102,7 +102,7 @@ describe("a data directory", () => {
     await directory.close();
   });
 
-  describe("with cluster versions", () => {
+  describe("across upgrades and downgrades", () => {
     const build = (release: string, min: number, max: number) => ({
       build: { release, supported: { min, max } },
     });
@@ -127,7 +127,7 @@ describe("a data directory", () => {
       expect(await readFile(join(path, "covey.json"), "utf8")).toBe(before);
     });
 
-    it("refuses a release that has dropped its version until the upgrade is finished", async () => {
+    it("refuses a release that no longer supports its cluster version, until the pending upgrade is finished", async () => {
       await run(NEW, (directory) => directory.joinCluster(CLUSTER));
       await run(NEW, (directory) => directory.raiseMinimum(2));
       await expect(open(LATER)).rejects.toThrow("covey upgrade finish");
@@ -135,7 +135,7 @@ describe("a data directory", () => {
       expect(await run(LATER)).toEqual({ current: 2, minimum: 2, release: "2.0.0" });
     });
 
-    it("never lowers a version, even when two changes overlap", async () => {
+    it("never lowers its recorded cluster version, even when two updates of it overlap", async () => {
       await run(NEW, (directory) => directory.joinCluster(CLUSTER));
       await run(NEW, (directory) => Promise.all([directory.recordVersion(2), directory.raiseMinimum(2)]));
       expect(await run(NEW, (directory) => directory.joinCluster(CLUSTER))).toMatchObject({
@@ -144,7 +144,7 @@ describe("a data directory", () => {
       });
     });
 
-    it("does not join a cluster that is too new", async () => {
+    it("does not join a cluster whose version is newer than the running release supports", async () => {
       const tryToJoin = (directory: DataDirectory) =>
         expect(directory.joinCluster({ ...CLUSTER, clusterVersion: 2 })).rejects.toMatchObject({
           code: "UnsupportedVersion",
@@ -152,13 +152,13 @@ describe("a data directory", () => {
       expect(await run(OLD, tryToJoin)).toBeUndefined();
     });
 
-    it("lets any release empty it once it is retired", async () => {
+    it("can be reset by an otherwise incompatible release once its node is decommissioned", async () => {
       await run(OLD, (directory) => Promise.all([directory.joinCluster(CLUSTER), directory.retire()]));
       expect(await run(LATER)).toBeUndefined();
     });
   });
 
-  it("remembers its cluster, and refuses another one", async () => {
+  it("remembers which cluster it belongs to, and refuses to join another one", async () => {
     const cluster = { clusterId: "c1", partitionCount: 128 };
     const directory = await open();
     await directory.joinCluster({ ...cluster, clusterVersion: 1 });
@@ -194,7 +194,7 @@ describe("a data directory", () => {
     await expect(open()).rejects.toThrow("thesis.txt");
   });
 
-  it("can be created in the root of a file system, or over an interrupted format", async () => {
+  it("can be created in a folder that has only lost+found and leftovers of an interrupted creation", async () => {
     await mkdir(join(path, "lost+found"), { recursive: true });
     await mkdir(join(path, "lock"));
     await writeFile(join(path, "covey.json.new"), '{"format":');
@@ -213,7 +213,7 @@ describe("a data directory", () => {
     expect(await readFile(file, "utf8")).toBe(newer);
   });
 
-  it("is refused when its identity cannot be read", async () => {
+  it("is refused as corrupt when its identity file cannot be parsed", async () => {
     await (await open()).close();
     for (const text of ["", "{", `{"format":${DATA_FORMAT}}`, `{"format":${DATA_FORMAT},"nodeId":7}`]) {
       await writeFile(join(path, "covey.json"), text);
@@ -231,7 +231,7 @@ describe("a data directory", () => {
     await expect(open({ path: "/proc/covey/data" })).rejects.toMatchObject({ code: "DirectoryNotWritable" });
   });
 
-  it("remembers that its store may have lost writes, until it is trusted again", async () => {
+  it("keeps the mark that it may have lost writes across restarts, until the mark is cleared", async () => {
     let directory = await open();
     await directory.distrust("first reason");
     await directory.distrust("second reason");
@@ -245,14 +245,14 @@ describe("a data directory", () => {
     await directory.close();
   });
 
-  it("distrusts a store that ran with os durability when the machine stopped", async () => {
+  it("is marked as possibly missing writes if it ran without fsync and the machine crashed", async () => {
     await (await open({ durability: "os" })).abandon();
     const directory = await open({ durability: "os", machineBoot: async () => "boot 2" });
     expect(directory.distrusted).toContain("durability os");
     await directory.close();
   });
 
-  it("distrusts a store that ran with os durability if the system provides no boot id", async () => {
+  it("is marked as possibly missing writes if killed without fsync and a reboot cannot be ruled out", async () => {
     const unknown = { durability: "os", machineBoot: async () => undefined } as const;
     await (await open(unknown)).abandon();
     const directory = await open(unknown);
@@ -260,7 +260,7 @@ describe("a data directory", () => {
     await directory.close();
   });
 
-  it("trusts a store after a killed process, an orderly stop, or with fsync", async () => {
+  it("is not marked as missing writes after a process kill, a clean stop, or a machine crash with fsync", async () => {
     await (await open({ durability: "os" })).abandon();
     await (await open({ durability: "os" })).close();
     await (await open({ durability: "os", machineBoot: async () => "boot 2" })).close();

@@ -66,7 +66,7 @@ afterEach(async () => {
   await removeDirectory(directory);
 });
 
-it("reports how long the disk has been unresponsive, and resets when it responds", async () => {
+it("the disk health check reports how long its test write has hung, and zero once it completes", async () => {
   expect(heartbeat.silentMs).toBe(0);
   await bench.beat();
   bench.nowMs += 4_000;
@@ -78,7 +78,7 @@ it("reports how long the disk has been unresponsive, and resets when it responds
   expect(heartbeat.silentMs).toBe(10);
 });
 
-it("reports a failure once, and treats a full disk as responsive", async () => {
+it("the disk health check reports an I/O error as a failure, but not a full disk", async () => {
   await bench.beat();
   await bench.respond(Object.assign(new Error("no space left on device"), { code: "ENOSPC" }));
   expect(bench.failures).toEqual([]);
@@ -89,7 +89,7 @@ it("reports a failure once, and treats a full disk as responsive", async () => {
   expect(heartbeat.silentMs).toBe(0);
 });
 
-it("the disk heartbeat fails to start in a directory that is not writable", async () => {
+it("the disk health check fails to start in a directory that is not writable", async () => {
   const options = { directory: `${directory}/missing`, clock: bench.clock, onFailure: () => undefined };
   await expect(DiskHeartbeat.start(options)).rejects.toMatchObject({ code: "DirectoryNotWritable" });
 });

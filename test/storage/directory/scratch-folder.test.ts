@@ -25,7 +25,7 @@ async function setUp() {
   return { directory, scratch: new ScratchFolder(directory), paths };
 }
 
-it("a scratch file reads back its blocks, and is encrypted on disk", async () => {
+it("a temporary file returns the blocks written to it, and is encrypted on disk", async () => {
   const { scratch, paths } = await setUp();
   const file = await scratch.write(blocks());
   expect(await textsOf(file.read())).toEqual(BLOCKS);
@@ -35,7 +35,7 @@ it("a scratch file reads back its blocks, and is encrypted on disk", async () =>
 });
 
 it.each([0, 2, 4 + 40 + BLOCKS[0]!.length, 1_000])(
-  "detects a scratch file that was truncated to %i bytes",
+  "reading a temporary file that was truncated to %i bytes reports it as damaged",
   async (length) => {
     const { scratch, paths } = await setUp();
     const file = await scratch.write(blocks());
@@ -44,7 +44,7 @@ it.each([0, 2, 4 + 40 + BLOCKS[0]!.length, 1_000])(
   },
 );
 
-it("leaves no scratch file after a failure, and deletes those of an earlier run", async () => {
+it("a failed write leaves no temporary file behind, and those of an earlier run are deleted", async () => {
   const { directory, scratch, paths } = await setUp();
   await scratch.write(blocks());
   await writeFile(join(directory, "scratch", "left over"), "");

@@ -18,7 +18,7 @@ import {
 
 const STEPS_MAX = 4;
 
-describe("checkStore", () => {
+describe("comparing a store's id and open count (generation) with the node's own record", () => {
   it.each([
     ["sound", undefined, 0],
     ["missing", undefined, 3],
@@ -27,18 +27,21 @@ describe("checkStore", () => {
     ["sound", { storeId: "mine", generation: 4 }, 3],
     ["foreign", { storeId: "theirs", generation: 9 }, 3],
     ["foreign", { storeId: "theirs", generation: 9 }, 0],
-  ] as const)("reports a store as %s: %j, with generation %d on record", (finding, found, generation) => {
-    expect(checkStore(found, { storeId: "mine", generation })).toBe(finding);
-  });
+  ] as const)(
+    "reports the store as %s if it holds %j and the node recorded generation %d",
+    (finding, found, generation) => {
+      expect(checkStore(found, { storeId: "mine", generation })).toBe(finding);
+    },
+  );
 });
 
-it("reads back the store generation record that it wrote", () => {
+it("the record of a store's id and open count (generation) survives encoding and decoding", () => {
   const record = { storeId: "0123456789abcdef", generation: 2 ** 40 };
   expect(decodeGeneration(encodeGeneration(record))).toEqual(record);
 });
 
-describe("a store that is opened", () => {
-  it("is found sound on every reopen", async () => {
+describe("the startup check for a lost or rolled-back store", () => {
+  it("passes an intact store on every restart", async () => {
     const node = new Node();
     for (let i = 1; i <= 3; i++) {
       expect(await node.open()).toBe("sound");
@@ -47,7 +50,7 @@ describe("a store that is opened", () => {
     expect(node.distrusted).toBeUndefined();
   });
 
-  it("is not wrongly distrusted, at whatever step an open is killed", async () => {
+  it("raises no false alarm, at whatever step earlier startups were killed", async () => {
     for (let first = 0; first < STEPS_MAX; first++) {
       for (let second = 0; second < STEPS_MAX; second++) {
         const node = new Node();
@@ -60,7 +63,7 @@ describe("a store that is opened", () => {
   });
 
   it.each(["missing", "older"] as const)(
-    "is distrusted when it is %s, at whatever step the open that detects this is killed",
+    "flags a store that is %s, even if the startup that first detects this is killed at any step",
     async (finding) => {
       for (let steps = 0; steps < STEPS_MAX; steps++) {
         const node = new Node();
@@ -78,7 +81,7 @@ describe("a store that is opened", () => {
     },
   );
 
-  it("is left untouched if it belongs to another node", async () => {
+  it("flags a store that belongs to another node, and does not modify it", async () => {
     const node = new Node();
     await writeGeneration(node.store, "theirs", 7);
     const before = node.store.rowsNow(node.store.nodeFamily, EVERYTHING);
@@ -87,7 +90,7 @@ describe("a store that is opened", () => {
     expect(node.store.rowsNow(node.store.nodeFamily, EVERYTHING)).toEqual(before);
   });
 
-  it("is taken as it is when an operator accepts the loss", async () => {
+  it("passes an emptied store if an operator has accepted the data loss", async () => {
     const node = new Node();
     await node.open();
     node.store = node.emptyStore();

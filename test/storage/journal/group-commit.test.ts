@@ -24,7 +24,7 @@ beforeEach(async () => {
 });
 
 describe("group commit", () => {
-  it("makes a group of writes durable with one record, and batches later writes into the next", async () => {
+  it("makes concurrent writes durable with one journal record, and batches later ones into the next", async () => {
     write("a", "durable");
     write("b", "durable");
     write("visible", "visible");
@@ -39,7 +39,7 @@ describe("group commit", () => {
     expect(disk.begun).toEqual({ journal: 2, apply: 0, sync: 0 });
   });
 
-  it("takes a checkpoint for a group that is too large for the journal", async () => {
+  it("makes a write that is too large for the journal durable by syncing the database instead", async () => {
     write("large", "durable", "v".repeat(10_000));
     await disk.end("apply");
     expect(log).toEqual([]);
@@ -51,7 +51,7 @@ describe("group commit", () => {
     expect(disk.begun.journal).toBe(1);
   });
 
-  it("resolves a write that only waits to be applied, without a sync", async () => {
+  it("completes a write that need not be durable once the database has it, without a sync", async () => {
     write("a", "applied");
     await disk.end("sync");
     expect(log).toEqual([]);
@@ -60,7 +60,7 @@ describe("group commit", () => {
     expect(disk.begun).toEqual({ journal: 0, apply: 1, sync: 0 });
   });
 
-  it("serves reads without applying anything", async () => {
+  it("serves reads of buffered writes without first flushing them to the database", async () => {
     write("a", "visible");
     const { behind } = disk.commit;
     expect(await behind.get(0, bytes("a"))).toEqual(bytes("v"));
@@ -68,7 +68,7 @@ describe("group commit", () => {
     expect(await behind.scan(0, { gte: bytes("b"), lt: bytes("c"), limit: 1 })).toEqual([]);
   });
 
-  it("keeps apart keys that have the same hash", async () => {
+  it("returns the right value for each of two buffered keys with the same hash", async () => {
     const keys = ["key41419", "key137002"];
     for (const key of keys) write(key, "visible", key);
     const reads = Promise.all(keys.map((key) => disk.commit.behind.get(0, bytes(key))));
@@ -88,7 +88,7 @@ describe("group commit", () => {
     expect(log).toEqual([...keys, "last"]);
   });
 
-  it("frees applied writes while a sync stalls, and makes later writes wait for a checkpoint", async () => {
+  it("frees the memory of applied writes while a database sync stalls; later durable writes wait for a sync", async () => {
     const value = Buffer.alloc(1024 * 1024);
     const held: WeakRef<object>[] = [];
     for (let i = 0; i < 40; i++) {
@@ -112,7 +112,7 @@ describe("group commit", () => {
   });
 
   it.each(["journal", "apply", "sync"] as const)(
-    "fails permanently, without retrying, when %s fails",
+    "fails all pending and later writes, without retrying, after an I/O error in its %s step",
     async (kind) => {
       write("syncing", "durable");
       disk.commit.checkpointSoon();

@@ -15,7 +15,7 @@ const SEEDS = IS_LONG ? 1_000 : 40;
 const RUNS = 4;
 const STEPS = 150;
 
-it("recovers every durable write after a power cut at any step, and reads see buffered writes", async () => {
+it("the journal recovers every durable write after a power cut at any step of a random workload", async () => {
   let records = 0;
   for (let seed = SEED; seed < SEED + SEEDS; seed++) {
     let image: Image | undefined;
@@ -31,7 +31,7 @@ it("recovers every durable write after a power cut at any step, and reads see bu
   expect(records / SEEDS / RUNS).toBeGreaterThan(8);
 });
 
-it("reports no loss after repeated power cuts during startup", async () => {
+it("the journal does not falsely report lost writes after repeated power cuts during startup", async () => {
   const random = new SeededRandom(1);
   const steps = ["apply", "sync", "journal", "apply", "sync", "journal"] as const;
   let image: Image | undefined;

@@ -77,7 +77,7 @@ describe("a store after a crash", () => {
     expect(await found("crashed")).toEqual({ keys: "abcde", isLossy: false });
   });
 
-  it("is set aside with its journal, which alone has the newest writes", async () => {
+  it("keeps its journal when it is moved aside as corrupt, so the newest writes can be salvaged", async () => {
     await setAside(pathOf("crashed"), systemFileSync);
     await crashAfter("xyz", "crashed", "second");
     const aside = pathOf("crashed", "rocksdb.corrupt");
@@ -87,7 +87,7 @@ describe("a store after a crash", () => {
   });
 
   it.each([0, 7, 8, 15, 24, 300, 511])(
-    "reports a flipped bit at byte %i of the last record, unless it is harmless",
+    "reports a flipped bit at byte %i of the last journal block, unless it is in the padding",
     async (at) => {
       await damageRecord(4, at);
       // The record itself is shorter than 100 bytes, so a flipped bit beyond that is harmless.
@@ -96,20 +96,20 @@ describe("a store after a crash", () => {
     },
   );
 
-  it("reports last records that were zeroed, but not again after the next crash", async () => {
+  it("reports that its last journal records were zeroed, but not again after the next crash", async () => {
     await editJournal((file) => file.fill(0, offsetOf(3), offsetOf(5)));
     expect(await found("crashed")).toEqual({ keys: "abc", isLossy: false, hasDamagedTail: true });
     await crashAfter("xyz", "crashed", "second");
     expect(await found("second")).toEqual({ keys: "abcxyz", isLossy: false });
   });
 
-  it("drops a torn last record without reporting it", async () => {
+  it("drops a half-written last journal record without reporting damage", async () => {
     await crashAfter("xy", "closed", "torn", "v".repeat(2_000));
     await editJournal((file) => blankSectors(512).copy(file, offsetOf(1) + 1024), "torn");
     expect(await found("torn")).toEqual({ keys: "abcdex", isLossy: false });
   });
 
-  it("reports damage to the database's log if a write was too large for the journal", async () => {
+  it("reports lost writes if RocksDB's log is damaged in a write that was too large for the journal", async () => {
     await crashAfter("xy", "closed", "large", "v".repeat(600_000));
     const logs = (await readdir(pathOf("large", "rocksdb"))).filter((name) => name.endsWith(".log"));
     const path = pathOf("large", "rocksdb", logs.sort().at(-1)!);
@@ -126,13 +126,13 @@ describe("a store after a crash", () => {
     expect(await found("second")).toEqual({ keys: "abx", isLossy: false });
   });
 
-  it("reports a journal that was replaced by that of an earlier run", async () => {
+  it("reports lost writes if its journal was replaced by an older one", async () => {
     await crashAfter("xy", "crashed", "second");
     await cp(pathOf("closed", "journal"), pathOf("second", "journal"));
     expect(await found("second")).toEqual({ keys: "abcdex", isLossy: true });
   });
 
-  it("reports nothing when it crashes again at any sync of its next start", async () => {
+  it("loses nothing and reports no damage if it crashes again at any sync during the restart", async () => {
     let copies = 0;
     const copy = () => cp(pathOf("short"), pathOf(`copy-${copies++}`), { recursive: true });
     let isOpen = false;
@@ -167,12 +167,12 @@ describe("a store after a crash", () => {
   });
 });
 
-it("a store that was closed needs no journal", async () => {
+it("a store that was closed cleanly reopens with all its data even if its journal is deleted", async () => {
   await rm(pathOf("closed", "journal"));
   expect(await found("closed")).toEqual({ keys: "abcde", isLossy: false });
 });
 
-it("reports a damaged last record after empty records that wrap around the end of the journal", async () => {
+it("recovery detects a damaged last record even after empty records wrapped around the circular journal", async () => {
   const [file, salt] = [blankSectors(4 * BLOCK_BYTES), bytes("saltsalt")];
   const write = (blocks: Buffer, at: number) => Promise.resolve(void blocks.copy(file, at));
   const medium = {

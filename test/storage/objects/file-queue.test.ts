@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { FileQueue } from "../../../storage/objects/file-queue.js";
 
-it("kills the process on exit if a file call hangs, and removes that hook once the call returns", async () => {
+it("a process that exits while a file system call hangs kills itself, but not once the call has returned", async () => {
   vi.useFakeTimers();
   const kill = vi.spyOn(process, "kill").mockReturnValue(true);
   onTestFinished(() => {

@@ -38,7 +38,7 @@ describe("an object store in a folder", () => {
   // Each call gets a store of its own, as each node has.
   behavesLikeAnObjectStore(() => new FolderStore(directory.path, { pageLength: 2, sync: NO_SYNC }));
 
-  it("sorts a subfolder's objects by their whole names, as UTF-8", async () => {
+  it("lists objects in the UTF-8 order of their full names, across subfolders", async () => {
     const { bucket } = bucketWith("sorted");
     const names = ["a-b", "a.b", "a/b", "a0", "\uFFFD", "😀"];
     for (const name of names) await bucket.put(name, Buffer.of(), NEVER);
@@ -54,7 +54,7 @@ describe("an object store in a folder", () => {
     expect(synced).toEqual(["folder false", "folder false", "file false", "folder true"]);
   });
 
-  it("refuses a name so deep that writing it would delay all other calls", async () => {
+  it("refuses an object name that is nested more than 32 folders deep", async () => {
     const { bucket, path } = bucketWith("deep");
     const put = (depth: number) => bucket.put(`${"d/".repeat(depth)}a`, Buffer.of(1), NEVER);
     await expect(put(33)).rejects.toMatchObject({ reason: "denied" });
@@ -62,7 +62,7 @@ describe("an object store in a folder", () => {
     await put(32);
   });
 
-  it("leaves nothing behind after a failed put or the last delete", async () => {
+  it("leaves no file or empty folder behind after a failed put or after its last object is deleted", async () => {
     const fsync = vi.fn(NO_SYNC.fsync);
     const { bucket, path } = bucketWith("tidy", fsync);
     fsync.mockRejectedValueOnce(Object.assign(new Error("no space left"), { code: "ENOSPC" }));
@@ -74,7 +74,7 @@ describe("an object store in a folder", () => {
     expect(await namesIn(bucket, "")).toEqual([]);
   });
 
-  it("creates a bucket only on request, and never the store's own folder (B18)", async () => {
+  it("creates a bucket's folder only when asked to, and never creates a missing root folder (B18)", async () => {
     const bucket = new FolderStore(directory.path).bucket("later");
     await expect(bucket.put("a/b", Buffer.of(1), NEVER)).rejects.toThrow(
       `create the folder ${join(directory.path, "later")}`,
@@ -86,7 +86,7 @@ describe("an object store in a folder", () => {
     expect(existsSync(unmounted)).toBe(false);
   });
 
-  it("follows no symbolic link, except to the store's own folder", async () => {
+  it("follows no symbolic link, unless its root folder itself is one", async () => {
     const { bucket, path } = bucketWith("linked");
     const outside = bucketWith("outside").path;
     writeFileSync(join(outside, "secret"), "secret");
@@ -113,7 +113,7 @@ describe("an object store in a folder", () => {
     expect(await namesIn(new FolderStore(join(path, "store")).bucket("outside"), "")).toEqual(["secret"]);
   });
 
-  it("neither waits for a pipe nor reads a huge file into memory", async () => {
+  it("does not block on a named pipe, and refuses to read an oversized file into memory", async () => {
     const { bucket, path } = bucketWith("planted");
     writeFileSync(join(path, "huge"), "");
     truncateSync(join(path, "huge"), OBJECT_BYTES_MAX + 1);
@@ -122,7 +122,7 @@ describe("an object store in a folder", () => {
     expect(await bucket.get("pipe", NEVER)).toBeUndefined();
   });
 
-  it("sends no more calls to a hung mount, and drops queued calls that were aborted", async () => {
+  it("starts no more file system calls while one hangs, and drops queued calls that were aborted", async () => {
     let release!: () => void;
     const hang = new Promise<void>((resolve) => (release = resolve));
     const fsync = vi.fn(() => hang);

@@ -12,14 +12,14 @@ function storeAt(endpoint: string, credentials = S3_CREDENTIALS): S3Store {
   return new S3Store({ endpoint, region: "us-east-1", credentials: async () => credentials, pageLength: 2 });
 }
 
-describe("a real S3 server", needs("seaweedfs"), () => {
+describe("the S3 client against a real S3 server", needs("seaweedfs"), () => {
   let server: S3Server;
   beforeAll(async () => void (server = await startS3Server([BUCKET])), 180_000);
   afterAll(() => server.stop());
 
   behavesLikeAnObjectStore(() => storeAt(server.endpoint));
 
-  it("lists a folder together with the siblings whose names have the same prefix", async () => {
+  it("lists all objects under a prefix, even if names like a/1, a.csv and a-b/1 begin alike", async () => {
     const bucket = storeAt(server.endpoint).bucket(BUCKET);
     const names = ["alike/a-b/1", "alike/a.csv", "alike/a/1", "alike/a/2", "alike/a0"];
     for (const name of names) await bucket.put(name, Buffer.of(1), NEVER);
@@ -27,7 +27,7 @@ describe("a real S3 server", needs("seaweedfs"), () => {
     expect(await namesIn(bucket, "alike/", "alike/a/~")).toContain("alike/a0");
   });
 
-  it("denies a wrong key", async () => {
+  it("reports access as denied if the secret access key is wrong", async () => {
     const bucket = storeAt(server.endpoint, { ...S3_CREDENTIALS, secretAccessKey: "wrong" }).bucket(BUCKET);
     await expect(bucket.get("a", NEVER)).rejects.toMatchObject({
       reason: "denied",
@@ -69,7 +69,7 @@ describe("requests to S3", () => {
     ["KeyTooLongError", "denied"],
     ["RequestTimeout", "unreachable"],
     ["KMS.ThrottlingException", "unreachable"],
-  ])("that fail with %s count as %s", async (code, reason) => {
+  ])("that fail with the error code %s are reported as %s", async (code, reason) => {
     receiver.respond = () => ({ status: 400, body: `<Error><Code>${code}</Code></Error>` });
     await expect(bucket().put("a", Buffer.of(1), NEVER)).rejects.toMatchObject({ reason });
   });
@@ -77,12 +77,12 @@ describe("requests to S3", () => {
   it.each([
     [301, "denied"],
     [307, "unreachable"],
-  ])("that are redirected with status %i count as %s", async (status, reason) => {
+  ])("that are redirected with status %i are reported as %s", async (status, reason) => {
     receiver.respond = () => ({ status });
     await expect(bucket().put("a", Buffer.of(1), NEVER)).rejects.toMatchObject({ reason });
   });
 
-  it("count as denied without credentials, but as unreachable if the credential source worked before", async () => {
+  it("without credentials are reported as denied, or as unreachable if fetching credentials worked before", async () => {
     const credentials = vi.fn<() => Promise<S3Credentials>>().mockRejectedValue(new Error("STS is busy"));
     const store = new S3Store({ endpoint: receiver.url, region: "us-east-1", credentials });
     await expect(store.bucket(BUCKET).get("a", NEVER)).rejects.toMatchObject({ reason: "denied" });
@@ -99,7 +99,7 @@ describe("requests to S3", () => {
     ["an entry without a size", "<Contents><Key>a/b</Key></Contents>"],
     ["a name outside the prefix", "<Contents><Key>b</Key><Size>1</Size></Contents>"],
     ["entries that never end", "<Contents>".repeat(1_000)],
-  ])("refuse a list with %s", async (_, entries) => {
+  ])("reject a malformed object listing with %s", async (_, entries) => {
     receiver.respond = () => ({ status: 200, body: `<IsTruncated>false</IsTruncated>${entries}` });
     await expect(namesIn(bucket(), "a/")).rejects.toMatchObject({ reason: "unreachable" });
   });
@@ -135,7 +135,7 @@ describe("requests to S3", () => {
     ["switches between two orders", [["a/1"], ["a.csv"], ["a/1"]], ""],
     ["ignores where it should start", [["a/1"]], "a/~"],
     ["has only empty pages", emptyPages(1_001), ""],
-  ])("give up on a list that %s", async (_, pages, after) => {
+  ])("give up on a paginated object listing that %s", async (_, pages, after) => {
     servePages(pages);
     await expect(namesIn(bucket(), "", after)).rejects.toMatchObject({
       reason: "unreachable",
@@ -153,7 +153,7 @@ describe("requests to S3", () => {
     ],
     ["folder by folder", [["a/1", "a-b/1"], ["a.csv"]]],
     ["with many empty pages between its names", [...emptyPages(600), ["a"], ...emptyPages(600), ["b"]]],
-  ])("accept a list %s", async (_, pages) => {
+  ])("accept an object listing that is returned %s", async (_, pages) => {
     servePages(pages);
     expect(await namesIn(bucket(), "")).toEqual(pages.flat());
   });
@@ -163,13 +163,13 @@ describe("requests to S3", () => {
     ["the same range again", { status: 206, body: "ab", headers: { "content-range": "bytes 0-1/4" } }],
     ["an unnamed range", { status: 206, body: "ab" }],
     ["no content", { status: 204 }],
-  ])("do not mistake %s for an object", async (_, response) => {
+  ])("fail when a download is answered with %s instead of the object", async (_, response) => {
     receiver.respond = () => (receiver.requests.length < 10 ? response : { status: 403 });
     await expect(buffer(bucket().stream("a", NEVER))).rejects.toMatchObject({ reason: "unreachable" });
     await expect(bucket().get("a", NEVER)).rejects.toMatchObject({ reason: "unreachable" });
   });
 
-  it("do not ask again for a range that came back empty", async () => {
+  it("fail a download instead of looping when a byte range comes back empty", async () => {
     const empty = { status: 206, headers: { "content-range": "bytes 2-1/4" } };
     const responses = [{ status: 206, body: "ab", headers: { "content-range": "bytes 0-1/4" } }, empty];
     receiver.respond = () => responses.shift() ?? { status: 403 };

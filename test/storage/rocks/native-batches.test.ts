@@ -57,7 +57,7 @@ async function logFile(path: string): Promise<string> {
   );
 }
 
-describe("a native batch", () => {
+describe("a batch in the native RocksDB binding", () => {
   let directory: string;
 
   beforeEach(async () => {
@@ -66,7 +66,7 @@ describe("a native batch", () => {
 
   afterEach(() => removeDirectory(directory));
 
-  it("is atomic over column families", async () => {
+  it("is written atomically across column families, wherever a crash cuts off the write-ahead log", async () => {
     const path = join(directory, "db");
     const { db, families } = await openDatabase(path);
     const writer = new NativeWriter(db.session(), families);

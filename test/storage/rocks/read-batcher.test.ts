@@ -39,8 +39,8 @@ class SlowReads {
   }
 }
 
-describe("batched reads", () => {
-  it("send the reads of one turn, of all families, as one batch", async () => {
+describe("batched RocksDB reads", () => {
+  it("go out as one batch per event loop iteration, across all column families", async () => {
     const reads = new SlowReads();
     const a = reads.gather.get(0, bytes("a"));
     const rest = reads.gather.getMany(5, [bytes("b"), bytes("-"), bytes("c")]);
@@ -75,7 +75,7 @@ describe("batched reads", () => {
     expect(reads.sizes).toEqual([512, 512]);
   });
 
-  it("reject only the read that failed", async () => {
+  it("fail individually: an error on one key does not fail the other reads in the batch", async () => {
     const reads = new SlowReads();
     const calls = Promise.allSettled([
       reads.gather.get(0, bytes("a")),
@@ -87,7 +87,7 @@ describe("batched reads", () => {
     expect((await calls).map((call) => call.status)).toEqual(["fulfilled", "rejected", "rejected"]);
   });
 
-  it("are drained when the last batch has completed", async () => {
+  it("can be drained, which waits until the last batch has completed", async () => {
     const reads = new SlowReads();
     await reads.gather.drain();
     void reads.gather.get(0, bytes("a"));

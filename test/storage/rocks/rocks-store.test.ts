@@ -55,8 +55,8 @@ function beginRun(store: RocksStore): Promise<void> {
   return store.write([], { sync: "always" });
 }
 
-describe("a RocksDB store's syncs", () => {
-  it("happen once per turn for all the writes that wait for them", async () => {
+describe("a RocksDB store's disk syncs", () => {
+  it("are shared: a hundred concurrent durable writes cause one sync", async () => {
     const fileSync = new WatchedSync();
     const store = await openStore(directory, { fileSync, clock: stillClock });
     await beginRun(store);
@@ -70,7 +70,7 @@ describe("a RocksDB store's syncs", () => {
     await store.close();
   });
 
-  it("are left to the operating system with os durability, except for writes that always sync", async () => {
+  it("are skipped if durability is set to os, except for writes that demand a sync", async () => {
     const fileSync = new WatchedSync();
     const store = await openStore(directory, { fileSync, durability: "os", clock: stillClock });
     await beginRun(store);
@@ -82,7 +82,7 @@ describe("a RocksDB store's syncs", () => {
     await store.close();
   });
 
-  it("follow within about a second when no write waits for them", async () => {
+  it("still happen in the background for writes that do not wait for one", async () => {
     const fileSync = new WatchedSync();
     const store = await openStore(directory, { fileSync });
     await beginRun(store);
@@ -146,7 +146,7 @@ describe("a RocksDB store's write-ahead log", () => {
     return sizes.reduce((sum, bytesOfOne) => sum + bytesOfOne, 0);
   }
 
-  it("stays within its size limit, even if one family was written only once", async () => {
+  it("stays within its size limit, even if a rarely written column family pins its oldest file", async () => {
     const walBytesMax = 512 * 1024;
     const store = await openStore(directory, { walBytesMax });
     await store.write([put(3, "cold", "still here")], { sync: "none" });
@@ -162,7 +162,7 @@ describe("a RocksDB store's write-ahead log", () => {
     await again.close();
   });
 
-  it("is reported on the next open if it has lost synced writes", async () => {
+  it("is reported as having lost synced writes when the store is opened after it was truncated", async () => {
     const store = await openStore(directory);
     for (let i = 0; i < 20; i++) await store.write([put(0, `${i}`, "v")], { sync: "group" });
     await store.close();
@@ -199,19 +199,19 @@ describe("a RocksDB store's write-ahead log", () => {
 });
 
 describe("opening a RocksDB store", () => {
-  it("is refused while it is open", async () => {
+  it("is refused while the same store is already open", async () => {
     const store = await openStore(directory);
     await expect(openStore(directory)).rejects.toMatchObject({ code: "DirectoryInUse" });
     await store.close();
     await (await openStore(directory)).close();
   });
 
-  it("is refused where it cannot write", async () => {
+  it("is refused if its directory is not writable", async () => {
     await writeFile(join(directory, "file"), "");
     await expect(openStore(join(directory, "file"))).rejects.toMatchObject({ code: "DirectoryNotWritable" });
   });
 
-  it("is refused when the database or the watermark is corrupt", async () => {
+  it("is refused if RocksDB's manifest or the file that records the last synced write is corrupt", async () => {
     const store = await openStore(directory);
     await store.write([put(0, "a", "1")], { sync: "group" });
     await store.close();
@@ -225,13 +225,13 @@ describe("opening a RocksDB store", () => {
     await expect(openStore(directory)).rejects.toMatchObject({ code: "StoreCorrupt" });
   });
 
-  it("keeps only the newest of RocksDB's information logs", async () => {
+  it("keeps only the three newest of RocksDB's diagnostic LOG files", async () => {
     for (let i = 0; i < 5; i++) await (await openStore(directory)).close();
     const logs = (await readdir(join(directory, "rocksdb"))).filter((name) => name.startsWith("LOG"));
     expect(logs).toHaveLength(3);
   });
 
-  it("lets RocksDB's information log be truncated while it is being written", async () => {
+  it("leaves RocksDB's diagnostic LOG file safe to truncate while the store runs", async () => {
     const store = await openStore(directory, { walBytesMax: 1 });
     const database = join(directory, "rocksdb");
     await trimInfoLog(database, 0);
@@ -245,7 +245,7 @@ describe("opening a RocksDB store", () => {
 });
 
 describe("a RocksDB store on a full disk", () => {
-  it("deletes the ballast file before it reports the failure, and recreates it when there is room", async () => {
+  it("deletes its space-reserving file before it reports the failure, and recreates it once there is room", async () => {
     const fileSync = new WatchedSync();
     const ballast = (): boolean => existsSync(join(directory, "ballast"));
     const toldWithBallast: boolean[] = [];

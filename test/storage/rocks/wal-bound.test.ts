@@ -5,7 +5,7 @@ import { WalBound } from "../../../storage/rocks/wal-bound.js";
 import { walName } from "../../../storage/rocks/wal-sync.js";
 import { makeDirectory, removeDirectory } from "../rocks-directory.js";
 
-describe("the size limit of the write-ahead log", () => {
+describe("enforcing the size limit of the write-ahead log", () => {
   let directory: string;
   let flushed: number[];
   let bound: WalBound;
@@ -29,14 +29,14 @@ describe("the size limit of the write-ahead log", () => {
     return writeFile(join(directory, walName(number)), Buffer.alloc(bytes));
   }
 
-  it("flushes nothing while the log is short", async () => {
+  it("flushes no column family while the log is within the limit", async () => {
     await logFile(4, 1000);
     bound.written(0, 4);
     await bound.enforce();
     expect(flushed).toEqual([]);
   });
 
-  it("flushes the families that pin the oldest files until the rest is short enough", async () => {
+  it("flushes the column families that pin the oldest log files until the rest is within the limit", async () => {
     await logFile(4, 500);
     await logFile(6, 500);
     await logFile(8, 600);
@@ -50,7 +50,7 @@ describe("the size limit of the write-ahead log", () => {
     expect(flushed.at(-1)).toBe(1);
   });
 
-  it("does not count files that nothing pins, which RocksDB is about to remove", async () => {
+  it("does not count log files without unflushed writes, which RocksDB is about to remove", async () => {
     await logFile(4, 5000);
     await logFile(6, 500);
     bound.written(1, 6);
@@ -58,7 +58,7 @@ describe("the size limit of the write-ahead log", () => {
     expect(flushed).toEqual([]);
   });
 
-  it("flushes each family at most once per pass, even if it is written again meanwhile", async () => {
+  it("flushes each column family at most once per pass, even if it is written again meanwhile", async () => {
     await logFile(4, 5000);
     const busy: WalBound = new WalBound({
       directory,
@@ -74,7 +74,7 @@ describe("the size limit of the write-ahead log", () => {
     expect(flushed).toEqual([0, 1, 2]);
   });
 
-  it("ignores a file that was deleted after it was listed", async () => {
+  it("does not fail if a log file is deleted while it runs", async () => {
     await logFile(4, 5000);
     bound.written(0, 4);
     const enforced = bound.enforce();

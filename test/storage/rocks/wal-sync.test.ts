@@ -48,13 +48,13 @@ describe("syncing the write-ahead log", () => {
       .sort();
   }
 
-  it("syncs the file in use, and not the directory while there is no new one", async () => {
+  it("syncs only the current log file, not the directory, if the log has not rotated", async () => {
     await wal.sync();
     expect(await synced()).toEqual(["000004.log"]);
     expect(wal.currentNumber).toBe(4);
   });
 
-  it("syncs every file from the one that was in use to the current one, and the directory", async () => {
+  it("after a rotation syncs every log file from the previous one to the current one, and the directory", async () => {
     await rotateTo(7);
     await rotateTo(9);
     await writeFile(join(directory, "000008.sst"), "");
@@ -64,7 +64,7 @@ describe("syncing the write-ahead log", () => {
     expect(wal.currentNumber).toBe(9);
   });
 
-  it("syncs a replaced file exactly once more, since writes may have followed its last sync", async () => {
+  it("syncs a rotated-out file exactly once more, since writes may have followed its last sync", async () => {
     await rotateTo(7);
     await wal.sync();
     await synced();
@@ -74,7 +74,7 @@ describe("syncing the write-ahead log", () => {
     expect(await synced()).toEqual(["000007.log"]);
   });
 
-  it("skips a file that RocksDB no longer needs", async () => {
+  it("skips a log file that RocksDB has already deleted", async () => {
     await rotateTo(7);
     await rotateTo(9);
     await rm(join(directory, walName(7)));

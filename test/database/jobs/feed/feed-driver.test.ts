@@ -10,7 +10,7 @@ import { createTable } from "../../../support/tables.js";
 
 const PARTITIONS = 8;
 
-describe("the feed of global indexes", () => {
+describe("propagating writes to global indexes", () => {
   let node: SingleNode;
   const rowsOf = async (kind: number) => {
     const all = await Promise.all(Array.from({ length: PARTITIONS }, (_, id) => node.partitions.rows(id)));
@@ -55,7 +55,7 @@ describe("the feed of global indexes", () => {
   });
   afterEach(() => node.feedRunner.stop());
 
-  it("delivers writes without waiting for a timer, and deletes applied outbox rows a second later", async () => {
+  it("sends each change at once, and deletes it from the outbox table a second after it is applied", async () => {
     for (let i = 0; i < 20; i++) await put(`id${i}`, `color${i}`);
     await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(20);
     expect(node.feeding.counters.rows).toBe(20);
@@ -65,7 +65,7 @@ describe("the feed of global indexes", () => {
     expect(node.feeding.stats()).toEqual([]);
   });
 
-  it("does not scan the outbox for rows that were just applied", async () => {
+  it("sends new changes from memory, without reading them back from the outbox table", async () => {
     await put("id", "first");
     await expect.poll(() => node.feeding.counters.rows).toBe(1);
     const source = node.partitions.map.of(tokenOf(Buffer.from("id")));
@@ -76,7 +76,7 @@ describe("the feed of global indexes", () => {
     expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(1);
   });
 
-  it("continues while a target is down, refuses writes for it once 4 MiB are queued, and catches up", async () => {
+  it("continues while an index partition is down, throttles writes for it at 4 MiB queued, and catches up", async () => {
     let awayIds = 0;
     const text = "x".repeat(390_000);
     await put("first", "red");
@@ -122,7 +122,7 @@ describe("the feed of global indexes", () => {
     await put(ids[0]!, "red", "again");
   });
 
-  it("deletes outbox rows that a target already got from another leader, however late it reads them", async () => {
+  it("clears queued changes that the index already got from a previous leader, even if reading them is slow", async () => {
     const count = 400;
     for (let i = 0; i < count; i++) await put(`id${i}`, "red", "x".repeat(10_000));
     await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(count);
@@ -154,7 +154,7 @@ describe("the feed of global indexes", () => {
     expect(await rowsOf(RecordKind.outbox)).toHaveLength(0);
   });
 
-  it("triggers an election in a leaderless partition that has changes waiting", async () => {
+  it("triggers an election in a leaderless partition that has changes waiting to be sent", async () => {
     node.partitions.isProposing = false;
     await put("a", "red");
     const writes: number[] = [];
@@ -172,7 +172,7 @@ describe("the feed of global indexes", () => {
     await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(1);
   });
 
-  it("discards what it read while its replica was being replaced, and reads again afterwards", async () => {
+  it("rereads the queued changes if the local replica was replaced while they were being read", async () => {
     // Notify the driver without passing the new rows, as happens after a transfer.
     node.partitions.onOutbox = (partition) => node.feeding.notice(partition);
     const scans = node.partitions.localPartitions().map(({ view }) =>

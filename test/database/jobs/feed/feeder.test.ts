@@ -58,7 +58,7 @@ class Source {
   }
 }
 
-describe("a feeder", () => {
+describe("the sender of changes to global index partitions", () => {
   let source: Source;
   const indexesOf = (run: FeedCommand | undefined) => run?.changes.map(({ position }) => position.index);
 
@@ -66,7 +66,7 @@ describe("a feeder", () => {
     source = new Source();
   });
 
-  it("sends deferred rows to as many targets as it is allowed, and does not count their wait as a stall", () => {
+  it("sends low-priority changes to a limited number of partitions at once, and reports no stall for the rest", () => {
     for (const target of [1, 2, 3]) source.change(at(target), target, 100, true);
     source.read();
     const { feeder } = source;
@@ -79,7 +79,7 @@ describe("a feeder", () => {
     expect(feeder.waitingSinceMs).toBe(0);
   });
 
-  it("sends each target its changes, oldest first, with the position up to which they are complete", () => {
+  it("sends each partition its changes oldest first, with the log position up to which they are complete", () => {
     source.change(at(1), 3);
     source.change(at(2), 4);
     source.change(at(3), 3);
@@ -93,7 +93,7 @@ describe("a feeder", () => {
     ]);
   });
 
-  it("keeps one run in flight per target, and queues the changes that arrive meanwhile", () => {
+  it("keeps one batch in flight per partition, and queues the changes that arrive meanwhile", () => {
     source.change(at(1), 3);
     expect(source.runs().size).toBe(1);
     source.change(at(2), 3);
@@ -103,7 +103,7 @@ describe("a feeder", () => {
     expect(indexesOf(source.runs().get(3))).toEqual([2, 3]);
   });
 
-  it("resends a failed run, together with any newer changes", () => {
+  it("resends a failed batch, together with any newer changes", () => {
     source.change(at(1), 3);
     source.runs();
     source.change(at(2), 3);
@@ -111,7 +111,7 @@ describe("a feeder", () => {
     expect(indexesOf(source.runs().get(3))).toEqual([1, 2]);
   });
 
-  it("lets rows be deleted once their target has applied them, and no sooner", () => {
+  it("lets a queued change be deleted only once the index partition has applied it", () => {
     source.change(at(1), 3);
     source.change(at(2), 4);
     source.runs();
@@ -124,7 +124,7 @@ describe("a feeder", () => {
     expect(source.feeder.waitingBytes).toBe(100);
   });
 
-  it("never splits an entry, however long it is", () => {
+  it("never splits the changes of one log entry across batches, however many there are", () => {
     for (let i = 0; i < 499; i++) source.change(at(1 + i), 3);
     for (let i = 0; i < 700; i++) source.change(at(500), 3);
     source.change(at(501), 3);
@@ -135,14 +135,14 @@ describe("a feeder", () => {
     expect(indexesOf(source.runs().get(3))).toEqual([501]);
   });
 
-  it("ends a run at 256 KB", () => {
+  it("closes a batch once it has reached 256 KB", () => {
     for (let i = 1; i <= 5; i++) source.change(at(i), 3, 100_000);
     const run = source.runs().get(3)!;
     expect(indexesOf(run)).toEqual([1, 2, 3]);
     expect(run.upTo).toEqual(at(3));
   });
 
-  it("keeps feeding other targets while one is down, and later rereads the rows it skipped", () => {
+  it("keeps sending to other partitions while one is down, and sends that one its backlog when it returns", () => {
     const away = 3;
     const sent = new Map<number, number[]>([
       [3, []],
@@ -171,7 +171,7 @@ describe("a feeder", () => {
     expect(source.rows).toEqual([]);
   });
 
-  it("does not slow down for healthy targets, however much is queued for targets that are down", () => {
+  it("does not slow down for healthy partitions, however much is queued for those that are down", () => {
     const away = [10, 11, 12, 13, 14, 15];
     let index = 0;
     for (let i = 0; i < 30; i++) for (const target of away) source.change(at(++index), target, 10_000);
@@ -199,7 +199,7 @@ describe("a feeder", () => {
     expect([...taken.values()]).toEqual(away.map(() => 30));
   });
 
-  describe("with deferred rows", () => {
+  describe("with low-priority (backfill) changes", () => {
     const targets = () => [...source.runs().keys()];
 
     beforeEach(() => {
@@ -207,14 +207,14 @@ describe("a feeder", () => {
       expect(targets()).toEqual([3]);
     });
 
-    it("serves the target that has waited longest next", () => {
+    it("next serves the partition that has waited longest", () => {
       for (const target of [3, 4, 5]) source.change(at(2), target, 100, true);
       expect(targets()).toEqual([]);
       source.feeder.acknowledged(3, at(1), 0);
       expect(indexesOf(source.runs().get(4))).toEqual([1, 2]);
     });
 
-    it("sends an urgent row immediately, after the rows queued before it", () => {
+    it("sends a normal write at once, preceded by the changes queued for the same partition", () => {
       source.change(at(2), 5);
       expect(indexesOf(source.runs().get(5))).toEqual([1, 2]);
       source.feeder.acknowledged(5, at(2), 0);
@@ -222,25 +222,25 @@ describe("a feeder", () => {
       expect(targets()).toEqual([]);
     });
 
-    it("retries a failed target without deferring it again", () => {
+    it("resends a failed batch without making it wait its turn again", () => {
       source.feeder.failed(3);
       expect(targets()).toEqual([4, 3]);
       source.feeder.acknowledged(4, at(1), 0);
       expect(targets()).toEqual([5]);
     });
 
-    it("gathers no more than 512 KiB", () => {
+    it("sends a batch out of turn once more than 512 KiB are held back in total", () => {
       for (const target of [4, 5, 6]) source.change(at(2), target, 200_000, true);
       expect(targets()).toEqual([4]);
     });
 
-    it("sends a full run without waiting", () => {
+    it("sends a full batch without waiting for its turn", () => {
       for (const index of [2, 3]) source.change(at(index), 5, 300_000, true);
       expect(targets()).toEqual([5]);
     });
   });
 
-  it("sends everything in order, whatever pages it reads and whichever targets fail", () => {
+  it("delivers every change in order under random writes and random partition failures", () => {
     let seed = 1;
     const next = (bound: number): number => {
       seed = (seed * 48_271) % 2_147_483_647;

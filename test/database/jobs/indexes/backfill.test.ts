@@ -15,7 +15,7 @@ const ATTRIBUTES = [
   { AttributeName: "color", AttributeType: "S" },
 ];
 
-describe("filling an index from large items", () => {
+describe("backfilling an index from large items", () => {
   let node: SingleNode;
   let isFull = false;
   /** Number of items in each backfill command. */
@@ -74,13 +74,16 @@ describe("filling an index from large items", () => {
       });
   });
 
-  it.each(["ALL", "KEYS_ONLY"])("loads few items more than once, with %s", async (projection) => {
-    await fill(projection);
-    expect(named.reduce((sum, count) => sum + count)).toBeLessThanOrEqual(2 * ITEMS + 4);
-    expect(Math.max(...named)).toBeLessThanOrEqual(4);
-  });
+  it.each(["ALL", "KEYS_ONLY"])(
+    "works in small batches, so that each item is read about twice at most (projection %s)",
+    async (projection) => {
+      await fill(projection);
+      expect(named.reduce((sum, count) => sum + count)).toBeLessThanOrEqual(2 * ITEMS + 4);
+      expect(Math.max(...named)).toBeLessThanOrEqual(4);
+    },
+  );
 
-  it("retries with one item at a time, and backs off, while the outbox is full", async () => {
+  it("retries with one item at a time, and backs off, while the queue of index updates is full", async () => {
     isFull = true;
     await fill("ALL");
     expect(named.slice(1)).toEqual(Array(9).fill(1));

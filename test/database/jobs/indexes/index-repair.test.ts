@@ -16,7 +16,7 @@ import { createTable } from "../../../support/tables.js";
 
 const PARTITIONS = 8;
 
-describe("the repair of indexes", () => {
+describe("the job that checks and repairs global indexes", () => {
   let node: SingleNode;
   let job: IndexRepair;
   let runner: JobRunner<TableTask>;
@@ -116,7 +116,7 @@ describe("the repair of indexes", () => {
     expect(await shown(RecordKind.globalIndex)).toContainEqual(expect.stringContaining("changed"));
   });
 
-  it("recreates lost rows, and counts them as errors if there was no recovery", async () => {
+  it("recreates missing index rows, and reports them as errors unless a disaster recovery explains them", async () => {
     const count = await lose(RecordKind.globalIndex);
     await repair(table().id);
     expect(job.wrongRows).toBe(count);
@@ -124,7 +124,7 @@ describe("the repair of indexes", () => {
     expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(270);
   });
 
-  it("starts automatically after a recovery, and deletes the rows of lost items", async () => {
+  it("starts automatically after a disaster recovery, and deletes the index rows of items that were lost", async () => {
     await lose(RecordKind.item);
     for (let partition = 0; partition < PARTITIONS; partition += 2) {
       const keys = [statisticsKey(table().id)];
@@ -138,7 +138,7 @@ describe("the repair of indexes", () => {
     expect(await shown(RecordKind.globalIndex)).toEqual(items);
   });
 
-  it("also repairs an index that it learns of only at the end", async () => {
+  it("also repairs a newly created index that it did not know of when it started", async () => {
     const old = table();
     await node.run("UpdateTable", {
       TableName: "Things",
@@ -188,7 +188,7 @@ describe("the repair of indexes", () => {
     expect(pages).toBe(needed + failures);
   });
 
-  it("checks an index once a week", async () => {
+  it("runs once a week without being asked", async () => {
     await lose(RecordKind.globalIndex);
     node.clock.advance(8 * 24 * 60 * 60 * 1_000);
     await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(270);

@@ -17,7 +17,7 @@ import { createTable } from "../../../support/tables.js";
 
 const PARTITIONS = 8;
 
-describe("the schema changer", () => {
+describe("the job that builds and drops indexes", () => {
   let node: SingleNode;
   let time: ReturnType<typeof setInterval>;
   const rowsOf = async (kind: number) => {
@@ -68,7 +68,7 @@ describe("the schema changer", () => {
     clearInterval(time);
   });
 
-  it("backfills a new index from the existing items while others are being written", async () => {
+  it("backfills a new index correctly while items are being written and deleted", async () => {
     for (let i = 0; i < 1_500; i++) await put(i, `color${i % 50}`);
     await createIndex();
     for (let i = 0; i < 500; i++) {
@@ -81,7 +81,7 @@ describe("the schema changer", () => {
     expect(await shown(RecordKind.globalIndex)).toEqual(await shown(RecordKind.item));
   });
 
-  it("batches backfill rows into few log entries, and stops deferring rows once the index is active", async () => {
+  it("sends backfill rows in large batches, but later writes without delay once the index is active", async () => {
     const ids = Array.from({ length: 12_000 }, (_, id) => id).filter(
       (id) => node.partitions.map.of(tokenOf(Buffer.from(`id${id}`))) === 0,
     );
@@ -130,7 +130,7 @@ describe("the schema changer", () => {
     expect(slowBackfills).toBe(1);
   });
 
-  it("leaves out items that cannot be in the index", async () => {
+  it("leaves out items whose index key is missing or has the wrong type", async () => {
     await put(1, "red");
     await node.run("PutItem", { TableName: "Things", Item: { pk: { S: "number" }, color: { N: "1" } } });
     await node.run("PutItem", { TableName: "Things", Item: { pk: { S: "none" } } });
@@ -139,7 +139,7 @@ describe("the schema changer", () => {
     expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(1);
   });
 
-  it("deletes the rows of a deleted index, and then forgets the index", async () => {
+  it("deletes the rows of a dropped index, and then removes the index from the table's definition", async () => {
     for (let i = 0; i < 100; i++) await put(i, "red");
     await createIndex();
     await expect.poll(indexState).toBe("active");
@@ -154,7 +154,7 @@ describe("the schema changer", () => {
     expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(100);
   });
 
-  it("logs that a partition is out of reach, and continues when it is back", async () => {
+  it("logs that a partition is unreachable, and finishes the index when it is back", async () => {
     for (let i = 0; i < 300; i++) await put(i, `color${i}`);
     let isAway = true;
     let failures = 0;
@@ -179,7 +179,7 @@ describe("the schema changer", () => {
     expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(300);
   });
 
-  it("makes and deletes the rows of an expiry index without an outbox", async () => {
+  it("builds the internal index of TTL times when TTL is enabled, and deletes it when TTL is disabled", async () => {
     for (let i = 0; i < 250; i++) await put(i, "red", { ttl: { N: `${1_900_000_000 + i}` } });
     await node.tables.change("Things", ({ table }) =>
       withDerivedData(table, {
@@ -198,7 +198,7 @@ describe("the schema changer", () => {
     expect(await rowsOf(RecordKind.expiry)).toEqual([]);
   });
 
-  it("takes over a change that another node left unfinished", async () => {
+  it("takes over an index build that another node left unfinished", async () => {
     await node.database.stop();
     node.feedRunner.start();
     for (let i = 0; i < 100; i++) await put(i, "red");

@@ -54,14 +54,17 @@ const fail = (): Promise<never> => Promise.reject(throttled("everything"));
 it.each([
   [true, 4],
   [false, 6],
-])("polls until it is stopped (jitter: %s)", async (jitter, expected) => {
-  let polls = 0;
-  const runner = start({ jitter, find: () => (polls++, []) }, 0.5);
-  await pass(6 * POLL_MS);
-  await runner.stop();
-  await pass(2 * POLL_MS);
-  expect(polls).toBe(expected);
-});
+])(
+  "a background job polls for tasks periodically until it is stopped (jitter: %s)",
+  async (jitter, expected) => {
+    let polls = 0;
+    const runner = start({ jitter, find: () => (polls++, []) }, 0.5);
+    await pass(6 * POLL_MS);
+    await runner.stop();
+    await pass(2 * POLL_MS);
+    expect(polls).toBe(expected);
+  },
+);
 
 it.each([
   ["anyNode", false, [0, 1, 2, 3]],
@@ -79,7 +82,7 @@ it.each([
   },
 );
 
-it("calls isDue only for its own tasks, and continues after a check has failed", async () => {
+it("a node checks only its own background tasks for being due, and continues if one check fails", async () => {
   const checked: number[] = [];
   const ran: number[] = [];
   await start({
@@ -95,7 +98,7 @@ it("calls isDue only for its own tasks, and continues after a check has failed",
   expect(node.logged).toMatchObject([{ task: "partition 0" }]);
 });
 
-it("limits how many polled tasks run at once, but not tasks that it is told to run now", async () => {
+it("a job's concurrency limit applies to tasks found by polling, but not to tasks started on demand", async () => {
   const running: number[] = [];
   const runner = start({
     concurrency: 2,
@@ -113,7 +116,7 @@ it("limits how many polled tasks run at once, but not tasks that it is told to r
   expect(running).toEqual([0, 1, 3]);
 });
 
-it("reaches every task when the queue takes longer than the poll interval", async () => {
+it("every queued task gets its turn even if the queue takes longer than the poll interval", async () => {
   const ran: number[] = [];
   start({
     concurrency: 1,
@@ -127,7 +130,7 @@ it("reaches every task when the queue takes longer than the poll interval", asyn
   expect(ran).toEqual([0, 1, 2, 3, 0]);
 });
 
-it("backs off up to a limit, logs once a minute, and counts every failure", async () => {
+it("a failing task is retried with capped backoff, logged once a minute, and counted at every failure", async () => {
   const startMs = node.clock.nowMs;
   const attemptsMs: number[] = [];
   let isBroken = true;
@@ -156,7 +159,7 @@ it("backs off up to a limit, logs once a minute, and counts every failure", asyn
   });
 });
 
-it("reports a task as failing while others succeed, until polls no longer find it", async () => {
+it("a job is reported as failing while one of its tasks fails, until that task no longer exists", async () => {
   let found = tasks(0, 1);
   const runner = start({
     retry: "nextPoll",
@@ -175,26 +178,29 @@ it("reports a task as failing while others succeed, until polls no longer find i
 it.each<[string, Partial<Job>]>([
   ["find", { find: fail }],
   ["isDue", { find: () => tasks(0), isDue: fail }],
-])("reports a job as failing while %s keeps failing", async (_step, job) => {
+])("a job is reported as failing while its %s callback keeps throwing", async (_step, job) => {
   const runner = start(job);
   await pass(10 * POLL_MS);
   expect(runner.stats.failingMs).toBe(9 * POLL_MS);
 });
 
-it.each(["succeeds", "is given up"])("reports the job's own work as failing until it %s", async (end) => {
-  const runner = start({});
-  for (let i = 0; i < 10; i++) {
-    runner.report("feed", throttled("everything"));
-    runner.report("another feed");
-    await pass(POLL_MS);
-  }
-  expect(runner.stats.failingMs).toBe(9 * POLL_MS);
-  if (end === "succeeds") runner.report("feed");
-  else await pass(7 * POLL_MS);
-  expect(runner.stats.failingMs).toBe(0);
-});
+it.each(["succeeds", "is given up"])(
+  "a job that reports errors from work outside its tasks is shown as failing until that work %s",
+  async (end) => {
+    const runner = start({});
+    for (let i = 0; i < 10; i++) {
+      runner.report("feed", throttled("everything"));
+      runner.report("another feed");
+      await pass(POLL_MS);
+    }
+    expect(runner.stats.failingMs).toBe(9 * POLL_MS);
+    if (end === "succeeds") runner.report("feed");
+    else await pass(7 * POLL_MS);
+    expect(runner.stats.failingMs).toBe(0);
+  },
+);
 
-it("does not report a job as failing for errors that an operator has received", async () => {
+it("a job is not reported as failing if it was run on demand and the caller received the error", async () => {
   const runner = new TaskRunner("test", node.jobContext);
   runner.start();
   for (let i = 0; i < 2; i++) {
@@ -204,7 +210,7 @@ it("does not report a job as failing for errors that an operator has received", 
   expect(runner.stats).toMatchObject({ failures: 2, failingMs: 0 });
 });
 
-it("does not report a task as failing while a long retry makes progress", async () => {
+it("a task is no longer reported as failing once its retry has run for a minute without an error", async () => {
   let attempts = 0;
   const runner = start({ run: (_task, { pause }) => (++attempts < 3 ? fail() : pause(3_600_000)) });
   runner.runNow(partitionTask(0));
@@ -214,7 +220,7 @@ it("does not report a task as failing while a long retry makes progress", async 
   expect(runner.stats.failingMs).toBe(0);
 });
 
-it("cancels pauses, retries and queued tasks when it stops, and counts no failure for that", async () => {
+it("stopping a job cancels its sleeping, retrying and queued tasks, without counting them as failures", async () => {
   const ran: number[] = [];
   let hasCleanedUp = false;
   const runner = start({
@@ -234,7 +240,7 @@ it("cancels pauses, retries and queued tasks when it stops, and counts no failur
   expect(runner.stats).toMatchObject({ runs: 1, failures: 1 });
 });
 
-it("does not retry or hide a bug", async () => {
+it("a programming error in a task, such as a TypeError, is rethrown instead of being retried", async () => {
   const runner = start({ find: () => tasks(0), run: () => Promise.reject(new TypeError("a bug")) });
   await expect(runner.poll()).rejects.toThrow("a bug");
 });

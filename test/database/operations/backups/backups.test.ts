@@ -8,19 +8,22 @@ const TABLE_ARN = "arn:aws:dynamodb:us-east-1:000000000000:table/Orders";
 const UNKNOWN_ARN = `${TABLE_ARN}/backup/01700000000000-0123abcd`;
 
 describe("CreateBackup", () => {
-  it.each([false, true])("keeps exactly the earlier writes, with recovery %s", async (hasRecovery) => {
-    const node = await BackupNode.start();
-    if (hasRecovery) await node.enableRecovery();
-    await node.put("before");
-    const arn = await node.startBackup();
-    await node.put("after");
-    await node.run("DeleteItem", { TableName, Key: { id: { S: "before" } } });
-    await node.settle();
-    expect(arn).toMatch(new RegExp(`^${TABLE_ARN}/backup/\\d{14}-[0-9a-f]{8}$`));
-    expect(await node.idsIn(arn)).toEqual(["before"]);
-  });
+  it.each([false, true])(
+    "captures the writes made before it and none made after (point-in-time recovery: %s)",
+    async (hasRecovery) => {
+      const node = await BackupNode.start();
+      if (hasRecovery) await node.enableRecovery();
+      await node.put("before");
+      const arn = await node.startBackup();
+      await node.put("after");
+      await node.run("DeleteItem", { TableName, Key: { id: { S: "before" } } });
+      await node.settle();
+      expect(arn).toMatch(new RegExp(`^${TABLE_ARN}/backup/\\d{14}-[0-9a-f]{8}$`));
+      expect(await node.idsIn(arn)).toEqual(["before"]);
+    },
+  );
 
-  it("creates one backup for all retries of an operation, and another for the next operation", async () => {
+  it("creates one backup for all retries of a request, and another for a new request", async () => {
     const node = await BackupNode.start();
     const attempt = () => node.startBackup("same", TableName, { operationId: "one" });
     const first = attempt();
@@ -32,7 +35,7 @@ describe("CreateBackup", () => {
     expect(await node.list()).toHaveLength(2);
   });
 
-  it("refuses a bad name, a missing table, and a store that is unconfigured or unreachable", async () => {
+  it("refuses a bad name, a missing table, and an object store that is unconfigured or unreachable", async () => {
     const [node, alone] = [await BackupNode.start(), await BackupNode.start({ objects: undefined })];
     const codeOf = async (on: BackupNode, more = {}) =>
       (await on.error("CreateBackup", { TableName, BackupName: "name", ...more })).code;
@@ -44,7 +47,7 @@ describe("CreateBackup", () => {
     expect([await node.list(), await alone.list()]).toEqual([[], []]);
   });
 
-  it("leaves a DELETED backup for a day, and logs an error, if the archive ends first", async () => {
+  it("fails, and shows as DELETED for a day, if changes it needs are discarded during an object store outage", async () => {
     const node = await BackupNode.start();
     await node.enableRecovery();
     await node.put("lost");
@@ -69,7 +72,7 @@ describe("CreateBackup", () => {
 });
 
 describe("DescribeBackup", () => {
-  it("describes the table as it was, from the record and later from the manifest", async () => {
+  it("describes the table as it was at backup time, during the backup and after the table is deleted", async () => {
     const node = await BackupNode.start();
     const StreamSpecification = { StreamEnabled: true, StreamViewType: "KEYS_ONLY" };
     const indexes = { localIndexes: ["local l:N ALL"], globalIndexes: ["global g:N - KEYS_ONLY"] };
@@ -113,7 +116,7 @@ describe("DescribeBackup", () => {
   });
 
   it.each(["DescribeBackup", "DeleteBackup"])(
-    "%s refuses ARNs that are not backup ARNs",
+    "%s refuses an ARN that is unknown, malformed, or names the wrong table or account",
     async (operation) => {
       const node = await BackupNode.start();
       const arn = await node.backUp();
@@ -127,7 +130,7 @@ describe("DescribeBackup", () => {
   );
 });
 
-it.each([Infinity, -1e308])("a time of %d is refused as a client error", async (time) => {
+it.each([Infinity, -1e308])("a restore or export time of %d is refused as a client error", async (time) => {
   const { database } = await BackupNode.start();
   for (const [operation, input] of [
     [
@@ -141,7 +144,7 @@ it.each([Infinity, -1e308])("a time of %d is refused as a client error", async (
     });
 });
 
-it("ListBackups filters by table, time and type, and continues after a deleted backup", async () => {
+it("ListBackups filters by table, time and type, and can page on from a backup that was since deleted", async () => {
   const node = await BackupNode.start();
   await createTable(node, "Others", "id:S");
   for (const [name, table] of [["one"], ["two", "Others"], ["three"]]) await node.backUp(name, table);
@@ -177,7 +180,7 @@ describe("DeleteBackup", () => {
     expect((await node.error("DeleteBackup", { BackupArn })).code).toBe("BackupNotFoundException");
   });
 
-  it("keeps the objects until the manifest is gone, and then frees them", async () => {
+  it("removes the backup's data files only after its manifest has been removed", async () => {
     const node = await BackupNode.start({ tuning: { garbagePollMs: 1_000 } });
     await node.put("a");
     const BackupArn = await node.backUp();
@@ -191,7 +194,7 @@ describe("DeleteBackup", () => {
     expect([node.objectNames("/backups/"), node.group.list("backup/")]).toEqual([[], []]);
   });
 
-  it("is not undone by a late write of the manifest, which a later deletion cleans up", async () => {
+  it("is not undone if a delayed write recreates the backup's manifest, which is cleaned up later", async () => {
     const node = await BackupNode.start();
     const [BackupArn, other] = [await node.backUp(), await node.backUp("second")];
     const { store, ...manifest } = await node.database.backup.backups.find(BackupArn, signal);
@@ -219,7 +222,7 @@ describe("DeleteBackup", () => {
 });
 
 describe("continuous backups", () => {
-  it("are turned on for 35 days or fewer, and can be turned off during a store outage", async () => {
+  it("accept a recovery period of up to 35 days, and can be turned off during an object store outage", async () => {
     const node = await BackupNode.start();
     const described = (PointInTimeRecoveryStatus: string, more = {}) => ({
       ContinuousBackupsStatus: "ENABLED",
@@ -242,7 +245,7 @@ describe("continuous backups", () => {
     });
   });
 
-  it("advance an idle table's restorable time when described, with no more rounds than under writes", async () => {
+  it("keep an idle table's latest restorable time current while it is polled, without an upload per call", async () => {
     const node = await BackupNode.start();
     await node.enableRecovery();
     await runFor(node.clock, 20_000);
@@ -257,7 +260,7 @@ describe("continuous backups", () => {
   });
 });
 
-it("after an unsafe recovery, lost backups come back and lost deletions are repeated (B16)", async () => {
+it("after a disaster recovery rolls back metadata, the backup list is corrected from the object store (B16)", async () => {
   const node = await BackupNode.start({ tuning: { garbagePollMs: 1_000 } });
   const deleted = await node.backUp("deleted");
   const records = () => [...node.group.list("backup/"), ...node.group.list("archive/")];

@@ -39,7 +39,7 @@ it("a table with point-in-time recovery stays DELETING until its system backup i
   expect(await node.idsIn(backup!.BackupArn)).toEqual(["early", "late"]);
 });
 
-it("a system backup cannot be deleted, and expires after 35 days, but not when the clock jumps", async () => {
+it("a system backup cannot be deleted and expires after 35 days, but not early if the clock jumps ahead", async () => {
   const node = await withRecovery();
   await node.run("DeleteTable", { TableName });
   await untilGone(node);
@@ -72,7 +72,7 @@ it("system backups, which nobody can delete, do not count toward the limit on ba
   await node.startBackup("accepted");
 });
 
-it("a table that is deleted right after recovery was turned on still gets its backup", async () => {
+it("a table deleted right after point-in-time recovery was turned on still gets its system backup", async () => {
   const node = await BackupNode.start();
   await node.put("only");
   await node.tables.change(TableName, ({ table }) => ({ ...table, recovery: { days: 1, since: 0 } }));
@@ -81,7 +81,7 @@ it("a table that is deleted right after recovery was turned on still gets its ba
   expect(await node.idsIn((await node.list())[0]!.BackupArn)).toEqual(["only"]);
 });
 
-it("deleting a table without recovery waits for a running backup, and makes no system backup", async () => {
+it("deleting a table without point-in-time recovery lets a running backup finish, and makes no system backup", async () => {
   const node = await BackupNode.start();
   await node.put("only");
   const release = node.holdWrites("/log/");
@@ -106,7 +106,7 @@ async function deletedDuringOutage(): Promise<BackupNode> {
   return node;
 }
 
-it("a deleted table is copied again if its archive ends before its last backup", async () => {
+it("a deleted table's final backup is redone from a new snapshot if an outage left a gap in its change log", async () => {
   const node = await deletedDuringOutage();
   await node.dropBacklog();
   await runFor(node.clock, 120_000);
@@ -116,7 +116,7 @@ it("a deleted table is copied again if its archive ends before its last backup",
   expect(await node.idsIn((await available(node))[0]!.BackupArn)).toEqual(["early", "late"]);
 });
 
-it("an operator can skip a deleted table's last backup, and the last restorable time is kept", async () => {
+it("an operator can skip a deleted table's stuck final backup, and what was already uploaded stays restorable", async () => {
   const node = await deletedDuringOutage();
   const [waiting] = node.database.backupStatus.deleting();
   expect(waiting!.waitsFor).toBe("its last backup to be written to the object store");
@@ -148,7 +148,7 @@ const DAMAGE = ["/log/", "/base/"].flatMap((part) =>
 );
 
 it.each(DAMAGE)(
-  "a deleted table still gets a readable backup if an object in %s is %s",
+  "a deleted table still gets a readable final backup if an earlier backup file in %s is %s",
   async (part, how) => {
     const node = await withDamage(part, how);
     await node.run("DeleteTable", { TableName });
@@ -160,7 +160,7 @@ it.each(DAMAGE)(
 );
 
 it.each(DAMAGE)(
-  "a new backup does not build on an object in %s that is known to be %s",
+  "a new backup does not reuse an earlier backup file in %s that a verification found to be %s",
   async (part, how) => {
     const node = await withDamage(part, how);
     const { verifications } = node.database.backup;
@@ -170,14 +170,14 @@ it.each(DAMAGE)(
   },
 );
 
-it("a backup fails if an object is missing, and the next one succeeds", async () => {
+it("a backup fails if a change log file that it needs is missing, and the next backup succeeds", async () => {
   const node = await withDamage("/log/", "missing");
   await node.backUp();
   expect(await available(node)).toEqual([]);
   expect(await node.idsIn(await node.backUp())).toEqual(["early", "late"]);
 });
 
-it("the status never reports a restorable time that is known to be damaged", async () => {
+it("the backup status shows no restorable time for a table being deleted whose backup files are damaged", async () => {
   const node = await withDamage("/log/", "missing");
   node.holdWrites("/base/");
   await node.run("DeleteTable", { TableName });

@@ -67,7 +67,7 @@ async function scan(node: ArchivedNode, name = TableName): Promise<Item[]> {
 }
 
 describe("a full export", () => {
-  it("has DynamoDB's file layout, and every write acknowledged before the request", async () => {
+  it("uses DynamoDB's file layout, and contains every write acknowledged before the request", async () => {
     const node = await ArchivedNode.start([item("a", "1")]);
     await node.put(item("b", "1"));
     const begun = await begin(node, { S3Prefix: "daily", ClientToken: "token" });
@@ -122,7 +122,7 @@ describe("a full export", () => {
     expect(node.group.list("archive/pin/")).toEqual([]);
   });
 
-  it("can be for an earlier time, or for a time that is not archived yet", async () => {
+  it("can be for a past time, or for a time so recent that its writes are not backed up yet", async () => {
     const node = await ArchivedNode.start();
     const before = await node.archive();
     await node.put(item("a", "1"));
@@ -133,7 +133,7 @@ describe("a full export", () => {
     expect([empty.description.ExportTime, empty.lines, empty.files.length]).toEqual([before, [], 1]);
   });
 
-  it("writes Ion as DynamoDB does", async () => {
+  it("writes the Amazon Ion format as DynamoDB does", async () => {
     const numbers = { L: ["103", "-600", "0", "0.05"].map((N) => ({ N })) };
     const sets = { ss: { SS: ["x"] }, ns: { NS: ["1.5"] }, bs: { BS: ["AA=="] } };
     const node = await ArchivedNode.start([
@@ -179,7 +179,7 @@ describe("a full export", () => {
 });
 
 describe("an incremental export", () => {
-  it("has each changed item once, with the images that its view type asks for", async () => {
+  it("lists each changed item once, with the old and new images that ExportViewType asks for", async () => {
     const node = await ArchivedNode.start(
       ["updated", "deleted", "rewritten", "untouched"].map((pk) => item(pk, "old")),
     );
@@ -235,7 +235,7 @@ describe("an incremental export", () => {
     ]);
   });
 
-  it("reproduces the table when applied to a full export, even across new bases", async () => {
+  it("reproduces the table when applied to a full export, even if new backup snapshots were taken in between", async () => {
     const node = await ArchivedNode.start([], { baseLogBytes: 1 });
     const writes = fc.sample(fc.tuple(fc.nat(30), fc.option(fc.string(), { freq: 3 })), {
       numRuns: 200,
@@ -267,7 +267,7 @@ describe("an incremental export", () => {
 });
 
 describe("an export job", () => {
-  it("is taken over, and its former owner changes nothing when it wakes up", async () => {
+  it("is taken over when its node stalls, and that node changes nothing when it resumes", async () => {
     // Control characters take six bytes each in JSON, so few items fill two files.
     const items = Array.from({ length: 9 }, (_, i) => item(String(i), "\u0001".repeat(400_000)));
     const node = await ArchivedNode.start(items);
@@ -300,7 +300,7 @@ describe("an export job", () => {
     ).toBe(true);
   });
 
-  it("waits for an unreachable bucket, and fails for a missing or forbidden one, or a damaged object", async () => {
+  it("retries an unreachable bucket, but fails if the bucket is missing or forbidden or the backup is damaged", async () => {
     const node = await ArchivedNode.start([item("a", "1")]);
     const reasons = ["unreachable", "unreachable", undefined] as ("unreachable" | "denied" | undefined)[];
     node.objects.before = (_action, name) => {
@@ -330,7 +330,7 @@ describe("an export job", () => {
 });
 
 describe("export requests", () => {
-  it("that are invalid change nothing", async () => {
+  it("are refused if invalid, and leave no export or file behind", async () => {
     const node = await ArchivedNode.start();
     await node.run("CreateTable", tableRequest("Other", "pk:S"));
     const now = await node.archive();
@@ -359,7 +359,7 @@ describe("export requests", () => {
     expect([node.group.list("archive/pin/").length, node.objects.objectsIn("exports").size]).toEqual([0, 0]);
   });
 
-  it("with the same client token or operation id start one export", async () => {
+  it("start only one export when repeated with the same client token or retried", async () => {
     const node = await ArchivedNode.start();
     const { ExportArn } = await ended(node, await begin(node, { ClientToken: "a" }));
     expect(await begin(node, { ClientToken: "a" })).toMatchObject({ ExportArn, ExportStatus: "COMPLETED" });
@@ -370,7 +370,7 @@ describe("export requests", () => {
     expect((await node.run("ListExports", {})).ExportSummaries).toHaveLength(2);
   });
 
-  it("list exports by table, newest first, and describe only those that exist", async () => {
+  it("are listed by table, newest first, and DescribeExport fails for an unknown one", async () => {
     const node = await ArchivedNode.start();
     const arns: string[] = [];
     for (let i = 0; i < 3; i++) arns.unshift((await ended(node, await begin(node))).ExportArn);
@@ -386,7 +386,7 @@ describe("export requests", () => {
   });
 
   it.each(["aws:ResourceAccount", "s3:ResourceAccount"])(
-    "cannot write to another account's bucket if %s forbids it",
+    "cannot write to another account's bucket if a policy condition on %s forbids it",
     async (key) => {
       const node = await ArchivedNode.start();
       const [own, foreign] = ["000000000000", "999999999999"];

@@ -98,7 +98,7 @@ describe("an import loads the items exactly", () => {
     });
   });
 
-  it("from CSV, where keys have their types and an empty field is no attribute", async () => {
+  it("from CSV, where key columns get their declared types and empty fields are left out", async () => {
     const { items, errors } = await imported(
       { "1": '\ufeffp,g,note\r\na,1.50,"x,""y""\r\nz"\r\nb,,007\r\n', "2": 'note,p\n"",c\n,d' },
       { InputFormat: "CSV" },
@@ -125,7 +125,7 @@ describe("an import loads the items exactly", () => {
   });
 });
 
-describe("invalid input is skipped, counted and logged without its content", () => {
+describe("an import skips and counts invalid input, and logs it without its content", () => {
   it("in DynamoDB JSON", async () => {
     const lines = [
       line("a"),
@@ -219,7 +219,7 @@ describe("invalid input is skipped, counted and logged without its content", () 
 });
 
 describe("an import job", () => {
-  it("waits out a store outage, and fails if files change or the bucket is missing", async () => {
+  it("waits out an object store outage, and fails if the source files change or the bucket is missing", async () => {
     const node = nodeWith({ "1": line("a") });
     node.objects.before = (action) => void (node.objects.isAway ||= action === "get");
     const arn = await start(node);
@@ -246,7 +246,7 @@ describe("an import job", () => {
     expect(description).toMatchObject({ ImportStatus: "COMPLETED", ImportedItemCount: 2 });
   });
 
-  it("resumes from its cursor after a takeover, and the old owner cannot restore an earlier duplicate", async () => {
+  it("resumes on another node after a stall, and the stalled node's late write cannot overwrite a newer item", async () => {
     const versions = ["1", "2", "3"].map((N) => [N, `bad\n${line("a", { g: { N } })}`]);
     const node = nodeWith(Object.fromEntries(versions));
     const reads: string[] = [];
@@ -285,7 +285,7 @@ describe("an import job", () => {
     expect(reads).toEqual(["in/1", "in/2", "in/1", "in/2", "in/3"]);
   });
 
-  it("fails after an unsafe recovery, which may have lost items", async () => {
+  it("fails after a disaster recovery, which may have lost items that were already imported", async () => {
     let epoch = 0;
     const node = new LoadingNode({ lastRecovery: () => epoch });
     node.objects.objectsIn("data").set("in/1", Buffer.from(line("a")));
@@ -327,7 +327,7 @@ describe("an import job", () => {
 });
 
 describe("import requests", () => {
-  it("are refused for the backup bucket, a path outside the bucket, or a table that exists", async () => {
+  it("are refused if they read the backup bucket or a path outside their bucket, or if the table exists", async () => {
     const node = nodeWith({});
     node.objects.objectsIn("odd").set("a//b", Buffer.from(line("a")));
     for (const more of [
@@ -372,7 +372,7 @@ describe("import requests", () => {
     await attempt(s3("Allow", "in/*"));
   });
 
-  it("ignore and do not store the members that only CreateTable validates and authorizes", async () => {
+  it("ignore a ResourcePolicy or Tags smuggled into TableCreationParameters", async () => {
     const node = nodeWith({});
     const everyone = { Effect: "Allow", Principal: "*", Action: "dynamodb:*", Resource: "*" };
     const TableCreationParameters = {
@@ -389,7 +389,7 @@ describe("import requests", () => {
     expect(Buffer.from(node.group.list("bulk-job/import/")[0]!.value).toString()).not.toContain("stray");
   });
 
-  it("are forgotten sooner if they are large, because every node keeps them in memory", async () => {
+  it("are dropped from the import history early if they are large, because every node keeps it in memory", async () => {
     const node = nodeWith({});
     const InputFormatOptions = { Csv: { HeaderList: ["\u0001".repeat(65_000)] } };
     for (let i = 0; i < 14; i++) {

@@ -21,7 +21,7 @@ async function nextTest(node: BackupNode) {
   return verifications.lastRestoreTest!;
 }
 
-it("the restore test checks the tables in rotation, and the status says when it last passed", async () => {
+it("the daily trial restore reads one table's backup at a time in rotation, and reports when it last passed", async () => {
   const node = await startNode();
   expect(node.database.backupStatus.restoreTest()).toEqual({ passedAtMs: undefined, lateSeconds: 0 });
   for (const table of ["Carts", "Orders", "Carts"]) {
@@ -34,7 +34,7 @@ it("the restore test checks the tables in rotation, and the status says when it 
 it.each([
   ["/backups/", /would find no backup of the table Carts|backups\/.* is missing/],
   ["/base/", /base\/.* is missing/],
-])("the restore test fails if the objects in %s are missing", async (part, problem) => {
+])("the daily trial restore fails if the backup files in %s are missing", async (part, problem) => {
   const node = await startNode();
   for (const name of node.objectNames(part)) node.objects.objectsIn("covey-backups").delete(name);
   for (let i = 0; i < 2; i++)
@@ -44,7 +44,7 @@ it.each([
   );
 });
 
-it("the restore test is reported as late during a store outage", async () => {
+it("the daily trial restore is reported as overdue during an object store outage", async () => {
   const node = await startNode();
   await nextTest(node);
   node.objects.isAway = true;

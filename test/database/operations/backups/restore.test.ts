@@ -49,7 +49,7 @@ async function restore(node: LoadingNode, request: object = LATEST, operation = 
 const pinsOf = ({ group }: LoadingNode) => group.list("archive/pin/restore");
 
 describe("a restore to a point in time", () => {
-  it("has that second's items, indexes and counts, under new keys and without the table's other settings", async () => {
+  it("recreates the items and indexes of that time, with new encryption keys and without tags or stream", async () => {
     const node = await withSource();
     await runFor(node.clock, 3_000);
     const RestoreDateTime = node.clock.nowMs / 1000;
@@ -76,7 +76,7 @@ describe("a restore to a point in time", () => {
     expect(pinsOf(node)).toEqual([]);
   });
 
-  it("applies overrides, and leaves an item out of an index if its index key has the wrong type", async () => {
+  it("applies billing and index overrides, and does not index an item whose index key has the wrong type", async () => {
     const node = await withSource([item("a", { g: { N: "1" } }), item("b", { g: { S: "x" } })], []);
     await node.call("UpdateTable", {
       TableName: "Source",
@@ -128,7 +128,7 @@ describe("a restore to a point in time", () => {
     expect(pinsOf(node)).toEqual([]);
   });
 
-  it("starts only once for a retried request, and at most eight run at a time", async () => {
+  it("starts only once for a retried request, and is refused if eight restores are already running", async () => {
     const node = await withSource();
     holdReads(node);
     const start = (TargetTableName: string) =>
@@ -153,7 +153,7 @@ describe("a restore from a backup", () => {
     return BackupDetails.BackupArn;
   }
 
-  it("keeps the backup from being deleted until it has ended", async () => {
+  it("blocks DeleteBackup until the restore has ended", async () => {
     const node = await withSource();
     const BackupArn = await backUp(node);
     await node.run("PutItem", { TableName: "Source", Item: item("later") });
@@ -180,7 +180,7 @@ describe("a restore from a backup", () => {
 });
 
 describe("a table that is being restored", () => {
-  it("refuses requests during a store outage, and is completed even if its source was deleted", async () => {
+  it("refuses reads, writes and changes until it is complete, and completes even if its source is deleted", async () => {
     const node = await withSource();
     const release = holdReads(node);
     const { TableDescription: table } = await node.call("RestoreTableToPointInTime", LATEST);
@@ -230,7 +230,7 @@ describe("a table that is being restored", () => {
     expect(await node.itemsOf("Copy", "global")).toEqual(ITEMS);
   });
 
-  it("is completed after its node restarts in the middle of reading", async () => {
+  it("is completed even if the node restarts while reading the backup", async () => {
     const node = await withSource();
     const { clock, database } = node;
     let stopped: Promise<void> | undefined;
@@ -248,7 +248,7 @@ describe("a table that is being restored", () => {
     expect(await node.itemsOf("Copy")).toEqual(ITEMS);
   });
 
-  it("can be deleted, which cancels the job and releases the pin", async () => {
+  it("can be deleted, which cancels the restore and frees the backup files for garbage collection", async () => {
     const node = await withSource();
     holdReads(node);
     await node.call("RestoreTableToPointInTime", LATEST);
@@ -260,36 +260,39 @@ describe("a table that is being restored", () => {
     expect([await node.statusOf("Copy"), pinsOf(node)]).toEqual(["ACTIVE", []]);
   });
 
-  it.each(["flipped", "missing"])("is deleted if an object is %s, and the error names it", async (damage) => {
-    const node = await withSource();
-    const objects = node.objects.objectsIn("covey-backups");
-    const names = [...objects.keys()].filter((name) => name.includes("/base/"));
-    expect(names).toHaveLength(2);
-    for (const name of names) {
-      const intact = objects.get(name)!;
-      if (damage === "missing") objects.delete(name);
-      else
-        objects.set(
-          name,
-          intact.map((byte, i) => (i === intact.length >> 1 ? byte ^ 1 : byte)),
-        );
-      await node.call("RestoreTableToPointInTime", LATEST);
-      await runUntil(node.clock, () => node.tables.byName("Copy") === undefined);
-      const reason = expect.stringContaining(name.slice(name.indexOf("/") + 1));
-      expect(node.database.backup.restores.list()[0]!.failure).toEqual({
-        code: "DamagedObject",
-        message: reason,
-      });
-      expect(node.logged).toContainEqual(expect.objectContaining({ table: "Copy", reason }));
-      objects.set(name, intact);
-      node.clock.advance(1);
-    }
-    expect(pinsOf(node)).toEqual([]);
-  });
+  it.each(["flipped", "missing"])(
+    "is deleted if a backup file is damaged (%s), and the error names the file",
+    async (damage) => {
+      const node = await withSource();
+      const objects = node.objects.objectsIn("covey-backups");
+      const names = [...objects.keys()].filter((name) => name.includes("/base/"));
+      expect(names).toHaveLength(2);
+      for (const name of names) {
+        const intact = objects.get(name)!;
+        if (damage === "missing") objects.delete(name);
+        else
+          objects.set(
+            name,
+            intact.map((byte, i) => (i === intact.length >> 1 ? byte ^ 1 : byte)),
+          );
+        await node.call("RestoreTableToPointInTime", LATEST);
+        await runUntil(node.clock, () => node.tables.byName("Copy") === undefined);
+        const reason = expect.stringContaining(name.slice(name.indexOf("/") + 1));
+        expect(node.database.backup.restores.list()[0]!.failure).toEqual({
+          code: "DamagedObject",
+          message: reason,
+        });
+        expect(node.logged).toContainEqual(expect.objectContaining({ table: "Copy", reason }));
+        objects.set(name, intact);
+        node.clock.advance(1);
+      }
+      expect(pinsOf(node)).toEqual([]);
+    },
+  );
 });
 
-describe("the bulk loads of a restore", () => {
-  it("are refused by every partition before the table is ACTIVE (B17)", async () => {
+describe("the bulk writes that fill a restored table", () => {
+  it("are shut off in every partition before the table becomes ACTIVE, so late ones are refused (B17)", async () => {
     const node = await withSource(ITEMS, []);
     const sent: [number, Uint8Array][] = [];
     node.beforeWrites((command, partition) => {
@@ -317,7 +320,7 @@ describe("the bulk loads of a restore", () => {
     ).toEqual([]);
   });
 
-  it("continue from a sealed cursor after a failure", async () => {
+  it("resume from an encrypted checkpoint after a failure, instead of starting over", async () => {
     const items = Array.from({ length: 30 }, (_, i) =>
       item(`key${10 + i}`, { v: { S: "v".repeat(40_000) } }),
     );
@@ -342,7 +345,7 @@ describe("the bulk loads of a restore", () => {
     expect(Buffer.from(cursors.at(-1)!, "base64").toString()).toMatch(/[^0-9a-f]/);
   });
 
-  it("accept an item that does not fit in one log entry with its index rows", async () => {
+  it("succeed for an item that, together with its index rows, is too large for one log entry", async () => {
     const large = item("a", { g: { S: "x" }, v: { S: "\u0001".repeat(390_000) } });
     const node = await withSource([large], ["global g:S - KEYS_ONLY"]);
     const indexes = Array.from({ length: 14 }, (_, i) => globalIndex(`index${i} g:S - ALL`).index);
@@ -351,7 +354,7 @@ describe("the bulk loads of a restore", () => {
     expect(await runThrough(node.clock, node.itemsOf("Copy", "index13"))).toEqual([large]);
   });
 
-  it("wait while the outbox is half full", async () => {
+  it("pause while the queue of global index updates is half full", async () => {
     const node = await withSource();
     let fullness = 0.5;
     node.feeding.fullness = () => fullness;

@@ -10,7 +10,7 @@ const tagged = (Value: string) => ({ request: { Tags: [{ Key: "covey:backups", V
 const namesOf = async (node: BackupNode, table = TableName) =>
   (await node.list({ TableName: table })).map(({ BackupName }) => BackupName);
 
-it("makes one backup per period, even if several nodes run the task", async () => {
+it("a backup schedule makes one backup per period, even if several nodes run the scheduler", async () => {
   const node = await BackupNode.start({ schedule });
   const context = { ...node.jobContext, backup: node.database.backup };
   const others = [1, 2].map(() => new JobRunner(new BackupScheduler(context), context));
@@ -21,7 +21,7 @@ it("makes one backup per period, even if several nodes run the task", async () =
   expect(await namesOf(node)).toEqual(["scheduled-20261122T000000Z"]);
 });
 
-it("deletes expired scheduled backups, but neither other backups nor a table's newest", async () => {
+it("expired scheduled backups are deleted, but manual backups and a table's newest backup are kept", async () => {
   const node = await BackupNode.start({ schedule });
   await node.backUp("scheduled-by-hand");
   for (const durationMs of [0, DAY_MS, DAY_MS]) await node.skip(durationMs);
@@ -35,7 +35,7 @@ it("deletes expired scheduled backups, but neither other backups nor a table's n
   expect(await namesOf(node)).toEqual(["scheduled-by-hand", "scheduled-20261124T000000Z"]);
 });
 
-it("follows a table's tag instead of the settings", async () => {
+it("a table's covey:backups tag overrides the cluster's backup schedule", async () => {
   const node = await BackupNode.start({ schedule });
   await createTable(node, "Never", "id:S", tagged("off"));
   await createTable(node, "Often", "id:S", tagged("6h/14d"));
@@ -49,7 +49,7 @@ it("follows a table's tag instead of the settings", async () => {
   expect(BackupExpiryDateTime! - BackupCreationDateTime).toBeCloseTo((14 * DAY_MS) / 1000);
 });
 
-it("makes a period's backup again if it has failed", async () => {
+it("a scheduled backup that failed is made again within the same period", async () => {
   const node = await BackupNode.start({ schedule });
   await node.database.backup.stores.own(new AbortController().signal);
   const release = node.holdWrites("/head/");

@@ -74,8 +74,8 @@ async function expectNothingLeft(node: ArchivedNode): Promise<void> {
   await runUntil(node.clock, () => node.tables.all().length === 1);
 }
 
-describe("a backup job that cannot succeed", () => {
-  it("is refused if the name of its manifest would be too long", async () => {
+describe("a restore, import, export or verification that cannot succeed", () => {
+  it("an export is refused if its S3 prefix would make the manifest's name too long", async () => {
     const node = await startNode();
     const request = INCREMENTAL(await node.archive());
     await expect(start(node, "export", {}, { ...request, S3Prefix: "x".repeat(968) })).rejects.toThrow(
@@ -85,7 +85,7 @@ describe("a backup job that cannot succeed", () => {
     expect(await failureOf(node, "export")).toBeUndefined();
   });
 
-  it("fails if release 0.1.0 accepted it with a manifest name that is too long", async () => {
+  it("an export fails if an older release accepted it with an S3 prefix that is too long", async () => {
     const node = await startNode();
     const { exports } = node.database.backup;
     const request = INCREMENTAL(await node.archive());
@@ -99,7 +99,7 @@ describe("a backup job that cannot succeed", () => {
     await expectNothingLeft(node);
   });
 
-  it.each(KINDS)("fails after an unexpected error, which does not end the process: %s", async (kind) => {
+  it.each(KINDS)("an unexpected error fails the job without crashing the process: %s", async (kind) => {
     const node = await startNode();
     onRead(node, () => void JSON.parse("secret"));
     await start(node, kind);
@@ -108,7 +108,7 @@ describe("a backup job that cannot succeed", () => {
     await expectNothingLeft(node);
   });
 
-  it("fails once another cluster's backups are gone, but not while the volume is unmounted", async () => {
+  it("a restore from another cluster's backup fails if that backup is gone, but waits if the store is unmounted", async () => {
     const node = await startNode();
     const { restores, archives } = node.database.backup;
     onRead(node, away);
@@ -130,7 +130,7 @@ describe("a backup job that cannot succeed", () => {
     expect(await failureOf(node, "restore")).toMatchObject({ code: "BackupNotFoundException" });
   });
 
-  it("fails after the client's bucket has been unreachable for a day, but a restore keeps waiting", async () => {
+  it("an export or import fails once its bucket has been unreachable for a day, but a restore keeps waiting", async () => {
     const node = await startNode();
     node.objects.before = (action, name) =>
       name.includes("AWSDynamoDB") || (action === "get" && /^input$|\/base\//.test(name))
@@ -149,7 +149,7 @@ describe("a backup job that cannot succeed", () => {
   });
 });
 
-describe("a job that is taken over", () => {
+describe("a job that is taken over from a failed node", () => {
   /** Makes it look as if another process had claimed the job and died, and waits until this one has taken it over. */
   async function loseOwner(node: ArchivedNode, kind: Kind, update: JobUpdate<unknown> = {}): Promise<void> {
     const jobs = jobsOf(node, kind);
@@ -169,7 +169,7 @@ describe("a job that is taken over", () => {
   }
   const held: (() => void)[] = [];
 
-  it.each(KINDS)("fails once it has lost five owners without progress: %s", async (kind) => {
+  it.each(KINDS)("fails after five takeovers without any progress: %s", async (kind) => {
     const node = await startNode();
     holdReads(node);
     await start(node, kind);
@@ -181,7 +181,7 @@ describe("a job that is taken over", () => {
     await expectNothingLeft(node);
   });
 
-  it("keeps running as long as it makes progress", async () => {
+  it("survives any number of takeovers as long as it makes progress", async () => {
     const node = await startNode();
     holdReads(node);
     await start(node, "restore");
@@ -190,7 +190,7 @@ describe("a job that is taken over", () => {
     expect(jobsOf(node, "restore").running()).toHaveLength(1);
   });
 
-  it("keeps running if its previous owners were only waiting for the store", async () => {
+  it("survives many takeovers without progress if it was only waiting for the object store", async () => {
     const node = await startNode();
     onRead(node, away);
     await start(node, "restore");
@@ -203,8 +203,8 @@ describe("a job that is taken over", () => {
   });
 });
 
-describe("the slots for restores (B23)", () => {
-  it("cannot be used up by imports, exports or one tenant, and the administrator has its own", async () => {
+describe("the quota of concurrent restores (B23)", () => {
+  it("cannot be used up by imports, exports or a single user, and the administrator has a separate one", async () => {
     const node = await startNode();
     onRead(node, away);
     const fill = async (count: number, kind: Kind, tenant?: string): Promise<void> => {
@@ -220,11 +220,11 @@ describe("the slots for restores (B23)", () => {
   });
 });
 
-describe("the store's path", () => {
+describe("the object store's internal path", () => {
   const PATH = "/mnt/store";
 
   it.each(["denied", "no-bucket", "no-object"] as const)(
-    "does not appear in a job's description: %s",
+    "does not leak through DescribeImport or DescribeExport after the error %s",
     async (reason) => {
       const node = await startNode();
       node.objects.before = (action, name) => {
@@ -244,7 +244,7 @@ describe("the store's path", () => {
   );
 
   it.each(["restore", "import", "export"] as const)(
-    "does not appear in the error for a tenant's %s",
+    "does not leak in the error when an ordinary user's %s fails",
     async (kind) => {
       const node = await startNode();
       node.objects.before = () => Promise.reject(new ObjectStoreError("unreachable", PATH));
@@ -259,7 +259,7 @@ describe("the store's path", () => {
 describe("an operator", () => {
   const cancel = (node: ArchivedNode, id: string) => runThrough(node.clock, node.database.jobs.cancel(id));
 
-  it.each(KINDS)("can cancel a job during a store outage: %s", async (kind) => {
+  it.each(KINDS)("can cancel a running %s during an object store outage", async (kind) => {
     const node = await startNode();
     onRead(node, away);
     await start(node, kind);
@@ -273,7 +273,7 @@ describe("an operator", () => {
       expect(await node.database.backup.verifications.report(id)).toMatchObject({ state: "failed" });
   });
 
-  it("can cancel a backup, but not the last one of a deleted table", async () => {
+  it("can cancel a backup, but not the final backup of a deleted table", async () => {
     const node = await startNode();
     const running = () => node.database.backupStatus.running();
     node.objects.before = (action) => (action === "put" ? away() : undefined);

@@ -40,7 +40,7 @@ describe("CreateTable with global indexes", () => {
     expect((await described())[0].IndexStatus).toBe("ACTIVE");
   });
 
-  it("describes keys, projection, throughput and name", async () => {
+  it("makes DescribeTable report each index's name, key schema, projection and throughput", async () => {
     const globalIndexes = ["byColor color:S,size:N day:S,pk:S KEYS_ONLY", "bySize size:N - a,b"];
     await sdk.run("CreateTable", tableRequest(TableName, "pk:S", { globalIndexes }));
     expect(await described()).toEqual([
@@ -68,7 +68,7 @@ describe("CreateTable with global indexes", () => {
     ]);
   });
 
-  it("gives each index its throughput", async () => {
+  it("gives each index the provisioned throughput requested for it", async () => {
     await sdk.run("CreateTable", withIndexes([colorIndex("byColor", units(3, 4))], PROVISIONED));
     expect((await described())[0]).toMatchObject({
       ProvisionedThroughput: { ReadCapacityUnits: 3, WriteCapacityUnits: 4 },

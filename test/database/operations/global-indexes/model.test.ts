@@ -21,7 +21,7 @@ const small = fc.record(
 );
 
 describe("global indexes with keys of several attributes", () => {
-  it("return the same Query and Scan results as sorted lists, page by page and segment by segment", async () => {
+  it("return the same paginated Query and parallel Scan results as a simple in-memory model", async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(small, { maxLength: 40 }),

@@ -26,12 +26,12 @@ afterAll(() => sdk.stop());
 describe("a Query of a global index", () => {
   const monday = condition("weekday = :d", { ":d": { S: "monday" } });
 
-  it("finds items by all partition attributes, in the order of all sort attributes", async () => {
+  it("with a multi-attribute key matches all partition key attributes, and sorts by all sort key attributes", async () => {
     expect(names(await query("byColor", isRed))).toEqual(["c", "b", "a"]);
     expect(names(await query("byColor", { ...isRed, ScanIndexForward: false }))).toEqual(["a", "b", "c"]);
   });
 
-  it("narrows the sort attributes from left to right", async () => {
+  it("with a multi-attribute sort key accepts conditions on its attributes from left to right", async () => {
     const values = { ":c": red.color, ":s": red.gauge, ":d": { S: "monday" } };
     const found = async (text: string, more: object) =>
       names(
@@ -94,7 +94,7 @@ describe("a Query of a global index", () => {
     });
   });
 
-  it("ends a page with the keys of the index and of the table", async () => {
+  it("returns a LastEvaluatedKey with both the index's and the table's key attributes", async () => {
     const first = await query("byColor", { ...isRed, Limit: 2 });
     expect(first.LastEvaluatedKey).toEqual(thing("b", at("monday", 9)));
     const input = { TableName, IndexName: "byColor", ...isRed, ScanIndexForward: false };

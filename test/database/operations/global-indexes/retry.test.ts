@@ -63,7 +63,7 @@ describe.each(WRITES)("%s of an item that a new index would reject", (operation,
   );
 });
 
-it("does not say that a batch had no effect because one of its writes was refused", async () => {
+it("a retried batch write that is refused after a partial write reports its outcome as unknown", async () => {
   const node = new SingleNode();
   await createTable(node, TableName, "pk:S", { globalIndexes: ["byColor color:S - ALL"] });
   const put = (id: string, color: object) => ({ PutRequest: { Item: { pk: { S: id }, color } } });

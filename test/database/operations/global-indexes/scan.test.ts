@@ -30,7 +30,7 @@ describe("a Scan of a global index", () => {
   });
   afterAll(() => sdk.stop());
 
-  it("returns the items that have all the index's keys, page by page and segment by segment", async () => {
+  it("returns just the items that have all the index's key attributes, across pages and parallel segments", async () => {
     const all = Array.from({ length: ITEMS }, (_, i) => `id-${i}`).sort();
     expect(names(await scan()).sort()).toEqual(all);
     expect((await found({})).sort()).toEqual(all);
@@ -40,7 +40,7 @@ describe("a Scan of a global index", () => {
     expect(divided.flat().sort()).toEqual(all);
   });
 
-  it("ends a page with the keys of the index and of the table", async () => {
+  it("returns a LastEvaluatedKey with both the index's and the table's key attributes", async () => {
     const { Items, LastEvaluatedKey } = await scan({ Limit: 1 });
     const { pk, sk, weekday, clock } = Items[0];
     expect(LastEvaluatedKey).toEqual({ pk, sk, weekday, clock });
@@ -96,7 +96,7 @@ describe("a Scan of a global index", () => {
     });
   }
 
-  it("refuses a starting key of another segment", async () => {
+  it("refuses an ExclusiveStartKey from another segment of a parallel scan", async () => {
     const { LastEvaluatedKey: ExclusiveStartKey } = await scan({ Segment: 0, TotalSegments: 2, Limit: 1 });
     const input = { TableName, IndexName: "byHour", Segment: 1, TotalSegments: 2, ExclusiveStartKey };
     expect((await sdk.error("Scan", input)).message).toBe(

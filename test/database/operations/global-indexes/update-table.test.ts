@@ -68,7 +68,7 @@ describe("UpdateTable of global indexes", () => {
     expect((await indexes())[2]).not.toHaveProperty("Backfilling");
   });
 
-  it("gives each index a unique id, and records the revision at which the derived data changed", async () => {
+  it("gives a new index a unique internal id, and records the table version at which the indexes changed", async () => {
     await update(create("third c:S - ALL"));
     const { table } = sdk.node.tables.described("Things");
     expect(table.derived).toMatchObject({ revision: table.revision, lastId: 18 });
@@ -81,7 +81,7 @@ describe("UpdateTable of global indexes", () => {
     expect(sdk.node.tables.described("Things").table.derived!.revision).toBe(table.revision);
   });
 
-  it("creates the first index of a table, and ignores definitions that it does not need", async () => {
+  it("creates the first index of a table, and ignores unused AttributeDefinitions", async () => {
     await createTable(sdk.node, "Bare", "pk:S");
     await update({ ...create("first a:S - ALL"), AttributeDefinitions: definitions("a", "b") }, "Bare");
     expect(await indexes("Bare")).toHaveLength(1);
@@ -108,7 +108,7 @@ describe("UpdateTable of global indexes", () => {
     expect((await indexes())[2].IndexStatus).toBe("DELETING");
   });
 
-  it("changes an index's throughput, and responds with the old values", async () => {
+  it("changes an index's throughput, and responds with status UPDATING and the old values", async () => {
     const { TableDescription } = await update(change("byColor", units(2, 1)), "Provisioned");
     const updating = { IndexStatus: "UPDATING", ProvisionedThroughput: { ReadCapacityUnits: 1 } };
     expect(TableDescription.GlobalSecondaryIndexes[0]).toMatchObject(updating);
@@ -122,7 +122,7 @@ describe("UpdateTable of global indexes", () => {
     });
   });
 
-  it("changes the on-demand limits separately, and removes them", async () => {
+  it("changes an index's on-demand read and write limits independently, and removes one with -1", async () => {
     const limits = async (OnDemandThroughput: object) => {
       await update(change("first", { OnDemandThroughput }));
       return (await indexes())[0].OnDemandThroughput;
@@ -152,7 +152,7 @@ describe("UpdateTable of global indexes", () => {
     expect((await indexes("Provisioned"))[0].IndexStatus).toBe("DELETING");
   });
 
-  it("changes billing for the indexes too", async () => {
+  it("applies a change of BillingMode to the indexes too", async () => {
     await update({ BillingMode: "PAY_PER_REQUEST" }, "Provisioned");
     expect((await indexes("Provisioned"))[0].ProvisionedThroughput.ReadCapacityUnits).toBe(0);
     const provisioned = { BillingMode: "PROVISIONED", ...units(5, 5) };
@@ -185,7 +185,7 @@ describe("UpdateTable of global indexes", () => {
     expect(await refusal(create("fourth c:S - ALL"))).toEqual(ONE_AT_A_TIME);
   });
 
-  it("refuses changes to an index that is being allocated or deleted", async () => {
+  it("refuses changes to an index that is in the resource allocation phase or is being deleted", async () => {
     const name = "ResourceInUseException";
     await update(create("third c:S - ALL"));
     expect(await refusal(remove("third"))).toEqual({
@@ -209,7 +209,7 @@ describe("UpdateTable of global indexes", () => {
     });
   });
 
-  it("refuses more than 100 included attributes in all indexes", async () => {
+  it("refuses more than 100 projected non-key attributes across all indexes", async () => {
     const names = Array.from({ length: 20 }, (_, i) => `a${i}`).join();
     const globalIndexes = Array.from({ length: 5 }, (_, i) => `index-${i} a:S - ${names}`);
     await createTable(sdk.node, "Wide", "pk:S", { globalIndexes });

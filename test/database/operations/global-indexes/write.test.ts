@@ -65,7 +65,7 @@ describe("a write to a table with global indexes", () => {
     expect(unitsOf(rest)).toEqual({ byColor: 3, byDay: 1, byHour: 1 });
   });
 
-  it("costs the same in updates, deletions and batches", async () => {
+  it("is charged for each affected index in UpdateItem, DeleteItem and BatchWriteItem too", async () => {
     await put(whole);
     const Key = thing("a");
     const updated = await sdk.run("UpdateItem", {
@@ -178,7 +178,7 @@ describe("a table with global indexes refuses", () => {
     });
   });
 
-  it("a key of the wrong type once a new index is adopted, but tolerates existing values", async () => {
+  it("a wrongly typed key for a new index once its backfill starts, but allows other updates to such an item", async () => {
     const { index, attributes } = globalIndex("later when:N - ALL");
     const AttributeDefinitions = attributes.map(([AttributeName, AttributeType]) => ({
       AttributeName,

@@ -53,7 +53,7 @@ describe("BatchWriteItem", () => {
     expect(await count()).toBe(20);
   });
 
-  it("starts no more writes once told to stop, and returns them as unprocessed unless it is a retry", async () => {
+  it("stops near its deadline and returns the remaining writes as unprocessed, or fails if it is a retry", async () => {
     const RequestItems = { Things: Array.from({ length: 20 }, (_, i) => put(i)) };
     let asked = 0;
     const shouldStop = () => ++asked > 5;
@@ -66,7 +66,7 @@ describe("BatchWriteItem", () => {
     await expect(unary).rejects.toMatchObject({ outcome: "none" });
   });
 
-  it("keeps few large items in flight", async () => {
+  it("writes only two items at a time if they are very large", async () => {
     const write = node.partitions.write.bind(node.partitions);
     let [inFlight, most] = [0, 0];
     node.partitions.write = (...parameters) => {
@@ -86,7 +86,7 @@ describe("BatchWriteItem", () => {
     expect(error.code).toBe("InternalServerError");
   });
 
-  it("gives every write an operation id of its own", async () => {
+  it("gives every write its own idempotency id", async () => {
     const batch = { RequestItems: { Things: [put(1, { v: { N: "1" } }), put(2, { v: { N: "1" } })] } };
     await node.run("BatchWriteItem", batch, { operationId: "op" });
     await node.run("PutItem", { TableName: "Things", Item: { pk: { S: "id-2" }, v: { N: "2" } } });
@@ -95,7 +95,7 @@ describe("BatchWriteItem", () => {
     expect(Item.v).toEqual({ N: "2" });
   });
 
-  it("gives every write an operation id that replication accepts, however long the batch's id is", async () => {
+  it("keeps each write's idempotency id within the length limit, however long the batch's id is", async () => {
     const ids: (string | undefined)[] = [];
     const { partitions } = node;
     const write = partitions.write.bind(partitions);

@@ -38,7 +38,7 @@ describe("DeleteItem", () => {
     expect((await node.run("DeleteItem", input)).ConsumedCapacity.CapacityUnits).toBe(1);
   });
 
-  it("refuses ReturnValues that make no sense for it", async () => {
+  it("refuses ReturnValues other than NONE and ALL_OLD", async () => {
     const error = await node.error("DeleteItem", { TableName: "Things", Key, ReturnValues: "UPDATED_NEW" });
     expect(error.message).toBe("1 validation error detected: ReturnValues can only be ALL_OLD or NONE");
   });

@@ -21,7 +21,7 @@ describe("GetItem", () => {
     ).toEqual({});
   });
 
-  it("projects paths and names", async () => {
+  it("applies a ProjectionExpression with nested paths and expression attribute names", async () => {
     const { Item } = await node.run("GetItem", {
       TableName: "Things",
       Key: key,
@@ -48,7 +48,7 @@ describe("GetItem", () => {
     expect(Item).toEqual({ sk: { N: "1" } });
   });
 
-  it("charges half for an eventual read, ignores the projection, and charges the minimum for a miss", async () => {
+  it("costs half if eventually consistent, the same with a projection, and the minimum for a missing item", async () => {
     const consumed = async (more: object) =>
       (await node.run("GetItem", { TableName: "Things", Key: key, ReturnConsumedCapacity: "TOTAL", ...more }))
         .ConsumedCapacity.CapacityUnits;

@@ -40,7 +40,7 @@ describe("local secondary indexes", () => {
     expect(backwards.Items.map((one: { sk: { S: string } }) => one.sk.S)).toEqual(["c", "a", "b"]);
   });
 
-  it("follow every change of the item", async () => {
+  it("reflect every put, update and deletion of an item", async () => {
     const count = async () => (await query("whole", "pk = :p", { ":p": { S: "p" } })).Items;
     const Key = item("p", "a");
     await put(item("p", "a", { weight: { N: "1" } }));
@@ -129,7 +129,7 @@ describe("local secondary indexes", () => {
     expect(await labels("a\u0000")).toEqual(["a\u0000", "a\u0000b"]);
   });
 
-  it("cost zero, one or two writes, depending on what changes", async () => {
+  it("cost no write unit if the index row is unchanged, one if it changes, and two if its key changes", async () => {
     const consumed = async (Item: object) =>
       (await put(Item, { ReturnConsumedCapacity: "INDEXES" })).ConsumedCapacity;
     expect(await consumed(item("p", "a"))).toEqual({

@@ -67,7 +67,7 @@ describe("PutItem", () => {
     expect(text).toContain('"constructor":{"N":"1"}');
   });
 
-  it("returns the original result for a retry with the same operation id", async () => {
+  it("returns the original result for a retry with the same idempotency id", async () => {
     const put = (v: string) => ({
       TableName: "Plain",
       Item: { pk: { S: "a" }, v: { N: v } },

@@ -47,14 +47,17 @@ describe("Scan", () => {
     { ScanFilter: { pk: { ComparisonOperator: "IN", AttributeValueList: values } } },
     { ScanFilter: Object.fromEntries(names.map((name) => [name, { ComparisonOperator: "NULL" }])) },
     { FilterExpression: "contains(:v, pk)", ExpressionAttributeValues: { ":v": { L: values } } },
-  ])("ends a page early if rows are expensive to read, and misses no item (%#)", async (huge) => {
-    node = new SingleNode({ partitionCount: 1 });
-    await createTable(node, "Things", "pk:S");
-    for (const pk of values.slice(-COSTLY_ITEMS))
-      await node.run("PutItem", { TableName: "Things", Item: { pk } });
-    expect((await scan(huge)).ScannedCount).toBeLessThan(COSTLY_ITEMS);
-    expect(await walk(huge)).toEqual(await walk({}));
-  });
+  ])(
+    "ends a page early if its expressions are expensive to evaluate, and misses no item (case %#)",
+    async (huge) => {
+      node = new SingleNode({ partitionCount: 1 });
+      await createTable(node, "Things", "pk:S");
+      for (const pk of values.slice(-COSTLY_ITEMS))
+        await node.run("PutItem", { TableName: "Things", Item: { pk } });
+      expect((await scan(huge)).ScannedCount).toBeLessThan(COSTLY_ITEMS);
+      expect(await walk(huge)).toEqual(await walk({}));
+    },
+  );
 
   it("returns no items for an empty table", async () => {
     await createTable(node, "Empty", "pk:S");
@@ -97,7 +100,7 @@ describe("Scan", () => {
     expect(limited.LastEvaluatedKey).toBeDefined();
   });
 
-  it("ends a page at 1 MB, though it reads partitions ahead", async () => {
+  it("ends a page at 1 MB and misses no item, even though it prefetches from several partitions", async () => {
     await createTable(node, "Big", "pk:S");
     for (let i = 0; i < 40; i++) {
       await node.run("PutItem", {
@@ -185,7 +188,7 @@ describe("Scan", () => {
     });
   }
 
-  it("refuses a starting key of another segment", async () => {
+  it("refuses an ExclusiveStartKey from another segment of a parallel scan", async () => {
     const page = await scan({ Segment: 0, TotalSegments: 2, Limit: 1 });
     const error = await node.error("Scan", {
       TableName: "Things",

@@ -23,12 +23,12 @@ describe("UpdateItem", () => {
     expect(await stored()).toEqual(Key);
   });
 
-  it("can read the key of an item that is not there yet", async () => {
+  it("lets the expression read the key attributes of an item that it is creating", async () => {
     await update({ UpdateExpression: "SET b = pk, c = if_not_exists(c, pk)" });
     expect(await stored()).toEqual({ ...Key, b: { S: "a" }, c: { S: "a" } });
   });
 
-  it("keeps sets in order", async () => {
+  it("stores and returns the members of a set in sorted order", async () => {
     const sets = async (UpdateExpression: string, ...members: string[]) => {
       const ExpressionAttributeValues = { ":s": { NS: members } };
       return await update({ UpdateExpression, ExpressionAttributeValues, ReturnValues: "ALL_NEW" });
@@ -79,7 +79,7 @@ describe("UpdateItem", () => {
       });
     }
 
-    it("have no old attributes if there were none", async () => {
+    it("have no Attributes for UPDATED_OLD if the updated attribute did not exist before", async () => {
       const more = { UpdateExpression: "SET fresh = :v", ExpressionAttributeValues: { ":v": { S: "x" } } };
       expect(await update({ ...more, ReturnValues: "UPDATED_OLD" })).toEqual({});
     });

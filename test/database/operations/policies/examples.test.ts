@@ -36,7 +36,7 @@ describe("conditions on dynamodb:LeadingKeys", () => {
     await game.allows(own, ...itemCalls("alice"), scan());
   });
 
-  it("apply to every part of a request", async () => {
+  it("deny a batch or transaction if any one of its items belongs to another user", async () => {
     const Keys = [keyOf("alice"), keyOf("bob")];
     const Statements = ["alice", "bob"].map((player) => ({
       Statement: `DELETE FROM Scores ${where(player)}`,
@@ -52,7 +52,7 @@ describe("conditions on dynamodb:LeadingKeys", () => {
     );
   });
 
-  it("ignore members that the operation ignores, and refuse what they cannot read", async () => {
+  it("cannot be fooled by a decoy Key or Item parameter, and deny a malformed key", async () => {
     await game.refuses(
       own,
       keyed("PutItem", { Item: keyOf("bob") }),
@@ -84,13 +84,13 @@ describe("conditions on dynamodb:LeadingKeys", () => {
     "player = 'alice' OR score = 1",
     "NOT player = 'alice'",
     "player >= 'alice'",
-  ])("refuse a SELECT where %s", async (clause) => {
+  ])("deny a SELECT that could return another user's items: WHERE %s", async (clause) => {
     const call = sql(`SELECT * FROM Scores WHERE ${clause}`);
     expect(JSON.stringify(await game.run(...call))).toContain("bob");
     await game.refuses(own, call);
   });
 
-  it("apply to statement parameters, and to the item that EXISTS really reads", async () => {
+  it("apply to PartiQL parameters, and to the item that an EXISTS with two conflicting keys really reads", async () => {
     await game.refuses(
       own,
       sql("SELECT * FROM Scores WHERE player = ?", { Parameters: [{ S: "bob" }] }),
@@ -98,7 +98,7 @@ describe("conditions on dynamodb:LeadingKeys", () => {
     );
   });
 
-  it("cannot be bypassed with a start key or a forged token", async () => {
+  it("cannot be bypassed with an ExclusiveStartKey or a forged NextToken", async () => {
     await expect(game.run(...query({ ExclusiveStartKey: keyOf("bob") }), own)).rejects.toThrow(
       "outside query",
     );
@@ -114,7 +114,7 @@ describe("conditions on dynamodb:LeadingKeys", () => {
     ["N", "10", ["1e1", "10.0", "+010"], "11"],
     ["B", "AQ==", ["AR==", "AQ"], "Ag=="],
     ["S", "\ufffd", ["\ud800"], "\u{1f600}"],
-  ])("deny a key of type %s however it is spelled", async (type, key, spellings, other) => {
+  ])("deny a forbidden key of type %s in every equivalent notation", async (type, key, spellings, other) => {
     await createTable(game, "Typed", `pk:${type}`);
     const context = asAlice(
       allow("*"),

@@ -106,7 +106,7 @@ function rowOf(operation: string, { action, resource, values = {}, requestTags }
 }
 
 describe("every operation", () => {
-  it("needs what the documentation says", async () => {
+  it("requires just the IAM permissions that the documentation lists for it", async () => {
     const game = await Game.start();
     await game.backUp();
     await game.prepareLoads();
@@ -125,7 +125,7 @@ describe("every operation", () => {
     expect(new Set([...rows].map((row) => row.split(" ")[0]))).toEqual(game.database.operations);
   });
 
-  it("is denied by default, in the same words whether or not the table exists", async () => {
+  it("is denied by default, with the same message whether or not the table exists", async () => {
     const game = await Game.start();
     const empty = new SingleNode();
     await game.refuses(asAlice(), ...everyCall(game));

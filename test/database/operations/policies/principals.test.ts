@@ -53,8 +53,8 @@ async function deleteUser(UserName: string, { AccessKeyId }: Key): Promise<void>
   await node.iam.deleteUser({ UserName });
 }
 
-describe("a cluster's region and account", () => {
-  it("make a Deny copied from that AWS account take effect", async () => {
+describe("the AWS region and account configured for a cluster", () => {
+  it("make a Deny statement copied from that AWS account apply to the cluster's tables", async () => {
     const denying = { Effect: "Deny", Action: "*", Resource: ResourceArn };
     const key = await node.createUser(
       "alice",
@@ -66,14 +66,14 @@ describe("a cluster's region and account", () => {
   it.each([
     ["eu-west-1", false],
     ["us-east-1", true],
-  ])("decide a Deny on aws:RequestedRegion = %s", async (region, isAllowed) => {
+  ])("determine whether a Deny on aws:RequestedRegion = %s applies", async (region, isAllowed) => {
     const all = { Action: "*", Resource: "*" };
     const Condition = { StringEquals: { "aws:RequestedRegion": region } };
     const document = policy({ Effect: "Allow", ...all }, { Effect: "Deny", ...all, Condition });
     expect(await mayRead(await node.createUser("alice", document))).toBe(isAllowed);
   });
 
-  it("must match the ARNs in every kind of policy", async () => {
+  it("must match the ARNs in a policy of any kind, or the policy is refused", async () => {
     const PolicyDocument = allow("*", { Resource: FOREIGN });
     const Policy = naming("Deny", "*").replace(ResourceArn, FOREIGN);
     const PolicyArn = await node.createPolicy("valid");
@@ -132,7 +132,7 @@ describe("a resource policy", () => {
     expect(other.Policy).toContain(`"${id}"`);
   });
 
-  it("still denies a renamed user, and shows the new name", async () => {
+  it("still denies a user after the user is renamed, and shows the new name", async () => {
     const key = await node.createUser("alice", allow("*"));
     await put(naming("Deny", `${IAM}user/alice`));
     await node.iam.updateUser({ UserName: "alice", NewUserName: "eve", NewPath: "/x/" });
@@ -156,7 +156,7 @@ describe("a resource policy", () => {
     },
   );
 
-  it("keeps its text, and binds principals however they are spelled", async () => {
+  it("is returned exactly as written, and applies to its principals even with unusual JSON escapes", async () => {
     const key = await node.createUser("alice", allow("*"));
     const arn = `${IAM}user/alice`;
     const statement = { Sid: `"AWS":"${arn}"`, Effect: "Deny", Principal: { AWS: [`${IAM}user/bob`, arn] } };
@@ -172,7 +172,7 @@ describe("a resource policy", () => {
   });
 
   it.each([`${IAM}user/nobody`, `${IAM}user/Alice`, `${IAM}user/x/alice`, "AIDAAAAAAAAAAAAAAAAAA"])(
-    "cannot name %s",
+    "is refused if it names a principal that does not exist: %s",
     async (who) => {
       await node.createUser("alice");
       await expect(put(naming("Deny", who))).rejects.toThrow("Invalid principal in policy");

@@ -32,7 +32,7 @@ describe("resource policies", () => {
     expect(await game.run("DeleteResourcePolicy", { ResourceArn })).toEqual({});
   });
 
-  it("must be valid, small, and for a table or stream", async () => {
+  it("are refused if malformed, larger than 20 KB, or not attached to an existing table or stream", async () => {
     for (const call of [
       put("{}"),
       put(GRANT.padEnd(20_481)),
@@ -46,7 +46,7 @@ describe("resource policies", () => {
     }
   });
 
-  it("cover a table with its indexes, or a stream", async () => {
+  it("on a table cover its indexes but not its stream, which has its own policy", async () => {
     const context = asAlice();
     const records: Call = ["GetRecords", { ShardIterator: game.iterator }];
     await game.run(...put(GRANT));
@@ -64,7 +64,7 @@ describe("resource policies", () => {
     await game.refuses(context, put(GRANT), keyed("GetItem"));
   });
 
-  it("need their own permission in CreateTable, as tags do", async () => {
+  it("need the PutResourcePolicy permission when passed to CreateTable, just as tags need theirs", async () => {
     await game.refuses(
       asAlice(allow("CreateTable")),
       create({ ResourcePolicy: GRANT }),
@@ -75,7 +75,7 @@ describe("resource policies", () => {
   });
 });
 
-describe("tag conditions", () => {
+describe("policy conditions on tags", () => {
   it("match the tags of the table and of the request, ignoring the case of their keys", async () => {
     const tag = (...Tags: object[]): Call => ["TagResource", { ResourceArn, Tags }];
     const red = { Key: "Team", Value: "red" };
@@ -88,7 +88,7 @@ describe("tag conditions", () => {
   });
 });
 
-describe("a table that the node learns of late", () => {
+describe("a resource policy that reaches the node while a request is running", () => {
   const Statement = "SELECT * FROM Other WHERE pk = 'a'";
   const calls: Call[] = [
     scan({ TableName: "Other" }),
@@ -103,17 +103,20 @@ describe("a table that the node learns of late", () => {
     });
   }
 
-  it.each(calls)("allows %s through its resource policy", async (...call) => {
+  it.each(calls)("allows the %s that it grants", async (...call) => {
     appearOnRefresh(1, GRANT);
     await game.allows(asAlice(), call);
   });
 
-  it.each(calls)("denies %s, even if it was admitted before the policy was known", async (...call) => {
-    appearOnRefresh(2, BAN);
-    await expect(game.run(...call, asAlice(allow("*")))).rejects.toThrow("explicit deny");
-  });
+  it.each(calls)(
+    "denies %s, even if the request had passed authorization before the policy was known",
+    async (...call) => {
+      appearOnRefresh(2, BAN);
+      await expect(game.run(...call, asAlice(allow("*")))).rejects.toThrow("explicit deny");
+    },
+  );
 
-  it("denies a change that loses the race with a new policy", async () => {
+  it("denies a DeleteTable that races with the policy change and loses", async () => {
     const banned = game.tables.change(TableName, ({ table }) => ({
       ...table,
       policies: { table: { json: BAN, revisionId: "1" } },

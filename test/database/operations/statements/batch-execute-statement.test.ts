@@ -103,7 +103,7 @@ describe("BatchExecuteStatement", () => {
     expect((await statements.run("SELECT * FROM Things WHERE pk = 'new'")).Items).toHaveLength(1);
   });
 
-  it("gives each write an operation id of its own, so that a retry has no second effect", async () => {
+  it("gives each write its own idempotency id, so that a retry does not apply it twice", async () => {
     const input = {
       Statements: [
         { Statement: "INSERT INTO Things VALUE {'pk': 'once', 'sk': 1}" },
@@ -135,7 +135,7 @@ describe("BatchExecuteStatement", () => {
     expect((await statements.run("SELECT * FROM Things WHERE pk = 'never'")).Items).toEqual([]);
   });
 
-  it("reads each item as consistently as its statement asks", async () => {
+  it("honors each statement's own ConsistentRead setting", async () => {
     const Statements = [true, false].map((ConsistentRead, sk) => ({
       Statement: `SELECT * FROM Things WHERE pk = 'a' AND sk = ${sk}`,
       ConsistentRead,
@@ -145,7 +145,7 @@ describe("BatchExecuteStatement", () => {
     });
   });
 
-  it("returns what writes ask for, and adds up their capacity by table", async () => {
+  it("returns the attributes named by RETURNING, and adds up the consumed capacity by table", async () => {
     const writes = [
       "UPDATE Things SET n = 1 WHERE pk = 'a' AND sk = 1 RETURNING MODIFIED NEW *",
       "DELETE FROM users WHERE user_id = 1",
@@ -160,7 +160,7 @@ describe("BatchExecuteStatement", () => {
     });
   });
 
-  it("reports a full collection and throttling as single statements do", async () => {
+  it("reports throttling and an exceeded item collection size limit for each statement separately", async () => {
     await fillCollection(statements.sdk, TableName, "full");
     fillOutboxes(statements.sdk);
     const full = "INSERT INTO Things VALUE {'pk': 'full', 'sk': 1}";
@@ -185,7 +185,7 @@ describe("BatchExecuteStatement", () => {
     );
   });
 
-  it("starts no more statements once told to stop, and reports a retried write as uncertain", async () => {
+  it("skips the remaining statements near its deadline, and on a retry reports their outcome as unknown", async () => {
     const node = new SingleNode();
     await createTable(node, TableName, "pk:N");
     const Statements = [1, 2, 3].map((pk) => ({ Statement: `INSERT INTO Things VALUE {'pk': ${pk}}` }));
@@ -200,7 +200,7 @@ describe("BatchExecuteStatement", () => {
     expect((await node.run("Scan", { TableName })).Count).toBe(1);
   });
 
-  it("counts requests for the tables that its statements name", async () => {
+  it("counts once in the request metrics of each table that its statements name", async () => {
     const counted: string[] = [];
     const meter = {
       ...NO_METER,

@@ -119,7 +119,7 @@ describe("ExecuteTransaction", () => {
     ["ValidationError", "DELETE FROM users WHERE user_id = 'two'"],
     ["ValidationError", "UPDATE users SET user_id = 3 WHERE user_id = 2"],
     ["ConditionalCheckFailed", "UPDATE users SET v = 1 WHERE user_id = 2"],
-  ])("is canceled with %s by %s", async (Code, statement) => {
+  ])("is canceled with the reason %s by the statement %s", async (Code, statement) => {
     await expect(run(deletion, statement)).rejects.toMatchObject(canceledFor(NONE, { Code }));
   });
 
@@ -131,7 +131,7 @@ describe("ExecuteTransaction", () => {
     ],
     [deletion, deletion, "Transaction request cannot include multiple operations on one item"],
     [selection, selection, "Transaction request cannot include multiple operations on one item"],
-  ])("refuses %s together with %s", async (first, second, message) => {
+  ])("refuses a transaction that combines the statements %s and %s", async (first, second, message) => {
     expect(await error(first, second)).toEqual({ name: "ValidationException", message });
   });
 

@@ -35,7 +35,7 @@ describe("SELECT", () => {
   });
   afterAll(() => statements.stop());
 
-  it("runs the examples of the project's description", async () => {
+  it("returns a whole table without WHERE, and one item for a WHERE on its key", async () => {
     expect((await run("SELECT * FROM users")).Items).toHaveLength(2);
     expect(await run("SELECT * FROM users WHERE user_id = 101")).toEqual({
       Items: [{ user_id: { N: "101" }, name: { S: "user 101" } }],
@@ -94,7 +94,7 @@ describe("SELECT", () => {
     ["l = [1, {'x': 'deep'}]", "2"],
     ["pk = 'it''s' AND \"a.b\" = true", "5"],
     ["v > 'a' -- a comment\n AND /* another */ sk < 3", "1"],
-  ])("WHERE %s", async (where, found) => {
+  ])("returns the matching items for WHERE %s", async (where, found) => {
     expect((await keys(where)).split(" ").sort().join(" ")).toBe(found);
   });
 
@@ -106,7 +106,7 @@ describe("SELECT", () => {
     "pk = 'a' OR pk = 'a'",
     "pk IN ['a', 'b', 'a']",
     "pk = 'a' AND sk IN [3, 1, 3.0]",
-  ])("refuses the overlapping branches of WHERE %s", async (where) => {
+  ])("refuses OR branches whose key ranges overlap: WHERE %s", async (where) => {
     expect(await error(`SELECT * FROM Things WHERE ${where}`)).toContain(
       "Overlapping conditions with range keys are not supported in where clause",
     );
@@ -130,7 +130,7 @@ describe("SELECT", () => {
     expect(await keys("pk IN ['a', 'b'] ORDER BY pk DESC, sk ASC")).toBe("4 1 2 3");
   });
 
-  it("reads indexes", async () => {
+  it("can read from a secondary index", async () => {
     const local = await run(`SELECT * FROM "Things"."by-weight" WHERE pk = 'a' AND weight > 20`);
     expect(local.Items).toEqual([{ pk: { S: "a" }, sk: { N: "1" }, weight: { N: "30" } }]);
     const fetched = await run(`SELECT v FROM "Things"."by-weight" WHERE pk = 'a'`);
@@ -140,7 +140,7 @@ describe("SELECT", () => {
     expect((await run(`SELECT * FROM "Things"."by-group"`)).Items).toHaveLength(2);
   });
 
-  it("takes parameters", async () => {
+  it("accepts ? placeholders with Parameters", async () => {
     const { Items } = await run("SELECT sk FROM Things WHERE pk = ? AND sk IN [?, ?]", [
       { S: "a" },
       { N: "2.0" },
@@ -149,7 +149,7 @@ describe("SELECT", () => {
     expect(Items).toEqual([{ sk: { N: "2" } }, { sk: { N: "3" } }]);
   });
 
-  describe("in pages", () => {
+  describe("pagination", () => {
     const pages = async (statement: string, Limit: number, more: object = {}): Promise<number[]> => {
       const sizes: number[] = [];
       let NextToken: string | undefined;
@@ -169,7 +169,7 @@ describe("SELECT", () => {
       ["SELECT * FROM Things WHERE pk = 'a' AND sk <= 3 AND v = 'one'", 1, [1, 0, 0]],
       ["SELECT * FROM users WHERE user_id IN [101, 102, 103]", 1, [1, 1, 0]],
       ["SELECT * FROM users WHERE user_id = 101", 1, [1]],
-    ])("%s LIMIT %i", async (statement, limit, sizes) => {
+    ])("splits %s into the expected pages with Limit %i", async (statement, limit, sizes) => {
       expect(await pages(statement, limit)).toEqual(sizes);
     });
 
@@ -181,20 +181,20 @@ describe("SELECT", () => {
         expect(await pages(`SELECT sk FROM Large ${where}`, 100)).toEqual([3, 2]);
     });
 
-    it("refuses a token of more than 32,768 characters", async () => {
+    it("refuses a NextToken of more than 32,768 characters", async () => {
       expect(await error("SELECT * FROM Things", undefined, { NextToken: "x".repeat(32_769) })).toContain(
         "less than or equal to 32768",
       );
     });
 
-    it("a scan returns everything once", async () => {
+    it("a full table scan returns every item once", async () => {
       const sizes = await pages("SELECT * FROM Things", 2);
       expect(sizes.reduce((sum, size) => sum + size, 0)).toBe(5);
       const global = await pages(`SELECT * FROM "Things"."by-group"`, 1);
       expect(global.reduce((sum, size) => sum + size, 0)).toBe(2);
     });
 
-    it("refuses the token of another statement, or with other parameters", async () => {
+    it("refuses a NextToken issued for another statement or other parameters", async () => {
       const statement = "SELECT * FROM Things WHERE pk = ?";
       const { NextToken } = await run(statement, [{ S: "a" }], { Limit: 1 });
       const mismatch = "ValidationException: NextToken does not match request";
@@ -206,7 +206,7 @@ describe("SELECT", () => {
       expect((await run(statement, [{ S: "a" }], { NextToken, Limit: 5 })).Items).toHaveLength(2);
     });
 
-    it("refuses a forged token that points outside the rows being read", async () => {
+    it("refuses a forged NextToken that points outside the key range being read", async () => {
       const { NextToken } = await run("SELECT * FROM Things", undefined, { Limit: 1 });
       const bytes = Buffer.from(NextToken!, "base64url");
       for (const forged of [
@@ -307,13 +307,13 @@ describe("SELECT", () => {
     );
   });
 
-  it("stops planning once there are too many reads, before it reaches an oversized key", async () => {
+  it("stops expanding IN lists once they name too many keys, without validating the remaining keys", async () => {
     const values = Array.from({ length: 50 }, (_, i) => i).join(", ");
     const where = `pk IN ['a', 'b', '${"z".repeat(3_000)}'] AND sk IN [${values}]`;
     expect(await error(`SELECT * FROM Things WHERE ${where}`)).toMatch(/Too many decomposed/);
   });
 
-  it("refuses too many reads, and strong reads of a global index", async () => {
+  it("refuses an IN list of more than 50 keys, and a consistent read of a global index", async () => {
     const values = Array.from({ length: 51 }, (_, i) => i).join(", ");
     expect(await error(`SELECT * FROM Things WHERE pk = 'a' AND sk IN [${values}]`)).toBe(
       "ValidationException: Too many decomposed read operations for a given query.",
@@ -340,7 +340,7 @@ describe("SELECT", () => {
       { Statement: "SELECT * FROM Things", NextToken: "" },
       "Value '' at 'nextToken' failed to satisfy constraint: Member must have length greater than or equal to 1",
     ],
-  ])("refuses %j", async (input, sentence) => {
+  ])("refuses the invalid request %j", async (input, sentence) => {
     const { name, message } = await statements.sdk.error("ExecuteStatement", input);
     expect(`${name}: ${message}`).toBe(`ValidationException: 1 validation error detected: ${sentence}`);
   });

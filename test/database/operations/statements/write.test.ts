@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Statements, type ApiResponse } from "./statements.js";
 
-describe("statements that write", () => {
+describe("PartiQL writes", () => {
   let statements: Statements;
   const run = (...args: Parameters<Statements["run"]>): Promise<ApiResponse> => statements.run(...args);
   const error = (...args: Parameters<Statements["error"]>): Promise<string> => statements.error(...args);
@@ -95,7 +95,7 @@ describe("statements that write", () => {
       ["ALL NEW", { ...key, n: { N: "6" } }],
       ["MODIFIED OLD", { n: { N: "5" } }],
       ["MODIFIED NEW", { n: { N: "6" } }],
-    ])("returns %s", async (which, item) => {
+    ])("returns the right attributes for RETURNING %s", async (which, item) => {
       await statements.put({ ...key, n: { N: "5" } });
       const { Items } = await run(`UPDATE Things SET n = 6 WHERE pk = 'a' AND sk = 1 RETURNING ${which} *`);
       expect(Items).toEqual([item]);
@@ -108,7 +108,7 @@ describe("statements that write", () => {
       expect(Items).toEqual([]);
     });
 
-    it("subtracts, and sets defaults and elements of lists", async () => {
+    it("supports subtraction, if_not_exists and assignment to a list element", async () => {
       const changes = "SET n = n - 7, d = if_not_exists(d, 1) + 1, l[0] = m.k";
       await run(`UPDATE Things ${changes} WHERE pk = 'a' AND sk = 1`);
       expect(await stored()).toMatchObject({ n: { N: "-2" }, d: { N: "2" }, l: { L: [{ S: "old" }] } });

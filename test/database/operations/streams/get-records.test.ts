@@ -9,7 +9,7 @@ describe("GetRecords", () => {
   });
   afterEach(() => client.stop());
 
-  it("shows an item's changes in order, with both images", async () => {
+  it("returns an item's changes in order, with the old and the new image", async () => {
     const arn = await client.createTable("Things");
     await client.put("Things", "a", { n: { N: "1" } });
     await client.put("Things", "a", { n: { N: "22" } });
@@ -80,7 +80,7 @@ describe("GetRecords", () => {
     expect(page.Records!.map(({ dynamodb }) => dynamodb!.NewImage!["n"]!.N)).toEqual(["5"]);
   });
 
-  it("keeps pages below 1 MB, and misses nothing", async () => {
+  it("returns at most 1 MB of records per page, and skips no record between pages", async () => {
     const arn = await client.createTable("Things");
     const text = { S: "x".repeat(150_000) };
     for (let n = 0; n < 12; n++) await client.put("Things", "a", { n: { N: String(n) }, text });
@@ -100,7 +100,7 @@ describe("GetRecords", () => {
     expect(pages).toBe(4);
   });
 
-  it("ends a disabled stream once its partition has dropped it", async () => {
+  it("returns no NextShardIterator for a disabled stream once the shard's partition has stopped writing to it", async () => {
     const arn = await client.createTable("Things");
     await client.put("Things", "a");
     const ShardId = await client.shardWithRecords(arn);

@@ -103,7 +103,7 @@ describe("DescribeStream", () => {
     expect((await describeIt({ StreamArn, ShardFilter })).Shards).toEqual([]);
   });
 
-  it("shows ENABLING or DISABLING until every partition has adopted it, ignoring other table changes", async () => {
+  it("shows ENABLING or DISABLING until all partitions have applied that change, but not for other table changes", async () => {
     const update = (change: object) => client.node.run("UpdateTable", { TableName: "Things", ...change });
     /** Simulates the background task that records when all partitions have adopted a change. */
     const adopt = () =>

@@ -15,7 +15,7 @@ beforeAll(async () => {
 });
 afterAll(() => started.stop());
 
-it("describes features that Covey lacks as disabled or empty", async () => {
+it("Describe and List calls for unsupported features, such as global tables, report disabled or empty", async () => {
   const responses = await Promise.all([
     client.send(new sdk.DescribeContributorInsightsCommand({ TableName, IndexName: "byColor" })),
     client.send(new sdk.DescribeKinesisStreamingDestinationCommand({ TableName })),
@@ -32,7 +32,7 @@ it("describes features that Covey lacks as disabled or empty", async () => {
   ]);
 });
 
-it("reports missing tables, indexes and global tables with DynamoDB's errors", async () => {
+it("Describe and List calls for unsupported features return DynamoDB's errors for a missing table or index", async () => {
   const errors = await Promise.all(
     [
       client.send(new sdk.DescribeContributorInsightsCommand({ TableName: "Missing" })),

@@ -44,7 +44,7 @@ describe("CreateTable", () => {
     });
   });
 
-  it("describes local indexes, billing, class and protection", async () => {
+  it("returns the new table's local indexes, billing mode, table class and deletion protection", async () => {
     const { TableDescription } = await node.run(
       "CreateTable",
       tableRequest("Things", "pk:S sk:S", {
@@ -84,7 +84,7 @@ describe("CreateTable", () => {
     ]);
   });
 
-  it("on another node is seen at once, because a node refreshes its catalog before reporting not found", async () => {
+  it("makes the table usable on other nodes at once, because they refresh their catalog for an unknown name", async () => {
     node.group.refresh = async () => {
       node.group.refresh = () => Promise.resolve();
       await node.run("CreateTable", tableRequest("Things", "pk:S"));
@@ -263,7 +263,7 @@ describe("CreateTable", () => {
     });
   }
 
-  it("refuses a wrong JSON type before anything else", async () => {
+  it("reports a parameter of the wrong JSON type before any validation error", async () => {
     expect(await node.error("CreateTable", { ...plain, KeySchema: "pk", BillingMode: "NONE" })).toMatchObject(
       {
         code: "SerializationException",

@@ -8,7 +8,7 @@ import { createTable, tableRequest } from "../../../support/tables.js";
 const TableName = "Things";
 const LONG_NAME = `a${"\udc00".repeat(100_000)}`;
 
-it("length limits count both a lone surrogate and a surrogate pair as one character", async () => {
+it("the length limit on projected attribute names counts a lone surrogate or a surrogate pair as one character", async () => {
   const node = new SingleNode({ partitionCount: 1 });
   const projecting = (name: string) =>
     tableRequest(TableName, "p:S", { globalIndexes: [`index g:S - ${name}`] });
@@ -19,7 +19,7 @@ it("length limits count both a lone surrogate and a surrogate pair as one charac
   await node.run("CreateTable", projecting("😀".repeat(255)));
 });
 
-it("can describe and delete a table with a name that release 0.1.0 accepted", async () => {
+it("a table with an overlong projected attribute name, which release 0.1.0 allowed, can be described and deleted", async () => {
   const node = new SingleNode({ partitionCount: 1 });
   await createTable(node, TableName, "p:S s:S", { localIndexes: ["index l:S x"] });
   const { table, version } = node.tables.described(TableName);
@@ -34,7 +34,7 @@ it("can describe and delete a table with a name that release 0.1.0 accepted", as
   expect(node.group.bytes).toBeLessThan(5_000);
 });
 
-it("a full system group refuses additions, but allows changes that free space", async () => {
+it("when the cluster's metadata store is full, new tables, backups and tags are refused, but DeleteTable works", async () => {
   const node = new SingleNode({ partitionCount: 1 });
   await createTable(node, TableName, "p:S", { request: { DeletionProtectionEnabled: true } });
   const ResourceArn = (await node.run("DescribeTable", { TableName })).Table.TableArn;
@@ -51,7 +51,7 @@ it("a full system group refuses additions, but allows changes that free space", 
   await node.run("DeleteTable", { TableName });
 });
 
-it("the last of the system group's space is reserved for the administrator", async () => {
+it("when the cluster's metadata store is nearly full, only the administrator can still create a table", async () => {
   const node = new SingleNode({ partitionCount: 1 });
   node.group.bytes += TENANT_BYTES_MAX;
   const request = tableRequest(TableName, "p:S");

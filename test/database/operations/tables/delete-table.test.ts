@@ -57,7 +57,7 @@ describe("DeleteTable", () => {
   const status = async () => (await node.run("DescribeTable", { TableName })).Table.TableStatus;
   const locks = () => node.partitions.localPartitions().flatMap((replica) => replica.view.locks());
 
-  it("shows DELETING, then deletes every row of this table and of no other, and forgets it", async () => {
+  it("reports DELETING, then removes the table and all its rows, and leaves other tables' rows alone", async () => {
     const { id } = node.tables.usable(TableName);
     const other = node.tables.usable("Others").id;
     expect(await rowsOf(id)).toBe(150);
@@ -79,7 +79,7 @@ describe("DeleteTable", () => {
     expect((await node.run("Scan", { TableName })).Count).toBe(0);
   });
 
-  it("frees the name before the rows are deleted, and serves none of them meanwhile", async () => {
+  it("lets the table's name be reused before the old rows are deleted, and never serves those rows", async () => {
     const table = node.tables.usable(TableName);
     const record = node.group.get(`table/${TableName}`)!;
     // The sweep starts with a read, and closing a table needs none.
@@ -111,7 +111,7 @@ describe("DeleteTable", () => {
     expect((await node.run("Scan", { TableName })).Items).toEqual([Key]);
   });
 
-  it("keeps the name while partitions are unavailable, because they could still accept writes to the old table", async () => {
+  it("blocks reuse of the name while partitions are unavailable, as they might still accept the old table's writes", async () => {
     const { id } = node.tables.usable(TableName);
     refuseWrites();
     await node.run("DeleteTable", { TableName });
@@ -126,7 +126,7 @@ describe("DeleteTable", () => {
     expect((await node.run("Scan", { TableName })).Count).toBe(0);
   });
 
-  it("is finished by a CreateTable for the same name", async () => {
+  it("that was interrupted is completed by a later CreateTable for the same name", async () => {
     refuseWrites();
     await node.run("DeleteTable", { TableName });
     await node.database.stop();
@@ -135,7 +135,7 @@ describe("DeleteTable", () => {
     expect(await status()).toBe("ACTIVE");
   });
 
-  it("leaves a sentinel row after the items, so that scans do not step over other kinds' deleted rows", async () => {
+  it("leaves a sentinel row at the end of the item key range, so that scans stop before unrelated tombstones", async () => {
     await node.run("DeleteTable", { TableName });
     await node.database.stop();
     const items = (await node.partitions.rows(0)).filter(({ key }) => key[0] === RecordKind.item);
@@ -178,7 +178,7 @@ describe("DeleteTable", () => {
     expect((await node.error("DescribeTable", { TableName })).code).toBe("ResourceNotFoundException");
   });
 
-  it("refuses a table that is protected, or being deleted already", async () => {
+  it("refuses a table that has deletion protection or is already being deleted", async () => {
     await node.run("UpdateTable", { TableName, DeletionProtectionEnabled: true });
     expect(await node.error("DeleteTable", { TableName })).toMatchObject({
       code: "ValidationException",

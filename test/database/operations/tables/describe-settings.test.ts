@@ -11,13 +11,13 @@ describe("descriptions of settings", () => {
     await createTable(node, "Things", "pk:S");
   });
 
-  it("DescribeTimeToLive says that items do not expire", async () => {
+  it("DescribeTimeToLive reports DISABLED for a new table", async () => {
     expect(await node.run("DescribeTimeToLive", { TableName: "Things" })).toEqual({
       TimeToLiveDescription: { TimeToLiveStatus: "DISABLED" },
     });
   });
 
-  it("DescribeContinuousBackups says that point-in-time recovery is disabled", async () => {
+  it("DescribeContinuousBackups reports point-in-time recovery as disabled for a new table", async () => {
     const response = await node.run("DescribeContinuousBackups", { TableName: "Things" });
     expect(response.ContinuousBackupsDescription.PointInTimeRecoveryDescription).toEqual({
       PointInTimeRecoveryStatus: "DISABLED",
@@ -29,7 +29,7 @@ describe("descriptions of settings", () => {
     expect(code).toBe("ResourceNotFoundException");
   });
 
-  it("DescribeContinuousBackups throws TableNotFoundException after refreshing the catalog", async () => {
+  it("DescribeContinuousBackups refreshes the table catalog before it reports an unknown table as not found", async () => {
     const refreshed = vi.spyOn(node.group, "refresh");
     expect(await node.error("DescribeContinuousBackups", { TableName: "Missing" })).toMatchObject({
       code: "TableNotFoundException",

@@ -37,13 +37,13 @@ describe("DescribeTable", () => {
     expect(await stats()).toEqual([1, 7, 0, 0]);
   });
 
-  it("counts a write at once if this node has every partition", async () => {
+  it("includes a write in ItemCount immediately if this node has a replica of every partition", async () => {
     await stats();
     await put("a", {});
     expect((await node.run("DescribeTable", { TableName: "Things" })).Table.ItemCount).toBe(1);
   });
 
-  it("polls the partitions on other nodes at most every few seconds", async () => {
+  it("fetches item counts from partitions on other nodes at most every few seconds", async () => {
     node.partitions.localPartition = () => undefined;
     await stats();
     await put("a", {});
@@ -59,7 +59,7 @@ describe("DescribeTable", () => {
     expect(reads).toBe(node.partitions.map.all.length);
   });
 
-  it("describes a table though a partition is out of reach", async () => {
+  it("succeeds even if one of the table's partitions is unavailable", async () => {
     node.partitions.intercept = (_kind, partition) => {
       if (partition === 1) throw throttled("partition 1");
     };

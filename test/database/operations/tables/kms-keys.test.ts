@@ -14,7 +14,7 @@ async function described(node: SingleNode): Promise<unknown> {
   return (await node.run("DescribeTable", { TableName })).Table.SSEDescription;
 }
 
-it("refuses a KMS key by default, and names the setting", async () => {
+it("a customer's KMS key is refused by default, with an error that names the setting acceptKmsKeys", async () => {
   const node = new SingleNode();
   const request = withKey(FOREIGN_ARN);
   const refusal = { code: "ValidationException", message: expect.stringContaining("acceptKmsKeys") };
@@ -28,13 +28,13 @@ it.each([
   [FOREIGN_ARN, FOREIGN_ARN],
   ["1234", "arn:aws:kms:us-east-1:000000000000:key/1234"],
   ["alias/mine", "arn:aws:kms:us-east-1:000000000000:alias/mine"],
-])("describes the key %s by its ARN", async (key, KMSMasterKeyArn) => {
+])("DescribeTable returns the full ARN of a KMS key that was given as %s", async (key, KMSMasterKeyArn) => {
   const node = new SingleNode(ACCEPTING);
   await createTable(node, TableName, "p:S", { request: withKey(key) });
   expect(await described(node)).toEqual({ Status: "ENABLED", SSEType: "KMS", KMSMasterKeyArn });
 });
 
-it("keeps the key until an update replaces or removes it", async () => {
+it("a table keeps its KMS key until an UpdateTable replaces or removes it", async () => {
   const node = new SingleNode(ACCEPTING);
   await createTable(node, TableName, "p:S", { request: withKey("1234") });
   const after = async (change: object) => {
@@ -55,7 +55,7 @@ it.each([
   [withKey("1234", { Enabled: false }), true, "if Enabled is false"],
   [withKey("k".repeat(2_049)), true, "length less than or equal to 2048"],
   [withKey("1234"), false, "cannot be encrypted"],
-])("refuses an invalid specification (%#)", async (request, encryptAtRest, message) => {
+])("CreateTable refuses an invalid SSESpecification (case %#)", async (request, encryptAtRest, message) => {
   const node = new SingleNode({ ...ACCEPTING, encryptAtRest });
   const error = await node.error("CreateTable", tableRequest(TableName, "p:S", { request }));
   expect(error.message).toContain(message);

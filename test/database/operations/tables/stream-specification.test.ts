@@ -37,7 +37,7 @@ describe("StreamSpecification", () => {
     expect(Object.keys(Table).filter((name) => name.includes("Stream"))).toEqual([]);
   });
 
-  it("disables a stream, which stays the latest, and enables another one", async () => {
+  it("keeps a disabled stream as LatestStreamArn until a new stream is enabled", async () => {
     const before = await described();
     const { TableDescription: off } = await update(OFF);
     expect(off.StreamSpecification).toBeUndefined();
@@ -50,7 +50,7 @@ describe("StreamSpecification", () => {
     expect(derived!.streams.map(({ id }) => id)).toEqual([16, 17]);
   });
 
-  it("changes the stream and the billing in one request", async () => {
+  it("can be changed together with the billing mode in one UpdateTable", async () => {
     await node.run("UpdateTable", {
       TableName: "Things",
       StreamSpecification: OFF,
@@ -62,7 +62,7 @@ describe("StreamSpecification", () => {
     expect(derived!.streams[0]!.disabledAtMs).toBeDefined();
   });
 
-  it("limits how many streams a table can enable and disable in a row", async () => {
+  it("is refused with LimitExceededException after a table's stream was enabled and disabled 50 times", async () => {
     await update(OFF);
     for (let i = 1; i < 50; i++) {
       await update(IMAGES);

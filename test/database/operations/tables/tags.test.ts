@@ -29,12 +29,12 @@ describe("tags", () => {
     expect(await tags()).toEqual([{ Key: "first", Value: "one" }]);
   });
 
-  it("keep nothing but their key and value", async () => {
+  it("are stored without any extra fields that the request sent besides Key and Value", async () => {
     await tag([{ Key: "first", Value: "1", Other: "x".repeat(1_000) }]);
     expect(await tags()).toEqual([{ Key: "first", Value: "1" }]);
   });
 
-  it("are limited to 50", async () => {
+  it("are limited to 50 per table", async () => {
     const many = Array.from({ length: 49 }, (_, i) => ({ Key: `key-${i}`, Value: "" }));
     await tag(many);
     expect((await tags()).length).toBe(50);

@@ -25,7 +25,7 @@ describe("time to live through the AWS SDK", () => {
   });
   afterAll(() => sdk.stop());
 
-  it("is enabled and disabled", async () => {
+  it("can be enabled and disabled, and DescribeTimeToLive reports each status", async () => {
     expect(await description()).toEqual({ TimeToLiveStatus: "DISABLED" });
     expect((await update(true, "until")).TimeToLiveSpecification).toEqual({
       Enabled: true,
@@ -46,7 +46,7 @@ describe("time to live through the AWS SDK", () => {
     expect(await description()).toEqual({ TimeToLiveStatus: "DISABLING", AttributeName: "until" });
   });
 
-  it("is refused for a missing table or missing parameters", async () => {
+  it("cannot be updated for a table that does not exist, or without the required parameters", async () => {
     await expect(update(true, "until", "Missing")).rejects.toBeInstanceOf(ResourceNotFoundException);
     await expect(update(true)).rejects.toMatchObject({ name: "ValidationException" });
     await expect(update(undefined, "until")).rejects.toMatchObject({ name: "ValidationException" });

@@ -6,7 +6,7 @@ import { createTable } from "../../../support/tables.js";
 
 const TableName = "Things";
 
-describe("the expiry of a table's items", () => {
+describe("a table's TTL setting", () => {
   let node: SingleNode;
   const specified = (Enabled: boolean, AttributeName = "ttl") => ({
     TableName,
@@ -47,7 +47,7 @@ describe("the expiry of a table's items", () => {
     expect(await description()).toEqual({ TimeToLiveStatus: "DISABLED" });
   });
 
-  it("gets a new id and the table's revision each time, so that no partition confuses two expiry indexes", async () => {
+  it("gets a new internal index id each time it is enabled, so that partitions cannot confuse it with the old one", async () => {
     await update(true);
     const first = derivedDataOf(node.tables.usable(TableName));
     await reach("active");
@@ -61,7 +61,7 @@ describe("the expiry of a table's items", () => {
     expect(second.revision).toBe(table.revision);
   });
 
-  it("cannot be set to the state that it already has", async () => {
+  it("cannot be enabled when it is already enabled, or disabled when it is already disabled", async () => {
     expect(await refusal(false)).toBe("TimeToLive is already disabled");
     await update(true);
     await reach("active");
@@ -77,7 +77,7 @@ describe("the expiry of a table's items", () => {
     expect(await description()).toEqual({ TimeToLiveStatus: "ENABLED", AttributeName: "ttl" });
   });
 
-  it("can be disabled during its backfill, but not enabled while it is being disabled", async () => {
+  it("can be disabled while existing items are still being indexed, but not enabled while it is being disabled", async () => {
     const message = "Time to live has been modified multiple times within a fixed interval";
     await update(true);
     expect(await refusal(true)).toBe("TimeToLive is already enabled");
@@ -85,14 +85,14 @@ describe("the expiry of a table's items", () => {
     expect(await refusal(true)).toBe(message);
   });
 
-  it("runs out of ids for derived data after 65,520", async () => {
+  it("cannot be enabled once the table has used up its 65,520 internal ids for indexes, streams and TTL", async () => {
     await node.tables.change(TableName, ({ table }) =>
       withDerivedData(table, { ...derivedDataOf(table), lastId: 0xffff }),
     );
     expect((await node.error("UpdateTimeToLive", specified(true))).code).toBe("LimitExceededException");
   });
 
-  it("is refused for a table that is missing or being deleted", async () => {
+  it("cannot be updated if the table does not exist or is being deleted", async () => {
     const missing = { ...specified(true), TableName: "Missing" };
     expect(await node.error("UpdateTimeToLive", missing)).toMatchObject({
       code: "ResourceNotFoundException",
@@ -116,18 +116,21 @@ describe("the expiry of a table's items", () => {
     ],
     [specified(true, ""), "Member must have length greater than or equal to 1"],
     [specified(true, "a".repeat(256)), "Member must have length less than or equal to 255"],
-  ])("is refused with a message that explains invalid request %#", async (input, message) => {
-    const error = await node.error("UpdateTimeToLive", input);
-    expect(error.code).toBe("ValidationException");
-    expect(error.message).toContain(message);
-  });
+  ])(
+    "is not updated by an invalid request, and the error says what is wrong (case %#)",
+    async (input, message) => {
+      const error = await node.error("UpdateTimeToLive", input);
+      expect(error.code).toBe("ValidationException");
+      expect(error.message).toContain(message);
+    },
+  );
 
   it.each([
     { TableName: 1 },
     { TableName, TimeToLiveSpecification: "on" },
     { TableName, TimeToLiveSpecification: { Enabled: "yes", AttributeName: "ttl" } },
     { TableName, TimeToLiveSpecification: { Enabled: true, AttributeName: 5 } },
-  ])("is refused with members of wrong types: %j", async (input) => {
+  ])("is not updated by a request with parameters of the wrong JSON type: %j", async (input) => {
     expect((await node.error("UpdateTimeToLive", input)).code).toBe("SerializationException");
   });
 });

@@ -56,7 +56,7 @@ describe("UpdateTable", () => {
     });
   });
 
-  it("responds with the old throughput, and is then described with the new one", async () => {
+  it("returns the old throughput in its response, while a later DescribeTable returns the new one", async () => {
     const units = ({ ProvisionedThroughput: shown }: Record<string, Record<string, unknown>>) => [
       shown!["ReadCapacityUnits"],
       shown!["WriteCapacityUnits"],

@@ -38,7 +38,7 @@ beforeEach(() => {
   node = new SingleNode();
 });
 
-it("records the requested values and uses defaults for the others", async () => {
+it("DescribeTable returns the warm throughput that was requested, and defaults for values that were left out", async () => {
   await create(warm(13_000), warm(undefined, 5_000));
   expect(await described()).toEqual(["13000/4000", "12000/5000"]);
   await update(warm(13_000, 4_500));
@@ -60,7 +60,7 @@ it("records the warm throughput of an index that is added later", async () => {
   expect(await described()).toEqual(["13000/4000", "12000/4000", "12500/4000"]);
 });
 
-it("keeps the highest throughput that the table or index ever had", async () => {
+it("warm throughput stays at the highest throughput that the table or index ever had", async () => {
   await create(PROVISIONED, provisioned(1, 2));
   await update({ ...provisioned(50, 1), ...onIndex(provisioned(10, 1)) });
   await update({ ...provisioned(1, 1), ...onIndex(provisioned(1, 1)) });
@@ -70,7 +70,7 @@ it("keeps the highest throughput that the table or index ever had", async () => 
   expect(await described()).toEqual(["12000/4000", "12000/4000"]);
 });
 
-it("refuses a decrease and changes nothing", async () => {
+it("UpdateTable refuses to decrease warm throughput, and applies no part of the request", async () => {
   await create(warm(13_000), warm(14_000, 5_000));
   await expect(update(warm(12_999))).rejects.toThrow(
     "Requested ReadUnitsPerSecond for WarmThroughput for table is lower than current WarmThroughput, decreasing WarmThroughput is not supported",
@@ -91,7 +91,10 @@ it.each([
   ],
   [PROVISIONED, { ...provisioned(3, 3), ...warm(2) }, "index byColor is lower than ReadCapacityUnits of"],
   [warm(2e12), {}, "for ReadUnitsPerSecond is out of bounds"],
-])("refuses to create a table with %j and an index with %j", async (table, index, message) => {
-  await expect(create(table, index)).rejects.toThrow(message);
-  expect((await node.run("ListTables", {})).TableNames).toEqual([]);
-});
+])(
+  "CreateTable refuses warm throughput that is out of range: table %j, index %j",
+  async (table, index, message) => {
+    await expect(create(table, index)).rejects.toThrow(message);
+    expect((await node.run("ListTables", {})).TableNames).toEqual([]);
+  },
+);

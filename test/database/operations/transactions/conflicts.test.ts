@@ -20,7 +20,7 @@ import {
   TableName,
 } from "./accounts.js";
 
-describe("while a transaction is prepared", () => {
+describe("while a prepared transaction holds locks on items", () => {
   let sdk: SdkNode;
   let finish: () => Promise<unknown>;
   const held = {
@@ -43,40 +43,46 @@ describe("while a transaction is prepared", () => {
     ["UpdateItem", add("a", 1).Update],
     ["DeleteItem", keyOf("b")],
     ["ExecuteStatement", deletion("a")],
-  ] as const)("%s is refused until it has finished", async (operation, input) => {
-    expect(await sdk.error(operation, input)).toEqual({
-      name: "TransactionConflictException",
-      message: CONFLICT.Message,
-    });
-    await finish();
-    await sdk.run(operation, input);
-  });
+  ] as const)(
+    "%s on a locked item is refused until the transaction has finished",
+    async (operation, input) => {
+      expect(await sdk.error(operation, input)).toEqual({
+        name: "TransactionConflictException",
+        message: CONFLICT.Message,
+      });
+      await finish();
+      await sdk.run(operation, input);
+    },
+  );
 
   it.each([
     ["TransactWriteItems", { TransactItems: [put("free"), check("b")] }],
     ["TransactGetItems", { TransactItems: [get("free"), get("a")] }],
     ["ExecuteTransaction", { TransactStatements: [deletion("free"), deletion("a")] }],
     ["ExecuteTransaction", { TransactStatements: [selection("free"), selection("a")] }],
-  ] as const)("%s is canceled until it has finished", async (operation, input) => {
-    await expect(sdk.run(operation, input)).rejects.toMatchObject(canceledFor(NONE, CONFLICT));
-    await finish();
-    await sdk.run(operation, input);
-  });
+  ] as const)(
+    "%s on a locked item is canceled until the first transaction has finished",
+    async (operation, input) => {
+      await expect(sdk.run(operation, input)).rejects.toMatchObject(canceledFor(NONE, CONFLICT));
+      await finish();
+      await sdk.run(operation, input);
+    },
+  );
 
-  it("a batch runs its other statements", async () => {
+  it("BatchExecuteStatement fails the statement on a locked item, and runs the others", async () => {
     expect(await sdk.run("BatchExecuteStatement", { Statements: [deletion("free"), deletion("a")] })).toEqual(
       { Responses: [{ TableName }, { TableName, Error: CONFLICT }] },
     );
   });
 
-  it("a batch returns writes to the locked items as unprocessed", async () => {
+  it("BatchWriteItem returns writes to the locked items as unprocessed", async () => {
     const [free, locked] = ["free", "a"].map((id) => ({ PutRequest: { Item: account(id, 1) } }));
     expect(await sdk.run("BatchWriteItem", { RequestItems: { [TableName]: [free, locked] } })).toEqual({
       UnprocessedItems: { [TableName]: [locked] },
     });
   });
 
-  it("other reads show the old item", async () => {
+  it("non-transactional reads return a locked item as it was before the transaction", async () => {
     const Item = account("a", 10);
     expect(await sdk.run("GetItem", { ...keyOf("a"), ConsistentRead: true })).toEqual({ Item });
     expect(await sdk.run("ExecuteStatement", { ...selection("a"), ConsistentRead: true })).toEqual({
@@ -85,7 +91,7 @@ describe("while a transaction is prepared", () => {
     expect(await balances(sdk)).toMatchObject({ a: 10 });
   });
 
-  it("a request with the same token gets TransactionInProgressException", async () => {
+  it("a request with the same ClientRequestToken gets TransactionInProgressException", async () => {
     await expect(sdk.run("TransactWriteItems", held)).rejects.toMatchObject({
       name: "TransactionInProgressException",
       message: "The transaction with the given request token is already in progress.",
@@ -96,7 +102,7 @@ describe("while a transaction is prepared", () => {
   });
 });
 
-it("a prepare that is repeated after its table was deleted is refused", async () => {
+it("a transaction fails with ResourceNotFoundException if its prepare is resent after the table was deleted", async () => {
   const sdk = await startAccounts();
   const { partitions, tables } = sdk.node;
   const write = partitions.write.bind(partitions);
@@ -114,8 +120,8 @@ it("a prepare that is repeated after its table was deleted is refused", async ()
   });
 });
 
-describe("after an attempt has been canceled", () => {
-  it("the request cleans up a prepare that it could not drop, and succeeds", async () => {
+describe("when the commit and abort messages of a transaction's first attempt are lost", () => {
+  it("the next attempt clears the locks that were left behind, and applies the transaction once", async () => {
     const sdk = await startAccounts();
     const { partitions } = sdk.node;
     const write = partitions.write.bind(partitions);
@@ -133,11 +139,11 @@ describe("after an attempt has been canceled", () => {
   });
 });
 
-describe("while a transaction is decided and not finished", () => {
+describe("when a transaction has committed, but its coordinator died before the writes were applied", () => {
   it.each([
     ["the whole key and another condition", IDS.map((id) => `id = '${id}' AND balance > 0`)],
     ["several whole keys", [`id IN [${IDS.map((id) => `'${id}'`).join(", ")}]`]],
-  ])("a strong SELECT with %s shows the new items (T14)", async (_, conditions) => {
+  ])("a strongly consistent SELECT with %s returns the transaction's writes (T14)", async (_, conditions) => {
     const sdk = await startAccounts();
     const { partitions } = sdk.node;
     const write = partitions.write.bind(partitions);

@@ -101,7 +101,7 @@ describe.each([1, 8])("a transaction on %i partitions", (partitionCount) => {
 
   beforeEach(() => start(partitionCount));
 
-  it("has one stream record for each item that it changes, however often it is sent", async () => {
+  it("writes one stream record per changed item, even if it is sent twice with the same token", async () => {
     await write(changes, { ClientRequestToken: "t" });
     await write(changes, { ClientRequestToken: "t" });
     const records = await streams.readAll(StreamArn);
@@ -116,7 +116,7 @@ describe.each([1, 8])("a transaction on %i partitions", (partitionCount) => {
     expect(new Set(records.map(({ eventID }) => eventID)).size).toBe(9);
   });
 
-  it("can be read from the stream one record at a time", async () => {
+  it("writes stream records that can be read one at a time, resuming after any of them", async () => {
     const ShardId = await streams.shardWithRecords(StreamArn);
     const records = await streams.read(StreamArn, ShardId);
     let iterator = await streams.iterator({ StreamArn, ShardId, ShardIteratorType: "TRIM_HORIZON" });
@@ -135,14 +135,14 @@ describe.each([1, 8])("a transaction on %i partitions", (partitionCount) => {
     }
   });
 
-  it("changes the indexes, and which items expire", async () => {
+  it("updates local and global indexes, and changes which items TTL deletes", async () => {
     await write(changes);
     await expectEverywhere([itemOf("a", FUTURE), ...["c", "d", "e", "f", "y"].map((pk) => itemOf(pk, PAST))]);
     await expire();
     await expectEverywhere([itemOf("a", FUTURE)]);
   });
 
-  it("reaches the global index when one log entry has more rows than fit in a feed batch", async () => {
+  it("updates a global index completely, even if it changes more rows than fit in one batch of index updates", async () => {
     const { feedRunner, clock } = sdk.node;
     feedRunner.start();
     onTestFinished(() => feedRunner.stop());
@@ -155,7 +155,7 @@ describe.each([1, 8])("a transaction on %i partitions", (partitionCount) => {
     await expect.poll(indexed).toBe(IDS.length + 100);
   });
 
-  it("leaves no trace when it is canceled", async () => {
+  it("leaves the stream, the indexes and TTL unchanged when it is canceled", async () => {
     await expect(write([...changes, check("z")])).rejects.toMatchObject(
       canceledFor(...changes.map(() => NONE), FAILED),
     );
@@ -165,7 +165,7 @@ describe.each([1, 8])("a transaction on %i partitions", (partitionCount) => {
     await expectEverywhere([]);
   });
 
-  it("is charged twice for the table and once for indexes", async () => {
+  it("consumes double write capacity on the table, but normal write capacity on its indexes", async () => {
     const units = (count: number) => ({ CapacityUnits: count, WriteCapacityUnits: count });
     expect((await write(changes, { ReturnConsumedCapacity: "INDEXES" })).ConsumedCapacity).toEqual([
       {
@@ -178,7 +178,7 @@ describe.each([1, 8])("a transaction on %i partitions", (partitionCount) => {
     ]);
   });
 
-  it("reports each item collection that it writes to only once", async () => {
+  it("lists each item collection that it writes to only once in ItemCollectionMetrics", async () => {
     const actions = [put("a", 1), put("a", 1, { sk: { N: "2" } }), remove("b"), check("c")];
     const sizes = ["a", "b"].map((S) => ({ ItemCollectionKey: { pk: { S } }, SizeEstimateRangeGB: [0, 1] }));
     expect(await write(actions, { ReturnItemCollectionMetrics: "SIZE" })).toEqual({
@@ -187,7 +187,7 @@ describe.each([1, 8])("a transaction on %i partitions", (partitionCount) => {
     expect(await write(actions, { ReturnItemCollectionMetrics: "NONE" })).toEqual({});
   });
 
-  it("is canceled by an index key of the wrong type, a full collection, or an index that is behind", async () => {
+  it("is canceled by an index key of the wrong type, a full item collection, or a backlog of index updates", async () => {
     await expect(write([check("a"), put("x", 1, { due: { S: "soon" } })])).rejects.toMatchObject(
       canceledFor(NONE, { Code: "ValidationError" }),
     );
@@ -209,7 +209,7 @@ describe("a prepared transaction", () => {
     );
   });
 
-  it("is not visible in derived data, and its items expire only after it finishes", async () => {
+  it("is not visible in indexes or the stream, and TTL deletes none of its locked items until it finishes", async () => {
     await expire();
     await expectEverywhere(IDS.map((pk) => itemOf(pk, PAST)));
     expect(await streams.readAll(StreamArn)).toHaveLength(IDS.length);
@@ -218,7 +218,7 @@ describe("a prepared transaction", () => {
     await expectEverywhere(IDS.slice(1).map((pk) => itemOf(pk, FUTURE)));
   });
 
-  it("finishes although the global index has fallen behind", async () => {
+  it("still commits if the backlog of global index updates fills up after the prepare", async () => {
     fillOutboxes(sdk);
     await finish();
     await expectEverywhere(IDS.map((pk) => itemOf(pk, pk === "a" ? PAST : FUTURE)));

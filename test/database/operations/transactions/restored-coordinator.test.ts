@@ -41,7 +41,7 @@ function transact(start: { startId: string; bootCount: number }, TransactItems: 
 
 const allAt = (balance: number) => Object.fromEntries(IDS.map((id) => [id, balance]));
 
-it("a late drop from the coordinator's previous boot loses no part of a transaction", async () => {
+it("a delayed abort from before a coordinator was restored does not undo part of its new transaction", async () => {
   const { partitions } = sdk.node;
   const actions = [...DEPOSITS, check("late")];
   const spy = vi.spyOn(partitions, "write");
@@ -60,7 +60,7 @@ it("a late drop from the coordinator's previous boot loses no part of a transact
   expect(await balances(sdk)).toMatchObject(allAt(11));
 });
 
-it("a restored coordinator gets past a fence left by an earlier boot with a higher boot count", async () => {
+it("a coordinator restored from an old disk copy can run transactions, although its boot count went backward", async () => {
   // The retry cancels the first attempt, which leaves a fence.
   await holdBeforeDecision(sdk, () => transact({ startId: "cccccccc", bootCount: 50 }, DEPOSITS));
   await transact({ startId: "bbbbbbbb", bootCount: 51 }, DEPOSITS);

@@ -30,19 +30,19 @@ function beforeStep(step: string, action: () => unknown) {
   });
 }
 
-it("a retry succeeds if its token has committed, despite an earlier refusal", async () => {
+it("a retry of a canceled transaction reports success if another attempt with its token has since committed", async () => {
   await expect(write(REFUSED, RETRY)).rejects.toMatchObject(CANCELED);
   await node.run("PutItem", put("late").Put);
   await write(REFUSED);
   await expect(write(REFUSED, RETRY)).resolves.toEqual({});
 });
 
-it("a refusal is not replayed to a different request with the same operation id", async () => {
+it("a transaction that reuses the operation id of a different, canceled one does not get its cached error", async () => {
   await expect(write(REFUSED, RETRY)).rejects.toMatchObject(CANCELED);
   await expect(write(DEPOSITS, RETRY, "other")).resolves.toEqual({});
 });
 
-it("a committed token takes precedence over another request's claim on it", async () => {
+it("a committed transaction keeps its client token, even if a different request reserves that token later", async () => {
   const lostClaims = beforeStep("claim", () => Promise.reject(throttled("claims")));
   await write([add("a", 1)]);
   lostClaims.mockRestore();
@@ -50,7 +50,7 @@ it("a committed token takes precedence over another request's claim on it", asyn
   await expect(write([add("a", 1)])).resolves.toEqual({});
 });
 
-it("a repeated success writes to all partitions, so that eventual reads wait for them (R37)", async () => {
+it("a repeat of a committed transaction writes to all its partitions, so that eventual reads see it (R37)", async () => {
   const finish = vi.fn();
   beforeStep("finish", finish);
   await write(DEPOSITS);

@@ -15,7 +15,7 @@ const PARTITIONS = 8;
 const CLAIM_PARTITION = unevenMap(PARTITIONS).of(tokenOf(Buffer.from(TOKEN)));
 const MISMATCH = { code: "IdempotentParameterMismatchException", outcome: "none" };
 
-describe("claiming a client token", () => {
+describe("reserving a transaction's ClientRequestToken", () => {
   let node: SingleNode;
   /**
    * `first` and `second` hold two item ids each. The four items and the token's claim are all in different partitions.
@@ -58,7 +58,7 @@ describe("claiming a client token", () => {
     };
   }
 
-  it("runs in parallel with the prepares, and the decision waits for it", async () => {
+  it("runs in parallel with the prepare phase, and the commit waits for the reservation", async () => {
     const write = node.partitions.write.bind(node.partitions);
     let release!: () => void;
     const released = new Promise<void>((resolve) => (release = resolve));
@@ -74,13 +74,13 @@ describe("claiming a client token", () => {
     expect(await stored()).toEqual(first);
   });
 
-  it("refuses the second of two requests that come at the same time", async () => {
+  it("refuses the second of two different concurrent requests with the same token", async () => {
     await Promise.all([put(first), expect(put(second)).rejects.toMatchObject(MISMATCH)]);
     expect(await stored()).toEqual(first);
   });
 
   describe.each([1, 2])("for a transaction over %i partitions", (count) => {
-    it("refuses a different request with that token, and leaves no item or lock behind", async () => {
+    it("refuses a different request with the same token, and leaves no item or lock of that request behind", async () => {
       await put(first.slice(0, count));
       await expect(put(second.slice(0, count))).rejects.toMatchObject(MISMATCH);
       expect(locks()).toEqual([]);
@@ -88,13 +88,13 @@ describe("claiming a client token", () => {
       expect(await stored()).toEqual(first.slice(0, count));
     });
 
-    it("takes precedence over a condition that fails", async () => {
+    it("reports a reused token as a mismatch, even if the request's condition also fails", async () => {
       await put(first);
       const condition = { ConditionExpression: "attribute_exists(id)" };
       await expect(put(second.slice(0, count), {}, condition)).rejects.toMatchObject(MISMATCH);
     });
 
-    it("leaves no item or lock behind if the token cannot be checked", async () => {
+    it("fails the transaction and leaves no item or lock behind if the token's partition is unavailable", async () => {
       failClaims();
       await expect(put(first.slice(0, count))).rejects.toMatchObject({
         code: "ServiceUnavailable",
@@ -105,7 +105,7 @@ describe("claiming a client token", () => {
       expect(await stored()).toEqual([]);
     });
 
-    it("does not tell a retry that nothing happened if the token cannot be checked (R11)", async () => {
+    it("reports an unknown outcome to a retry if the token's partition is unavailable (R11)", async () => {
       await put(first.slice(0, count));
       failClaims();
       await expect(put(first.slice(0, count), { retry: true })).rejects.toMatchObject({ outcome: "unknown" });

@@ -17,7 +17,7 @@ import {
   TableName,
 } from "./accounts.js";
 
-describe.each([1, 8])("a transaction's token on %i partitions", (partitionCount) => {
+describe.each([1, 8])("a transaction's ClientRequestToken, with %i partitions", (partitionCount) => {
   let sdk: SdkNode;
   const write = (TransactItems: object[], more: object = {}) =>
     sdk.run("TransactWriteItems", { TransactItems, ClientRequestToken: "t".repeat(36), ...more });
@@ -35,7 +35,7 @@ describe.each([1, 8])("a transaction's token on %i partitions", (partitionCount)
     expect(Object.values(await balances(sdk))).toEqual(IDS.map(() => 11));
   });
 
-  it("recognizes the request when its maps come in another order", async () => {
+  it("treats a request as a repeat even if its attributes and expression values are in another order", async () => {
     const request = (names: string[]) => {
       const map = (prefix: string) => Object.fromEntries(names.map((name) => [prefix + name, { N: "1" }]));
       return [
@@ -73,7 +73,7 @@ describe.each([1, 8])("a transaction's token on %i partitions", (partitionCount)
     expect(await balances(sdk)).toMatchObject({ a: 11 });
   });
 
-  it("is known after ten minutes, and forgotten after twenty", async () => {
+  it("still deduplicates requests after ten minutes, and is forgotten after twenty", async () => {
     const { database, clock } = sdk.node;
     database.start();
     onTestFinished(() => database.stop());
@@ -97,7 +97,7 @@ describe.each([1, 8])("a transaction's token on %i partitions", (partitionCount)
   });
 
   // Bypasses HTTP so that the two requests interleave.
-  it("keeps two concurrent requests with the same token atomic", async () => {
+  it("that two different concurrent transactions share leaves neither of them partly applied", async () => {
     const random = new SeededRandom(7);
     const anyId = (): string => IDS[Math.floor(random.next() * IDS.length)]!;
     const expected = await balances(sdk);

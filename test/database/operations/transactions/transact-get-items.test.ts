@@ -31,7 +31,7 @@ describe("TransactGetItems", () => {
     });
   });
 
-  it("charges each table 2 units for each 4 KB of a whole item, and for a missing one", async () => {
+  it("charges 2 read units per 4 KB of the whole item despite a projection, and 2 for a missing item", async () => {
     await createTable(sdk.node, "Others", "id:S");
     await sdk.run("PutItem", putSized("a", 4097).Put);
     const gets = [get("a", { ProjectionExpression: "id" }), get("a", { TableName: "Others" }), get("b")];
@@ -46,7 +46,7 @@ describe("TransactGetItems", () => {
     expect(await capacity("NONE")).toBeUndefined();
   });
 
-  it("reads 100 items, and 4 MB but no more", async () => {
+  it("reads up to 100 items, and is canceled if they total more than 4 MB", async () => {
     for (const { Put } of numbered(16, (id) => putSized(id, 2 ** 18))) await sdk.node.run("PutItem", Put);
     expect((await read(numbered(100, get))).Responses).toHaveLength(100);
     await expect(read([...numbered(16, get), get("a")])).rejects.toMatchObject(
@@ -54,7 +54,7 @@ describe("TransactGetItems", () => {
     );
   });
 
-  it("is canceled when an item keeps changing", async () => {
+  it("is canceled with a conflict if concurrent writes keep changing one of its items", async () => {
     const { partitions } = sdk.node;
     const readPartition = partitions.read.bind(partitions);
     partitions.read = async (...request) => {
@@ -64,7 +64,7 @@ describe("TransactGetItems", () => {
     await expect(read([get("a"), get("b")])).rejects.toMatchObject(canceledFor(NONE, CONFLICT));
   });
 
-  it("is canceled for a key that does not fit its table", async () => {
+  it("is canceled if a key does not match the table's key schema", async () => {
     await expect(read([get("a"), get("b", { Key: {} })])).rejects.toMatchObject(
       canceledFor(NONE, {
         Code: "ValidationError",
@@ -82,7 +82,7 @@ describe("TransactGetItems", () => {
     ["cannot contain an empty string value", [get("")]],
     ["Invalid ProjectionExpression: Syntax error", [get("a", { ProjectionExpression: "v," })]],
     ["ExpressionAttributeNames can only be", [get("a", { ExpressionAttributeNames: { "#n": "n" } })]],
-  ])("refuses a request: %s", async (text, gets) => {
+  ])("refuses an invalid request with the error: %s", async (text, gets) => {
     await expect(read(gets)).rejects.toMatchObject({
       name: "ValidationException",
       message: expect.stringContaining(text),

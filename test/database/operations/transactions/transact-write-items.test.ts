@@ -44,16 +44,19 @@ describe.each([1, 8])("TransactWriteItems on %i partitions", (partitionCount) =>
     return [put("a", 1, members), add("b", amount, members), remove("c", members), check("d", members)];
   };
 
-  it.each([TableName, TABLE_ARN])("applies all actions on %s", async (name) => {
-    expect(await write([...conditional(3, { TableName: name }), add("new", 7), remove("nobody")])).toEqual(
-      {},
-    );
-    expect(await balances(sdk)).toEqual({ a: 1, b: 13, d: 10, e: 10, f: 10, new: 7 });
-    expect(locks()).toEqual([]);
-  });
+  it.each([TableName, TABLE_ARN])(
+    "applies Put, Update, Delete and ConditionCheck actions when the table is given as %s",
+    async (name) => {
+      expect(await write([...conditional(3, { TableName: name }), add("new", 7), remove("nobody")])).toEqual(
+        {},
+      );
+      expect(await balances(sdk)).toEqual({ a: 1, b: 13, d: 10, e: 10, f: 10, new: 7 });
+      expect(locks()).toEqual([]);
+    },
+  );
 
   it.each([undefined, "NONE", "ALL_OLD"])(
-    "does nothing when conditions fail, and returns %s",
+    "writes nothing and reports each failed condition, with ReturnValuesOnConditionCheckFailure = %s",
     async (shown) => {
       const more = { ReturnValuesOnConditionCheckFailure: shown };
       const failed = ["a", "b", "c", "d"].map((id) =>
@@ -110,7 +113,7 @@ describe("the validation of TransactWriteItems", () => {
 
   const withText = (length: number) => ({ ExpressionAttributeValues: { ":t": { S: "x".repeat(length) } } });
 
-  it("accepts 4 MB and not a byte more", async () => {
+  it("accepts a payload of exactly 4 MB, and refuses one more byte", async () => {
     const others = numbered(15, (id) => putSized(id, 2 ** 18));
     await write([...others, putSized("last", 2 ** 18)]);
     await expect(write([...others, putSized("last", 2 ** 18 + 1)])).rejects.toMatchObject(
@@ -118,7 +121,7 @@ describe("the validation of TransactWriteItems", () => {
     );
   });
 
-  it("counts the values of updates and conditions toward the 4 MB", async () => {
+  it("counts the expression values of updates and conditions toward the 4 MB limit", async () => {
     const updates = numbered(10, (id) =>
       add(id, 0, { UpdateExpression: "SET t = :t", ...withText(400_000) }),
     );
@@ -126,7 +129,7 @@ describe("the validation of TransactWriteItems", () => {
     await expect(write([...updates, condition])).rejects.toMatchObject(refusal("cannot exceed 4MB"));
   });
 
-  it("cancels what would be too large for one log entry", async () => {
+  it("cancels a transaction whose items would exceed the 16 MB limit of one replication log entry", async () => {
     for (const { Put } of numbered(45, (id) => putSized(id, 390_000))) await sdk.node.run("PutItem", Put);
     const reason = invalid(expect.stringContaining("more than 16 MB"));
     await expect(write(numbered(45, (id) => add(id, 1)))).rejects.toMatchObject(
@@ -140,7 +143,7 @@ describe("the validation of TransactWriteItems", () => {
     await write(numbered(10, (id) => add(id, 1)));
   });
 
-  it("counts the keys of index rows for the size of the entry", async () => {
+  it("counts the keys of global index rows toward the size limit of a replication log entry", async () => {
     const globalIndexes = numbered(20, (i) => `index${i} g:S h:S KEYS_ONLY`);
     await createTable(sdk.node, "Indexed", "p:S s:S", { globalIndexes });
     const long = (text: string, bytes: number) => ({ S: text.padEnd(bytes, "x") });
@@ -153,7 +156,7 @@ describe("the validation of TransactWriteItems", () => {
     await expect(write(puts)).rejects.toMatchObject({ name: "TransactionCanceledException" });
   });
 
-  it("cancels actions that do not fit their table", async () => {
+  it("cancels a transaction whose actions violate the key schema or the item size limit", async () => {
     const sent = write([
       add("a", 1),
       put("b", 0, { Item: { id: { N: "1" } } }),
@@ -193,7 +196,7 @@ describe("the validation of TransactWriteItems", () => {
     ["Expression size has exceeded", check("b", { ConditionExpression: "v = w".padEnd(4097) })],
     ["ExpressionAttributeValues unused", check("b", withText(1))],
     ["ExpressionAttributeNames unused", check("b", { ExpressionAttributeNames: { "#n": "n" } })],
-  ])("refuses an action: %s", async (text, action) => {
+  ])("refuses an invalid action with the error: %s", async (text, action) => {
     await expect(write([add("a", 1), action])).rejects.toMatchObject(refusal(text));
     expect(await balances(sdk)).toEqual(UNCHANGED);
   });
@@ -206,7 +209,7 @@ describe("the validation of TransactWriteItems", () => {
     ["length less than or equal to 36", { ClientRequestToken: "x".repeat(37) }],
     ["at 'returnConsumedCapacity'", { ReturnConsumedCapacity: "ALL" }],
     ["at 'returnItemCollectionMetrics'", { ReturnItemCollectionMetrics: "ALL" }],
-  ])("refuses a request: %s", async (text, more) => {
+  ])("refuses an invalid request with the error: %s", async (text, more) => {
     await expect(write([put("a")], more)).rejects.toMatchObject(refusal(text));
   });
 
@@ -217,7 +220,7 @@ describe("the validation of TransactWriteItems", () => {
     });
   });
 
-  it("ignores members that only single-item operations have, which no SDK sends", async () => {
+  it("ignores parameters that only single-item operations have, such as Expected and ReturnValues", async () => {
     const TransactItems = [
       put("a", 1, { Expected: { id: { Exists: false } } }),
       add("b", 1, { ReturnValues: 5 }),

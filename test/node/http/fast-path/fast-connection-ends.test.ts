@@ -50,7 +50,7 @@ function held(): () => void {
   return finish;
 }
 
-describe("a silent connection", () => {
+describe("a connection on which the client stops sending", () => {
   it("is closed after a timeout if it has already served a request", async () => {
     client.write(REQUEST);
     expect((await client.respond()).head).toMatch(/\r\nConnection: keep-alive\r\nKeep-Alive: timeout=60$/);
@@ -69,7 +69,7 @@ describe("a silent connection", () => {
     ["without a byte", "", LIMITS.httpHeadersTimeoutMs],
     ["with half a head", REQUEST.subarray(0, 50), LIMITS.httpHeadersTimeoutMs],
     ["with half a body", REQUEST.subarray(0, REQUEST.length - 1), LIMITS.httpReceiveTimeoutMs],
-  ])("is closed with 408 %s", async (_, bytes, timeoutMs) => {
+  ])("times out with 408 when it stalls %s", async (_, bytes, timeoutMs) => {
     client.write(bytes);
     await turns(4);
     clock.pass(timeoutMs - 1_000);
@@ -81,7 +81,7 @@ describe("a silent connection", () => {
     expect(endpoint.database.calls).toEqual([]);
   });
 
-  it("is closed with 408 in the middle of a later request too", async () => {
+  it("times out with 408 when it stalls in the middle of its second request", async () => {
     client.write(REQUEST);
     await client.respond();
     client.write(REQUEST.subarray(0, REQUEST.length - 1));
@@ -188,7 +188,7 @@ describe("a client", () => {
     expect(endpoint.memory.responses.bytes).toBe(0);
   });
 
-  it("that does not read its responses gets no more, and little of what it sends is buffered", async () => {
+  it("that does not read its responses has no further requests executed, and little of its input buffered", async () => {
     endpoint.database.respond = () => ({ text: "x".repeat(HUGE_BYTES) });
     client.socket.pause();
     const request = rawRequest(`${" ".repeat(60_000)}{}`);
@@ -280,7 +280,7 @@ describe("stopping the server", () => {
     expect(endless.unread()).toBe("");
   });
 
-  it("still times out an incomplete request with 408", async () => {
+  it("still sends 408 for an incomplete request that times out during shutdown", async () => {
     client.write(REQUEST.subarray(0, 50));
     await turns(4);
     const stopped = endpoint.stop();
@@ -291,7 +291,7 @@ describe("stopping the server", () => {
 });
 
 describe("connections above the limit", () => {
-  it("are closed until an open one ends", async () => {
+  it("are closed at once, and accepted again after an open connection ends", async () => {
     const strict = await new Endpoint({ clock, limits: { httpConnectionsMax: 1 } }).start();
     const first = await RawClient.connect(strict.port);
     first.write(REQUEST);

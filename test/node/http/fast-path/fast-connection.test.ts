@@ -47,7 +47,7 @@ describe("a request that arrives in pieces", () => {
     expect(await endpoint.handedOver()).toBe(0);
   });
 
-  it("stays on the fast path with eight pieces", async () => {
+  it("is still handled by the custom HTTP parser if there are at most eight pieces", async () => {
     const client = await connected();
     for (let step = 1; step * 7 < request.length; step += 3) {
       await client.writePieces(
@@ -59,7 +59,7 @@ describe("a request that arrives in pieces", () => {
     expect(await endpoint.handedOver()).toBe(0);
   });
 
-  it("is handed over to node:http at the ninth piece", async () => {
+  it("is handed over from the custom HTTP parser to node:http if there are more than eight pieces", async () => {
     for (const step of [1, 10, 20]) {
       const client = await connected();
       const ends = Array.from({ length: request.length }, (_, i) => (i + 1) * step);
@@ -72,7 +72,7 @@ describe("a request that arrives in pieces", () => {
     expect(await endpoint.handedOver()).toBe(3);
   });
 
-  it("has its partial body counted against memory until it is gone", async () => {
+  it("counts against the memory limit until it is complete or its client disconnects", async () => {
     const client = await connected();
     const long = rawRequest(JSON.stringify({ id: 2, more: "x".repeat(10_000) }));
     client.write(long.subarray(0, long.length - 1));
@@ -101,7 +101,7 @@ describe("a request that arrives in pieces", () => {
 
 describe("a body over the limit", () => {
   it.each(["in one piece", "in two pieces"])(
-    "gets 413 when sent %s, even if the limit is low",
+    "gets 413 when sent %s, even with a limit as low as 1 KiB",
     async (how) => {
       const strict = await new Endpoint({ limits: { requestBytesMax: 1_024 } }).start();
       const client = await RawClient.connect(strict.port);
@@ -151,18 +151,21 @@ describe("pipelined requests", () => {
     ["a body in chunks", chunked('{"id":"chunked"}'), /"chunked"/],
     ["a long body", rawRequest(JSON.stringify({ id: "long", more: "x".repeat(100_000) })), /"long"/],
     ["a packed body", rawRequest(gzipSync('{"id":"packed"}'), { "content-encoding": "gzip" }), /"packed"/],
-  ])("still get their responses in order after %s", async (_, odd, expected) => {
-    const client = await connected();
-    const one = (id: number): Buffer => rawRequest(JSON.stringify({ id, bytes: 20_000 }));
-    client.write(Buffer.concat([one(1), one(2), odd, one(3), odd, one(4)]));
-    expect(JSON.parse((await client.respond()).text).id).toBe(1);
-    expect(JSON.parse((await client.respond()).text).id).toBe(2);
-    expect((await client.respond()).text).toMatch(expected);
-    expect(JSON.parse((await client.respond()).text).id).toBe(3);
-    expect((await client.respond()).text).toMatch(expected);
-    expect(JSON.parse((await client.respond()).text).id).toBe(4);
-    expect(await endpoint.handedOver()).toBe(1);
-  });
+  ])(
+    "get their responses in order when %s makes the connection switch to node:http",
+    async (_, odd, expected) => {
+      const client = await connected();
+      const one = (id: number): Buffer => rawRequest(JSON.stringify({ id, bytes: 20_000 }));
+      client.write(Buffer.concat([one(1), one(2), odd, one(3), odd, one(4)]));
+      expect(JSON.parse((await client.respond()).text).id).toBe(1);
+      expect(JSON.parse((await client.respond()).text).id).toBe(2);
+      expect((await client.respond()).text).toMatch(expected);
+      expect(JSON.parse((await client.respond()).text).id).toBe(3);
+      expect((await client.respond()).text).toMatch(expected);
+      expect(JSON.parse((await client.respond()).text).id).toBe(4);
+      expect(await endpoint.handedOver()).toBe(1);
+    },
+  );
 
   it("may use Expect: 100-continue", async () => {
     const client = await connected();
@@ -175,7 +178,7 @@ describe("pipelined requests", () => {
     expect((await client.respond()).text).toContain('"id":2');
   });
 
-  it("are handed over to node:http with all the bytes that arrived while the first was being processed", async () => {
+  it("lose no buffered bytes when the connection switches from the custom HTTP parser to node:http", async () => {
     let finish: () => void = () => undefined;
     endpoint.database.respond = (call) =>
       (call.input as { id: number }).id === 0
@@ -214,7 +217,7 @@ function chunked(body: string): Buffer {
 /** The names differ in case so that this client can send the header twice. */
 const TWO_ACCEPT_ENCODINGS = { "accept-encoding": "identity", "Accept-Encoding": "gzip" };
 
-describe("fast path responses", () => {
+describe("the custom HTTP server (the fast path)", () => {
   const refuse = (): never => {
     throw new CoveyError("ConditionalCheckFailedException", "nö", { details: { Item: { a: { S: "☃" } } } });
   };
@@ -242,26 +245,29 @@ describe("fast path responses", () => {
     ["an unknown operation", rawRequest("{}", {}, { operation: "Nothing" })],
     ["no signature", rawRequest("{}", { authorization: "" })],
     ["half a signature", rawRequest("{}", { authorization: "AWS4-HMAC-SHA256" })],
-  ])("with %s match those of node:http, except for their id and time", async (_, request, response) => {
-    if (response) endpoint.database.respond = response;
-    const viaFastPath = await connected();
-    viaFastPath.write(request);
-    const fast = await viaFastPath.respond();
-    expect(await endpoint.handedOver()).toBe(0);
-    const viaNode = await connected();
-    viaNode.write(request.toString("latin1").replace("host: a\r\n", "host: a\r\nTE: trailers\r\n"));
-    const slow = await viaNode.respond();
-    expect(await endpoint.handedOver()).toBe(1);
-    const anonymous = (head: string) =>
-      head.replace(/(RequestId: )\w{52}/, "$1").replace(/(Date: )[\w,: ]+GMT/, "$1");
-    expect(anonymous(fast.head)).toBe(anonymous(slow.head));
-    expect(fast.head).toMatch(/RequestId: \w{52}\r\n/);
-    expect(fast.head).toMatch(/\r\nDate: [\w,: ]+ GMT\r\n/);
-    expect(fast.body.equals(slow.body)).toBe(true);
-  });
+  ])(
+    "sends the same bytes as node:http, apart from request id and date, in this case: %s",
+    async (_, request, response) => {
+      if (response) endpoint.database.respond = response;
+      const viaFastPath = await connected();
+      viaFastPath.write(request);
+      const fast = await viaFastPath.respond();
+      expect(await endpoint.handedOver()).toBe(0);
+      const viaNode = await connected();
+      viaNode.write(request.toString("latin1").replace("host: a\r\n", "host: a\r\nTE: trailers\r\n"));
+      const slow = await viaNode.respond();
+      expect(await endpoint.handedOver()).toBe(1);
+      const anonymous = (head: string) =>
+        head.replace(/(RequestId: )\w{52}/, "$1").replace(/(Date: )[\w,: ]+GMT/, "$1");
+      expect(anonymous(fast.head)).toBe(anonymous(slow.head));
+      expect(fast.head).toMatch(/RequestId: \w{52}\r\n/);
+      expect(fast.head).toMatch(/\r\nDate: [\w,: ]+ GMT\r\n/);
+      expect(fast.body.equals(slow.body)).toBe(true);
+    },
+  );
 });
 
-describe("random requests, split at random", () => {
+describe("random pipelined requests, split into packets at random", () => {
   const kind = fc.constantFrom<string>(
     "plain",
     "plain",

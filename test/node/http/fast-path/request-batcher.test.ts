@@ -47,7 +47,7 @@ describe("RequestBatcher", () => {
     expect(clock.due).toEqual([]);
   });
 
-  it("starts each request of a long turn once and in order, most of them before the turn ends", () => {
+  it("starts a burst of requests once each and in order, most of them before the event loop turn ends", () => {
     for (const id of IDS) gather.add(request(id));
     expect(begun.length).toBeGreaterThan(200);
     expect(begun.length).toBeLessThan(IDS.length);
@@ -55,7 +55,7 @@ describe("RequestBatcher", () => {
     expect(begun).toEqual(IDS);
   });
 
-  it("stops batching after one quiet turn", () => {
+  it("stops batching after an event loop turn with only one request", () => {
     for (const id of IDS) gather.add(request(id));
     clock.endTurn();
     begun = [];
@@ -67,7 +67,7 @@ describe("RequestBatcher", () => {
   });
 });
 
-describe("a request that waits for the end of the turn", () => {
+describe("a request batched until the end of the event loop turn", () => {
   let endpoint: Endpoint;
   let other: RawClient;
   let client: RawClient;
@@ -100,7 +100,7 @@ describe("a request that waits for the end of the turn", () => {
     expect((await client.respond()).text).toBe('{"id":2}');
   });
 
-  it("gets its response before a stop closes its connection", async () => {
+  it("gets its response before a server shutdown closes its connection", async () => {
     const stopped = endpoint.stop();
     await other.closed;
     clock.endTurn();
@@ -117,7 +117,7 @@ describe("a request that waits for the end of the turn", () => {
     expect((await other.respond()).text).toBe('{"id":2}');
   });
 
-  it("has its response written with the others of the turn, after all have been processed", async () => {
+  it("is executed together with the rest of its batch when the turn ends, and gets its own response", async () => {
     other.write(rawRequest('{"id":2}'));
     await turns(4);
     expect(endpoint.database.calls).toHaveLength(4);

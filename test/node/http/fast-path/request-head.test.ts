@@ -55,7 +55,7 @@ function withLine(line: string): Buffer {
   return headOf([...LEAST, line]);
 }
 
-describe("the fast path's parser of request heads", () => {
+describe("the custom parser of HTTP request headers", () => {
   it.each([
     ["JavaScript", JAVASCRIPT],
     ["Python", PYTHON],
@@ -74,7 +74,7 @@ describe("the fast path's parser of request heads", () => {
   });
 
   it.each([["JavaScript", JAVASCRIPT] as const, ["Python", PYTHON] as const, ["least", LEAST] as const])(
-    "reports a head (%s) as incomplete wherever it is cut",
+    "reports a request (%s) as incomplete wherever its headers are cut off",
     (_, lines) => {
       const bytes = headOf(lines);
       for (let end = 0; end < bytes.length; end++)
@@ -95,7 +95,7 @@ describe("the fast path's parser of request heads", () => {
     "Date: now",
     "Hosts: b",
     "Content-Lengths: 7",
-  ])("accepts the line %j", (line) => {
+  ])("accepts the header line %j", (line) => {
     expect(readHead(withLine(line))).toMatchObject({ bodyBytes: 5, headers: { host: "a" } });
   });
 
@@ -109,7 +109,7 @@ describe("the fast path's parser of request heads", () => {
     });
   });
 
-  it("accepts a head only up to the size limit", () => {
+  it("accepts headers only up to the size limit", () => {
     const rest = HEAD_BYTES_MAX - withLine("X: ").length;
     expect(readHead(withLine(`X: ${"y".repeat(rest)}`))).toMatchObject({ bodyBytes: 5 });
     expect(readHead(withLine(`X: ${"y".repeat(rest + 4)}`))).toBe(OTHER);
@@ -118,7 +118,7 @@ describe("the fast path's parser of request heads", () => {
   });
 });
 
-describe("the fast path leaves to node:http", () => {
+describe("the custom HTTP parser falls back to node:http for", () => {
   it.each([
     "GET / HTTP/1.1",
     "HEAD / HTTP/1.1",
@@ -187,14 +187,14 @@ describe("the fast path leaves to node:http", () => {
   });
 
   it.each(["", "-1", "+5", "0x5", "5, 5", "5,5", "5 5", "5.0", "1e1", "five", "9".repeat(16), "5;"])(
-    "Content-Length: %s",
+    "the malformed or oversized Content-Length: %s",
     (length) => {
       expect(readHead(headOf([REQUEST_LINE, "Host: a", `Content-Length: ${length}`]))).toBe(OTHER);
     },
   );
 
   it.each([[LEAST.slice(0, 1)], [LEAST.slice(0, 2)], [[REQUEST_LINE, "Content-Length: 5"]]])(
-    "a head with only %j",
+    "a request that lacks Host or Content-Length: %j",
     (lines) => {
       expect(readHead(headOf(lines))).toBe(OTHER);
     },
@@ -212,7 +212,7 @@ describe("the fast path leaves to node:http", () => {
     expect(readHead(hidden)).toBe(OTHER);
   });
 
-  it("a head with more lines than an SDK sends", () => {
+  it("a request with more than 100 header lines", () => {
     const lines = (count: number) => headOf([...LEAST, ...Array.from({ length: count }, () => "X: y")]);
     expect(readHead(lines(98))).toMatchObject({ bodyBytes: 5 });
     expect(readHead(lines(99))).toBe(OTHER);
@@ -287,8 +287,8 @@ const mutatedHead = fc
   });
 
 /** The fast path may decline any head, but it must parse the ones it accepts exactly as `node:http` does. */
-describe("with mutated SDK request heads", () => {
-  it("the fast path accepts none that node:http would refuse or parse differently", async () => {
+describe("with randomly mutated SDK request headers", () => {
+  it("the custom HTTP parser accepts no request that node:http would refuse or parse differently", async () => {
     const seen = { taken: 0, other: 0, incomplete: 0 };
     await fc.assert(
       fc.asyncProperty(mutatedHead, async (bytes) => {

@@ -10,7 +10,7 @@ import { ManualClock } from "../../../support/single-node.js";
 import { turns } from "../../http/raw-client.js";
 import { TestGate } from "./test-gate.js";
 
-it("callers share rate-limited refreshes, and never get one that began before they asked", async () => {
+it("requests share rate-limited credential cache refreshes, but never one that began before they arrived", async () => {
   const clock = new ManualClock();
   let refreshes = 0;
   const refresh = new SharedRefresh(async () => refreshes++, clock);
@@ -22,7 +22,7 @@ it("callers share rate-limited refreshes, and never get one that began before th
   expect(await Promise.all(seen)).toEqual([1, ...Array<number>(255).fill(2)]);
 });
 
-it("gives up on a refresh that hangs", async () => {
+it("a request fails with ServiceUnavailable if the credential cache refresh hangs for two seconds", async () => {
   const clock = new ManualClock();
   const waiting = new SharedRefresh(() => new Promise(() => undefined), clock).next();
   clock.advance(2_000);
@@ -35,7 +35,7 @@ it("tracks authentication failures for up to 10,000 addresses, for one second", 
   expect(counts.add("another", 1_000)).toBe(false);
 });
 
-it("the audit log aggregates repeated refusals, and reserves room for those of known principals", () => {
+it("the audit log aggregates floods of denied requests, and still records those of known principals", () => {
   const { audit, events, clock, known, alice } = new TestGate();
   const event = { service: "dynamodb", name: "Scan" };
   for (let i = 0; i < 5_000; i++) audit.refused({ ...event, sourceIp: `address ${i}` });
@@ -48,7 +48,7 @@ it("the audit log aggregates repeated refusals, and reserves room for those of k
   ]);
 });
 
-it("starts a new audit file after a rename, and reports lines that it loses", async () => {
+it("the audit log reopens its file after log rotation, and counts the lines that it fails to write", async () => {
   const directory = mkdtempSync(join(tmpdir(), "covey-audit-"));
   const remove = (): void => rmSync(directory, { recursive: true, force: true });
   onTestFinished(remove);

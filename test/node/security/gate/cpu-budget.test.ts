@@ -33,7 +33,7 @@ function roleSession(name: string, action: string): Credentials {
   return world.user(name, action, { principal: { ...principal, kind: "session", roleArn } });
 }
 
-describe("a principal's CPU budget over HTTP", () => {
+describe("the per-principal limit on wasted CPU time, over HTTP", () => {
   let client: RawClient;
   beforeEach(async () => {
     const limits = { requestBytesMax: 16_000_000 };
@@ -58,7 +58,7 @@ describe("a principal's CPU budget over HTTP", () => {
     return /#(\w+)/.exec(text)?.[1] ?? "served";
   }
 
-  it("throttles that principal alone when it is used up, and only for a while", async () => {
+  it("temporarily throttles a principal that sends many denied requests, and no one else", async () => {
     expect(await send(getItem(world, nobody), 6)).toBe("AccessDeniedException");
     expect(await send(getItem(world, nobody))).toBe("ThrottlingException");
     expect(await send(getItem(world, world.alice), 10)).toBe("served");
@@ -67,14 +67,14 @@ describe("a principal's CPU budget over HTTP", () => {
     expect(world.logLines).toEqual([expect.stringContaining("user/nobody")]);
   });
 
-  it("does not throttle between allowed requests, even after a pause of the process", async () => {
+  it("does not throttle a principal that alternates denied and allowed requests, even very slow ones", async () => {
     for (costMs of [40, 40, 40, 40, 40, 40, 40, 5_000, 5_000]) {
       await send(getItem(world, nobody));
       expect(await send(getItem(world, nobody, '{"action":"s3:Get"}'))).toBe("served");
     }
   });
 
-  it("throttles a principal that mixes an occasional allowed request into a flood of junk", async () => {
+  it("throttles a principal that mixes an occasional allowed request into a flood of denied ones", async () => {
     const reader = world.user("reader", "dynamodb:GetItem");
     const results = [];
     for (let i = 0; i < 20; i++) {
@@ -93,14 +93,14 @@ describe("a principal's CPU budget over HTTP", () => {
     expect(await send(getItem(world, roleSession("other", "s3:*")), 7)).toBe("ThrottlingException");
   });
 
-  it("serves an authorized request whose decompression has used up the CPU budget", async () => {
+  it("still serves an authorized request whose decompression exceeds the limit", async () => {
     const reader = world.user("reader", "dynamodb:GetItem");
     expect(await send(getItem(world, reader, '{"action":"s3:Get"}'), 5)).toBe("AccessDeniedException");
     const body = gzipSync("{}".padEnd(15e6));
     expect(await send(getItem(world, reader, body, { "content-encoding": "gzip" }))).toBe("served");
   });
 
-  it("does not throttle small allowed requests that deflate very well", async () => {
+  it("does not throttle small authorized requests with a very high compression ratio", async () => {
     costMs = 0;
     const body = deflateSync("{}".padEnd(5_000));
     const request = getItem(world, world.user("reader", "dynamodb:GetItem"), body, {
@@ -109,7 +109,7 @@ describe("a principal's CPU budget over HTTP", () => {
     expect(await send(request, 200)).toBe("served");
   });
 
-  it("counts the time spent decompressing", async () => {
+  it("counts the time spent decompressing requests that are then rejected", async () => {
     const request = getItem(world, nobody, gzipSync(Buffer.alloc(15e6, 0xff)), {
       "content-encoding": "gzip",
     });
@@ -117,7 +117,7 @@ describe("a principal's CPU budget over HTTP", () => {
   });
 });
 
-describe("a principal's CPU budget over gRPC", () => {
+describe("the per-principal limit on wasted CPU time, over gRPC", () => {
   const { path } = databaseService.GetItem;
   let port: GrpcPort;
   beforeEach(async () => {
@@ -127,12 +127,12 @@ describe("a principal's CPU budget over gRPC", () => {
   });
   const call = (who: Credentials) => statusOf(port.open(port.connect(), path, who).end(framed()));
 
-  it("counts unary calls", async () => {
+  it("throttles a principal after repeated denied unary calls, and no one else", async () => {
     for (let i = 0; i < 6; i++) expect(await call(nobody)).toBe("7");
     expect([await call(nobody), await call(world.alice)]).toEqual(["8", "0"]);
   });
 
-  it("counts the time spent decoding, and stops decoding on calls that are already open", async () => {
+  it("counts the time spent decoding invalid messages, and then refuses even calls that are already open", async () => {
     const early = port.open(port.connect(), path, nobody);
     const decode = vi.spyOn(covey.v1.GetItemRequest, "decode").mockImplementation(() => {
       world.clock.nowMs += costMs;
@@ -161,7 +161,7 @@ describe("a principal's CPU budget over gRPC", () => {
   });
 
   it.each([40, 300])(
-    "ends a pipeline whose frames take %i ms to decode, though all its calls are allowed",
+    "ends a stream whose messages take %i ms each to decode, even if all its calls are authorized",
     async (ms) => {
       costMs = 0;
       const decode = vi.spyOn(covey.v1.PipelineRequest, "decode").mockImplementation(() => {
@@ -195,7 +195,7 @@ describe("a principal's CPU budget over gRPC", () => {
       expect(await statusOf(port.open(session, path, reader).end(framed(Buffer.alloc(2_000))))).toBe("0");
   });
 
-  it("ends a pipeline in the middle of a frame, with an unknown outcome", async () => {
+  it("ends a stream with status UNKNOWN partway through a batch of denied calls", async () => {
     const calls = Array(100).fill({ operation: "GetItem", body: Buffer.from("{}") });
     const stream = port.open(port.connect(), pipelineMethod.path, nobody);
     expect(await statusOf(stream.end(framed(pipelineMethod.requestSerialize({ calls }))))).toBe("2");
@@ -212,7 +212,7 @@ describe("a principal's CPU budget over gRPC", () => {
     await expect.poll(() => session.destroyed, { timeout: 10_000 }).toBe(true);
   });
 
-  it("closes a connection whose calls are only opened and reset", async () => {
+  it("closes a connection that keeps opening and canceling calls (a rapid reset attack)", async () => {
     const session = port.connect();
     for (let round = 0; round < 16 && !session.closed; round++) {
       const streams = Array.from({ length: 50 }, () => port.open(session, pipelineMethod.path, nobody));

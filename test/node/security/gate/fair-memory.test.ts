@@ -13,7 +13,7 @@ const LONG_WAIT = { timeout: 10_000, interval: 5 };
 const { path, requestSerialize } = databaseService.GetItem;
 
 it.each([30_000, 100_000])(
-  "one principal's unfinished bodies of %i bytes leave memory for others, even on new connections",
+  "one principal's stalled uploads of %i bytes on many connections leave memory for other principals",
   async (bytes) => {
     const limits = {
       requestBytesMax: bytes,
@@ -45,7 +45,7 @@ it.each([30_000, 100_000])(
   },
 );
 
-it("a small response counts against memory until it is sent", async () => {
+it("even a small response counts against the memory limit until it is sent", async () => {
   const options = { gate: world.gate, limits: { shutdownGraceMs: 10 } };
   const endpoint = await new Endpoint({ authentication: "verify", ...options }).start();
   onTestFinished(() => endpoint.stop());
@@ -69,7 +69,7 @@ async function startGrpc(): Promise<GrpcPort> {
   return port;
 }
 
-it("one principal's unfinished gRPC messages leave memory for others", async () => {
+it("one principal's partly sent gRPC messages cannot use up the memory that other principals need", async () => {
   const port = await startGrpc();
   const message = framed(requestSerialize({ tableName: "x".repeat(10_000) }));
   const session = port.connect();
@@ -85,29 +85,32 @@ it.each([
     framed(pipelineMethod.requestSerialize({ calls: [{ operation: "GetItem", body: Buffer.from("{}") }] })),
   ],
   [databaseService.FollowStream.path, framed()],
-])("one principal's unread responses to %s leave memory for others", async (hogsPath, message) => {
-  const port = await startGrpc();
-  const { database, memory } = port.fixture;
-  const Item = { a: { S: "x".repeat(17_000) } };
-  const stream = {
-    StreamDescription: { Shards: [{ ShardId: "s" }] },
-    Records: [Item],
-    NextShardIterator: "i",
-  };
-  database.respond = ({ operation }) => (operation === "GetItem" ? { Item } : stream);
-  const session = port.connect({ initialWindowSize: 0 });
-  for (let i = 0; i < 8; i++) {
-    const call = port.open(session, hogsPath, hog);
-    if (hogsPath === pipelineMethod.path) call.write(message);
-    else call.end(message);
-  }
-  await expect.poll(() => memory.responses.refused, LONG_WAIT).toBeGreaterThan(0);
-  expect(await statusOf(port.open(port.connect(), path, world.alice).end(framed()))).toBe("0");
-  session.destroy();
-  await expect.poll(() => memory.responses.bytes, LONG_WAIT).toBe(0);
-});
+])(
+  "one principal's unread responses to %s cannot use up the memory that other principals need",
+  async (hogsPath, message) => {
+    const port = await startGrpc();
+    const { database, memory } = port.fixture;
+    const Item = { a: { S: "x".repeat(17_000) } };
+    const stream = {
+      StreamDescription: { Shards: [{ ShardId: "s" }] },
+      Records: [Item],
+      NextShardIterator: "i",
+    };
+    database.respond = ({ operation }) => (operation === "GetItem" ? { Item } : stream);
+    const session = port.connect({ initialWindowSize: 0 });
+    for (let i = 0; i < 8; i++) {
+      const call = port.open(session, hogsPath, hog);
+      if (hogsPath === pipelineMethod.path) call.write(message);
+      else call.end(message);
+    }
+    await expect.poll(() => memory.responses.refused, LONG_WAIT).toBeGreaterThan(0);
+    expect(await statusOf(port.open(port.connect(), path, world.alice).end(framed()))).toBe("0");
+    session.destroy();
+    await expect.poll(() => memory.responses.bytes, LONG_WAIT).toBe(0);
+  },
+);
 
-it("a pipeline whose responses are not read retains no frames that are not counted against memory", async () => {
+it("a gRPC stream stops decoding new requests while its client does not read the responses", async () => {
   const port = await GrpcPort.start(world);
   onTestFinished(() => port.fixture.stop());
   const decode = vi.spyOn(covey.v1.PipelineRequest, "decode");

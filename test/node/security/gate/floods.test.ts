@@ -62,7 +62,7 @@ async function startEndpoint(options: ConstructorParameters<typeof Endpoint>[0])
   return endpoint;
 }
 
-it("the admin port responds to every probe in a flood, and keeps only the operator's connection", async () => {
+it("in a connection flood, the admin port answers health checks and keeps authorized connections open", async () => {
   const port = await startAdmin(world);
   const [operator, nobody] = [await open(port), await open(port)];
   const status = adminRequest(world, "GET /status");
@@ -90,20 +90,23 @@ it("one principal cannot hold all connections", async () => {
   for (const each of [await open(port), client]) expect(await ask(each, getItem())).toBe("200");
 });
 
-it.each([30_000, 100_000])("unfinished bodies of %i bytes leave memory for clients", async (bytes) => {
-  const limits = { requestBytesMax: bytes, httpReceiveTimeoutMs: 60_000 };
-  const { port, memory } = await startEndpoint({ memoryBytesMax: 4 * 6 * bytes, limits });
-  const client = await open(port, {});
-  const request = getItem(bytes);
-  await ask(client, request);
-  client.write(request.subarray(0, -1));
-  for (let i = 0; i < 8; i++) (await open(port, {})).write(request.subarray(0, -1));
-  await expect.poll(() => memory.requests.bytes, LONG_WAIT).toBe(4 * (bytes - 1));
-  expect(await ask(await open(port, {}), request)).toBe("200");
-  expect(await ask(client, " ")).toBe("200");
-});
+it.each([30_000, 100_000])(
+  "stalled uploads of %i bytes on new connections cannot use up the memory that other clients need",
+  async (bytes) => {
+    const limits = { requestBytesMax: bytes, httpReceiveTimeoutMs: 60_000 };
+    const { port, memory } = await startEndpoint({ memoryBytesMax: 4 * 6 * bytes, limits });
+    const client = await open(port, {});
+    const request = getItem(bytes);
+    await ask(client, request);
+    client.write(request.subarray(0, -1));
+    for (let i = 0; i < 8; i++) (await open(port, {})).write(request.subarray(0, -1));
+    await expect.poll(() => memory.requests.bytes, LONG_WAIT).toBe(4 * (bytes - 1));
+    expect(await ask(await open(port, {}), request)).toBe("200");
+    expect(await ask(client, " ")).toBe("200");
+  },
+);
 
-it("a body that comes byte by byte is not kept as one object per byte, and is cut off if it goes on", async () => {
+it("a body sent in one-byte chunks is buffered compactly, and too many such chunks close the connection", async () => {
   const { port, database } = await startEndpoint({ authentication: "any", gate: undefined });
   const input = { numbers: Array.from({ length: 1_000 }, (_, i) => i) };
   const head = rawRequest("").toString().replace("content-length: 0", "transfer-encoding: chunked");
@@ -116,7 +119,7 @@ it("a body that comes byte by byte is not kept as one object per byte, and is cu
   expect(await ask(await open(port, {}), `${head}${chunks.repeat(3)}0\r\n\r\n`)).toBe("closed");
 });
 
-it("the gRPC port keeps idle clients and nodes, but not an unauthenticated connection that resumes a TLS session", async () => {
+it("a flood of resumed TLS sessions evicts unauthenticated gRPC connections, not clients or peer nodes", async () => {
   const fixture = await startFixture({
     gate: world,
     tls,
@@ -163,7 +166,7 @@ it("gossip exchanges packets despite idle connections, and survives a reply to p
 });
 
 it.each(["", "Expect: nothing\r\n"])(
-  "both HTTP ports close a connection that pipelines too much (%j)",
+  "the DynamoDB and admin ports close a connection that pipelines too many requests (extra header: %j)",
   async (header) => {
     for (const port of [await startAdmin(world), (await startEndpoint({ tls: undefined })).port]) {
       const client = await RawClient.connect(port);
@@ -179,7 +182,7 @@ it.each(["", "Expect: nothing\r\n"])(
   },
 );
 
-it("metrics scrapes share one rendering, and the next rendering waits for a pause", async () => {
+it("simultaneous /metrics requests share one computed response, and recomputing it is rate-limited", async () => {
   const own = new TestGate();
   const metrics = createMetrics({ processMetrics: false });
   let renderings = 0;
@@ -199,7 +202,7 @@ it("metrics scrapes share one rendering, and the next rendering waits for a paus
   expect(after).toHaveBeenCalledWith(40, expect.any(Function));
 });
 
-it("gossip keeps exchanging packets while connections that replayed a packet stay open", async () => {
+it("the gossip port keeps answering when many senders leave their connections open after a packet", async () => {
   const handlers = { datagram: () => undefined, request: (bytes: Uint8Array) => bytes };
   const sockets = new Sockets(world.clock, { bind: { host, port: 0 }, handlers, requestTimeoutMs: 60_000 });
   const port = await sockets.start();

@@ -48,14 +48,14 @@ async function getStatus(on: ClientHttp2Session, more = {}): Promise<string> {
   return status;
 }
 
-it("binary metadata is not decoded", async () => {
+it("the server does not spend time decoding a client's binary (-bin) gRPC metadata", async () => {
   const add = vi.spyOn(Metadata.prototype, "add");
   onTestFinished(() => add.mockRestore());
   expect(await getStatus(session(), { "a-bin": ",,," })).toBe("0");
   expect(add).not.toHaveBeenCalledWith("a-bin", expect.anything());
 });
 
-it("a burst of calls closes a connection, unless they authenticate it", async () => {
+it("a burst of 100 calls closes an unauthenticated connection, but not an authenticated one", async () => {
   const [anonymous, client] = [session(), session()];
   for (let i = 0; i < 100; i++) open(anonymous, "/unknown");
   expect(await Promise.all(Array.from({ length: 100 }, () => getStatus(client)))).toEqual(
@@ -64,7 +64,7 @@ it("a burst of calls closes a connection, unless they authenticate it", async ()
   await expect.poll(() => anonymous.destroyed, { timeout: 10_000 }).toBe(true);
 });
 
-it("a principal's idle pipelines keep no new connection out", async () => {
+it("one principal's idle gRPC streams do not block new connections at the connection limit", async () => {
   for (let i = 0; i < 20; i++) {
     const next = session();
     open(next, pipelineMethod.path);
@@ -92,7 +92,7 @@ it("an unauthenticated connection that never closes does not delay shutdown", as
   await expect(fixture.stop()).resolves.toBeUndefined();
 });
 
-it("a pipeline reads no further frame in the turn in which it read a full one", async () => {
+it("a gRPC stream answers a maximum-size batch of calls before it reads the next batch", async () => {
   const isUsedUp = vi.spyOn(TimeSlice.prototype, "isUsedUp", "get").mockReturnValue(false);
   onTestFinished(() => isUsedUp.mockRestore());
   const frames = [FRAME_CALLS_MAX, 1].map((count) => {
@@ -113,6 +113,6 @@ it.each([
   ["grpc-encoding", "gzip", "12"],
   ["grpc-timeout", "99999999m", "0"],
   ["grpc-timeout", "99999999999999999999m", "3"],
-])("a call with %s: %s gets status %s", async (name, value, status) => {
+])("a call with the header %s: %s gets gRPC status %s", async (name, value, status) => {
   expect(await getStatus(session(), { [name]: value })).toBe(status);
 });

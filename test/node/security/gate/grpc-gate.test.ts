@@ -68,7 +68,7 @@ function clientWith(credentials: CredentialsSource | undefined): CoveyClient {
   return client;
 }
 
-it("refuses every method without a signature, or with one for another method or port", async () => {
+it("every gRPC method refuses a call that is unsigned, or signed for another method or service", async () => {
   // This call keeps the connection open (W7), but must not authenticate the calls that follow.
   await call(clusterService.GetStatus.path, signed(clusterService.GetStatus.path));
   for (const { path } of Object.values({ ...databaseService, ...clusterService })) {
@@ -84,7 +84,7 @@ it("refuses every method without a signature, or with one for another method or 
   expect(fixture.database.executions).toEqual([]);
 });
 
-it("gives a principal without rights only the routes and an empty pipeline", async () => {
+it("a principal without permissions can only get the cluster topology and open an empty request stream", async () => {
   const credentials = world.user("nobody", "s3:*");
   const allowed = [];
   for (const [name, { path }] of Object.entries({ ...databaseService, ...clusterService }))
@@ -92,7 +92,7 @@ it("gives a principal without rights only the routes and an empty pipeline", asy
   expect(allowed).toEqual(["Pipeline", "GetTopology"]);
 });
 
-it("needs covey:Read for GetStatus", async () => {
+it("GetStatus requires the permission covey:Read", async () => {
   const { path } = clusterService.GetStatus;
   const callWith = (action: string) => call(path, signed(path, { credentials: world.user("bob", action) }));
   expect(await callWith("covey:Read")).toBe("OK");
@@ -117,14 +117,14 @@ it.each([
   });
 });
 
-it("GetTopology, which clients use as a probe, does not wait for a refresh of identities", async () => {
+it("GetTopology, which clients use as a health check, does not wait for a credential cache refresh", async () => {
   world.freshness.recent = () => new Promise(() => undefined);
   const { path } = clusterService.GetTopology;
   expect(await call(path, signed(path))).toBe("OK");
 });
 
 it.each(Object.entries(clusterService).filter(([name]) => name !== "GetTopology"))(
-  "refreshes old identities before %s (F6)",
+  "%s refreshes stale cached credentials first, so a deleted access key is refused (F6)",
   async (_, { path }) => {
     world.freshness.recent = () => Promise.resolve().then(() => world.known.clear());
     expect(await call(path, signed(path))).toBe("UnrecognizedClientException");
@@ -132,7 +132,7 @@ it.each(Object.entries(clusterService).filter(([name]) => name !== "GetTopology"
   },
 );
 
-it("refuses a second operation id beside the signed one", async () => {
+it("refuses a call that adds a second, unsigned idempotency id header to the signed one", async () => {
   const { path } = databaseService.PutItem;
   const headers = world.sign(
     { method: "POST", path, headers: { host: fixture.address, [OPERATION_ID_METADATA]: "signed" } },
@@ -143,25 +143,28 @@ it("refuses a second operation id beside the signed one", async () => {
   expect(await call(path, metadata)).toBe("InvalidSignatureException");
 });
 
-it("refuses a method that it has no rule for", async () => {
+it("denies access to a gRPC method for which no required permission is defined", async () => {
   expect(await call(UNLISTED.path, signed(UNLISTED.path))).toBe("AccessDeniedException");
 });
 
-it.each(["key", "session"])("ends idle streams when their %s is no longer valid", async (what) => {
-  const credentials = world.user("bob", "*", { expiresAtMs: world.clock.nowMs + 1 });
-  const timers = world.clock.regular;
-  const ends = [databaseService.Pipeline, databaseService.FollowStream].map(({ path, requestStream }) =>
-    call(path, signed(path, { credentials }), requestStream),
-  );
-  await vi.waitFor(() => expect(world.clock.regular).toBe(timers + 2), 10_000);
-  if (what === "key") world.known.clear();
-  else world.clock.nowMs++;
-  world.clock.pass(1_000);
-  expect(await Promise.all(ends)).toEqual(["OK", "ServiceUnavailable"]);
-  await vi.waitFor(() => expect(world.clock.regular).toBe(timers), 10_000);
-});
+it.each(["key", "session"])(
+  "ends idle gRPC streams when the caller's credentials (%s) are no longer valid",
+  async (what) => {
+    const credentials = world.user("bob", "*", { expiresAtMs: world.clock.nowMs + 1 });
+    const timers = world.clock.regular;
+    const ends = [databaseService.Pipeline, databaseService.FollowStream].map(({ path, requestStream }) =>
+      call(path, signed(path, { credentials }), requestStream),
+    );
+    await vi.waitFor(() => expect(world.clock.regular).toBe(timers + 2), 10_000);
+    if (what === "key") world.known.clear();
+    else world.clock.nowMs++;
+    world.clock.pass(1_000);
+    expect(await Promise.all(ends)).toEqual(["OK", "ServiceUnavailable"]);
+    await vi.waitFor(() => expect(world.clock.regular).toBe(timers), 10_000);
+  },
+);
 
-it("responds to a write that is in progress when its key becomes invalid", async () => {
+it("a write in progress still gets its response if its access key is deleted meanwhile", async () => {
   fixture.database.respond = () => {
     world.known.clear();
     world.clock.pass(1_000);
@@ -182,7 +185,7 @@ it("closes unauthenticated calls that are left open, and a connection that flood
   expect(world.gate.counts.connectionsClosed).toBe(1);
 });
 
-it("applies a changed policy or a deleted key to the next call on an open pipeline", async () => {
+it("a changed policy or a deleted access key takes effect on the next call of an open gRPC stream", async () => {
   const client = clientWith(world.alice);
   await client.raw("ListTables", {});
   world.user("alice", "s3:*");
@@ -204,7 +207,7 @@ it("a client with a credentials provider keeps working after its session expires
   expect(world.events).toMatchObject([{ eventName: "DeleteTable", userIdentity: { principalId: "alice" } }]);
 });
 
-it("tells a client what is wrong with its credentials", async () => {
+it("a client gets distinct errors for missing credentials, a failing provider and a wrong secret key", async () => {
   const cause = new Error("the vault is sealed");
   await expect(clientWith(undefined).listTables()).rejects.toMatchObject({
     code: "MissingAuthenticationTokenException",
@@ -215,7 +218,7 @@ it("tells a client what is wrong with its credentials", async () => {
   });
 });
 
-it("a client that may not describe a table asks for its key schema only once", async () => {
+it("a client that is denied DescribeTable does not ask again for the key schema on later requests", async () => {
   const client = clientWith(world.user("reader", "dynamodb:GetItem"));
   for (const id of ["a", "b"]) await client.raw("GetItem", { TableName: "things", Key: { id: { S: id } } });
   expect(fixture.database.executions.map(({ operation }) => operation)).toEqual([
@@ -225,7 +228,7 @@ it("a client that may not describe a table asks for its key schema only once", a
   ]);
 });
 
-it("a write's outcome stays unknown if its retry fails authentication", async () => {
+it("a write that may have been applied is still reported as such if its retry fails authentication", async () => {
   fixture.database.respond = () => {
     world.known.clear();
     throw new Error("the outcome is lost");
@@ -236,7 +239,7 @@ it("a write's outcome stays unknown if its retry fails authentication", async ()
 it.each([
   ["UnrecognizedClientException", () => world.known.clear()],
   ["AccessDeniedException", () => world.user("alice", "s3:*")],
-])("does not report %s as certain for a write that its caller may have sent before", async (code, revoke) => {
+])("a write refused with %s is reported as possibly applied if it may be a retry", async (code, revoke) => {
   revoke();
   const client = clientWith(world.alice);
   await expect(client.raw("PutItem", {})).rejects.toMatchObject({ code, outcome: "none" });

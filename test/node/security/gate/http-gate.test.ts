@@ -64,40 +64,43 @@ function sendForm(service: string | undefined): Promise<Reply> {
   return endpoint.send({ ...request, headers: service ? world.sign(request, { service }) : headers });
 }
 
-describe("the HTTP gate with signature verification", () => {
+describe("HTTP authentication with SigV4", () => {
   beforeEach(() => start("verify"));
 
-  it.each(WAYS)("names the first of several faults, in DynamoDB's words (%s)", async (way) => {
-    const { nowMs } = world.clock;
-    const ask = (options: Partial<SigningOptions>) => outcome({ ...signed(options), way });
-    const wrong = { credentials: UNKNOWN_KEY, service: "s3" };
-    expect(await outcome({ headers: HEADERS, body: "{", way })).toMatch(/^MissingAuthenticationToken/);
-    expect(await ask({ ...wrong, nowMs: nowMs - 301_000 })).toBe(
-      "InvalidSignatureException: Signature expired: 20261225T003959Z is now earlier than 20261225T004000Z (20261225T004500Z - 5 min.)",
-    );
-    expect(await ask({ ...wrong, nowMs: nowMs + 301_000 })).toBe(
-      "InvalidSignatureException: Signature not yet current: 20261225T005001Z is still later than 20261225T005000Z (20261225T004500Z + 5 min.)",
-    );
-    expect(await ask(wrong)).toBe(
-      "InvalidSignatureException: Credential should be scoped to correct service: 'dynamodb'. ",
-    );
-    const otherDay = signed({ credentials: UNKNOWN_KEY });
-    otherDay.headers.authorization = otherDay.headers.authorization!.replace("1225/", "1224/");
-    expect(await outcome(otherDay)).toMatch(/Date in Credential scope does not match YYYYMMDD/);
-    expect(await ask({ credentials: UNKNOWN_KEY })).toBe(INVALID);
-    const expired = world.user("old", "*", { sessionToken: "t", expiresAtMs: nowMs });
-    expect(await ask({ credentials: { ...expired, sessionToken: "u" } })).toBe(INVALID);
-    expect(await ask({ credentials: { ...expired, secretAccessKey: "x" } })).toBe(
-      "ExpiredTokenException: The security token included in the request is expired",
-    );
-    const reader = world.user("reader", "dynamodb:GetItem");
-    expect(await ask({ credentials: { ...reader, secretAccessKey: "x" } })).toBe(MISMATCH);
-    expect(await ask({ credentials: reader })).toMatch(/^AccessDeniedException: User: \S+reader is not/);
-    for (const skewMs of [-300_000, 300_000]) expect(await ask({ nowMs: nowMs + skewMs })).toBe("served");
-  });
+  it.each(WAYS)(
+    "checks for signature faults in a fixed order, and reports the first with DynamoDB's message (%s)",
+    async (way) => {
+      const { nowMs } = world.clock;
+      const ask = (options: Partial<SigningOptions>) => outcome({ ...signed(options), way });
+      const wrong = { credentials: UNKNOWN_KEY, service: "s3" };
+      expect(await outcome({ headers: HEADERS, body: "{", way })).toMatch(/^MissingAuthenticationToken/);
+      expect(await ask({ ...wrong, nowMs: nowMs - 301_000 })).toBe(
+        "InvalidSignatureException: Signature expired: 20261225T003959Z is now earlier than 20261225T004000Z (20261225T004500Z - 5 min.)",
+      );
+      expect(await ask({ ...wrong, nowMs: nowMs + 301_000 })).toBe(
+        "InvalidSignatureException: Signature not yet current: 20261225T005001Z is still later than 20261225T005000Z (20261225T004500Z + 5 min.)",
+      );
+      expect(await ask(wrong)).toBe(
+        "InvalidSignatureException: Credential should be scoped to correct service: 'dynamodb'. ",
+      );
+      const otherDay = signed({ credentials: UNKNOWN_KEY });
+      otherDay.headers.authorization = otherDay.headers.authorization!.replace("1225/", "1224/");
+      expect(await outcome(otherDay)).toMatch(/Date in Credential scope does not match YYYYMMDD/);
+      expect(await ask({ credentials: UNKNOWN_KEY })).toBe(INVALID);
+      const expired = world.user("old", "*", { sessionToken: "t", expiresAtMs: nowMs });
+      expect(await ask({ credentials: { ...expired, sessionToken: "u" } })).toBe(INVALID);
+      expect(await ask({ credentials: { ...expired, secretAccessKey: "x" } })).toBe(
+        "ExpiredTokenException: The security token included in the request is expired",
+      );
+      const reader = world.user("reader", "dynamodb:GetItem");
+      expect(await ask({ credentials: { ...reader, secretAccessKey: "x" } })).toBe(MISMATCH);
+      expect(await ask({ credentials: reader })).toMatch(/^AccessDeniedException: User: \S+reader is not/);
+      for (const skewMs of [-300_000, 300_000]) expect(await ask({ nowMs: nowMs + skewMs })).toBe("served");
+    },
+  );
 
   it.each(["host", "x-amz-date", "x-amz-target", "x-amz-security-token"])(
-    "requires that %s is signed",
+    "requires the %s header to be signed",
     async (name) => {
       const request = signed({ credentials: world.user("session", "*", { sessionToken: "t" }) });
       request.headers.authorization = request.headers.authorization!.replace(`;${name}`, "");
@@ -108,7 +111,7 @@ describe("the HTTP gate with signature verification", () => {
   it.each([
     [300_000, "served"],
     [300_001, INVALID],
-  ])("responds to a session issued %i ms in the future with: %s", async (aheadMs, expected) => {
+  ])("given a session token dated %i ms in the future, responds: %s", async (aheadMs, expected) => {
     const principal = {
       ...world.known.get(world.alice.accessKeyId)!.principal,
       issuedAtMs: world.clock.nowMs + aheadMs,
@@ -120,7 +123,7 @@ describe("the HTTP gate with signature verification", () => {
     [1, /^served/],
     [100, /explicit deny/],
   ])(
-    "shares one policy evaluation budget among the %i permissions that a request needs",
+    "caps the total policy evaluation work of a request that needs %i permissions, denying it if exceeded",
     async (count, expected) => {
       const numbers = (from: number) => Array.from({ length: 200 }, (_, i) => String(from + i));
       const Condition = { "ForAnyValue:NumericEquals": { "dynamodb:Attributes": numbers(0) } };
@@ -140,7 +143,7 @@ describe("the HTTP gate with signature verification", () => {
     },
   );
 
-  it("refuses a second target before the signed one", async () => {
+  it("refuses a request that adds a second X-Amz-Target header before the signed one", async () => {
     const { headers, body } = signed();
     const targets = ["DynamoDB_20120810.GetItem", HEADERS["x-amz-target"]];
     const reply = await endpoint.send({ headers: { ...headers, "x-amz-target": targets }, body });
@@ -174,7 +177,7 @@ describe("the HTTP gate with signature verification", () => {
     };
   }
 
-  it("verifies another library's signature in the query string", async () => {
+  it("verifies a presigned URL made by an independent signing library", async () => {
     const request = await signedByLibrary("/a%20b?X-Amz-Expires=10&a-b=(1)&a=x%20y", true);
     expect(await outcome(request)).toBe("served");
     expect(await outcome({ ...request, body: "{ }" })).toBe(MISMATCH);
@@ -192,7 +195,7 @@ describe("the HTTP gate with signature verification", () => {
     ).toBe(MISMATCH);
   });
 
-  it("verifies a body before it decompresses it", async () => {
+  it("verifies a body's signature before it decompresses the body", async () => {
     const request = signed({}, { "content-encoding": "gzip" }, gzipSync("{}"));
     expect(await outcome(request)).toBe("served");
     expect(await outcome({ ...request, body: "no gzip" })).toBe(MISMATCH);
@@ -208,13 +211,13 @@ describe("the HTTP gate with signature verification", () => {
     client.socket.destroy();
   });
 
-  it("lists the nodes only for authenticated principals", async () => {
+  it("serves GET /localnodes only to authenticated principals", async () => {
     const request = { method: "GET", path: "/localnodes", headers: { host: "a" } };
     expect(await outcome(request)).toMatch(/^MissingAuthenticationToken/);
     expect(await outcome({ ...request, headers: world.sign(request) })).toBe("served");
   });
 
-  it("passes on only forms that are signed for IAM or STS", async () => {
+  it("passes a form-encoded request to the IAM API only if it is signed for IAM or STS", async () => {
     expect((await sendForm(undefined)).text).toContain("<Code>MissingAuthenticationToken<");
     expect((await sendForm("dynamodb")).text).toContain("<Code>SignatureDoesNotMatch<");
     expect(handle).not.toHaveBeenCalled();
@@ -226,7 +229,7 @@ describe("the HTTP gate with signature verification", () => {
   });
 
   it.each(["short", "x".repeat(64)])(
-    "keeps operation ids apart by principal, not by key (%s)",
+    "scopes the SDK's invocation id (%s) to the principal, not to the access key",
     async (id) => {
       const users = [
         world.alice,
@@ -242,12 +245,12 @@ describe("the HTTP gate with signature verification", () => {
     },
   );
 
-  it("finds a key that another node has just created", async () => {
+  it("accepts an access key that was just created on another node", async () => {
     world.keys.refresh = async () => world.user("new", "*", UNKNOWN_KEY);
     expect(await outcome(signed({ credentials: UNKNOWN_KEY }))).toBe("served");
   });
 
-  it("responds with ServiceUnavailable, not an invalid key, when it cannot look the key up", async () => {
+  it("responds with ServiceUnavailable, not an invalid-token error, if it cannot look up an access key", async () => {
     world.keys.isAttached = false;
     expect(await outcome(signed({ credentials: UNKNOWN_KEY }))).toMatch(/^ServiceUnavailable/);
     expect(await outcome(signed())).toBe("served");
@@ -256,7 +259,7 @@ describe("the HTTP gate with signature verification", () => {
     expect(await outcome(signed({ credentials: UNKNOWN_KEY }))).toMatch(/^ServiceUnavailable/);
   });
 
-  it("closes a flooding connection, but none that has authenticated from the same address", async () => {
+  it("closes a connection after many forged requests, but not an authenticated one from the same address", async () => {
     const ask = async (client: RawClient, body: string): Promise<string> => {
       client.write(rawRequest(body, signed().headers));
       return (await client.respond()).head;
@@ -273,7 +276,7 @@ describe("the HTTP gate with signature verification", () => {
     expect(await outcome(signed())).toBe("served");
   });
 
-  it("keeps signatures and misplaced secrets out of the audit log", async () => {
+  it("keeps signatures, and secrets sent by mistake as the access key id, out of the audit log", async () => {
     await outcome({ headers: { ...HEADERS, authorization: "AWS4-HMAC-SHA256 Signature=hidden" } });
     await outcome(signed({ credentials: { accessKeyId: "hidden", secretAccessKey: "x" } }));
     expect(world.events).toHaveLength(2);
@@ -281,7 +284,7 @@ describe("the HTTP gate with signature verification", () => {
   });
 });
 
-it("counts refusals by error code", async () => {
+it("authentication and authorization failures are counted by error code", async () => {
   await start("verify");
   const reader = world.user("reader", "dynamodb:GetItem");
   for (const credentials of [reader, reader, UNKNOWN_KEY, world.alice])

@@ -36,15 +36,18 @@ async function authOf(key: Key, world = new TestGate()): Promise<AuthContext> {
 it.each([
   ["AccessDenied", () => node.iam.deleteUserPolicy({ UserName, PolicyName: "own" })],
   ["InvalidClientTokenId", () => node.iam.deleteAccessKey({ UserName, AccessKeyId: mallory.AccessKeyId })],
-])("returns %s for a change whose caller was revoked while it waited (U6)", async (code, revoke) => {
-  const auth = await authOf(mallory);
-  vi.spyOn(node.group, "refresh").mockImplementationOnce(async () => void (await revoke()));
-  const form = Buffer.from("Action=CreateAccessKey");
-  const { body } = await handleForm(new IamApi(node), form, { requestId: "r", auth });
-  expect(Buffer.from(body).toString()).toContain(`<Code>${code}</Code>`);
-});
+])(
+  "an IAM change fails with %s if its caller's access is revoked while it is in progress (U6)",
+  async (code, revoke) => {
+    const auth = await authOf(mallory);
+    vi.spyOn(node.group, "refresh").mockImplementationOnce(async () => void (await revoke()));
+    const form = Buffer.from("Action=CreateAccessKey");
+    const { body } = await handleForm(new IamApi(node), form, { requestId: "r", auth });
+    expect(Buffer.from(body).toString()).toContain(`<Code>${code}</Code>`);
+  },
+);
 
-it("refreshes old identities before GetCallerIdentity (F6)", async () => {
+it("GetCallerIdentity refreshes stale cached credentials first, so a deleted access key is refused (F6)", async () => {
   const world = new TestGate();
   const auth = await authOf(mallory, world);
   world.freshness.recent = async () =>
@@ -54,7 +57,7 @@ it("refreshes old identities before GetCallerIdentity (F6)", async () => {
   expect(Buffer.from(body).toString()).toContain("<Code>InvalidClientTokenId</Code>");
 });
 
-it("recognizes a session's retries after its role was tagged or its managed policy edited (A5)", async () => {
+it("a session's retries are still deduplicated after its role is tagged or its managed policy edited (A5)", async () => {
   const RoleName = "tenant";
   await node.iam.createRole({ RoleName, AssumeRolePolicyDocument: trust("user/mallory") });
   const assume = async (more: object): Promise<Key> => {

@@ -13,7 +13,7 @@ import { RawClient } from "../../http/raw-client.js";
 import { getItem } from "./signed-clients.js";
 import { TestGate } from "./test-gate.js";
 
-describe("a large body", () => {
+describe("a large request body", () => {
   /** Parsing this would give a SerializationException. */
   const BODY = "{".repeat(100_000);
   let world: TestGate;
@@ -37,19 +37,19 @@ describe("a large body", () => {
     return /#(\w+)/.exec((await client.respond()).text)?.[1];
   }
 
-  it("is not parsed if its operation needs no such body, or does not exist", async () => {
+  it("is rejected unparsed if its operation is unknown or never needs a body that large", async () => {
     expect(await errorOf(world.alice, "GetItem")).toBe("SerializationException");
     expect(await errorOf(world.alice, "ListTables")).toBe("ValidationException");
     expect(await errorOf(world.alice, "Nothing")).toBe("UnknownOperationException");
   });
 
-  it("is not parsed if no policy could allow its operation", async () => {
+  it("is rejected unparsed if no policy could allow the caller that operation", async () => {
     const writer = world.user("writer", "dynamodb:Put*");
     expect(await errorOf(writer, "GetItem")).toBe("AccessDeniedException");
     expect(await errorOf(writer, "PutItem")).toBe("SerializationException");
   });
 
-  it("is parsed if a resource policy names the caller, also one that this node has yet to learn", async () => {
+  it("is parsed if a resource policy may allow the caller, even one not yet cached on this node", async () => {
     const statement = { Principal: "*", Action: "dynamodb:*", Resource: "*" };
     const policy = (Effect: string) => ({ json: JSON.stringify({ Statement: { ...statement, Effect } }) });
     const guest = world.user("guest", "s3:*");
@@ -60,7 +60,7 @@ describe("a large body", () => {
   });
 });
 
-describe("the operation runner", () => {
+describe("fair scheduling of requests among principals", () => {
   function start() {
     const clock = new ManualClock();
     const memory = new MemoryAccount(2 ** 28);
@@ -95,7 +95,7 @@ describe("the operation runner", () => {
     return { clock, memory, runner, requestOf, parse, run: (role: string) => runner.run(requestOf(role)) };
   }
 
-  it("leaves others three quarters of the time after a role's slow body", async () => {
+  it("delays a role's next large request by about three times as long as its last one took to parse", async () => {
     const { parse } = start();
     expect(await parse("heavy", 1_000)).toBe(0);
     expect(await parse("light", 10)).toBe(0);
@@ -103,7 +103,7 @@ describe("the operation runner", () => {
     await expect(parse("heavy", 1)).rejects.toMatchObject({ code: "ThrottlingException" });
   });
 
-  it("delays ordinary bodies only while other principals use the node", async () => {
+  it("delays a bulk loader's requests only while other principals use the node", async () => {
     const { parse, run } = start();
     for (let i = 0; i < 20; i++) expect(await parse("loader", 20)).toBe(0);
     let waitedMs = 0;
@@ -111,7 +111,7 @@ describe("the operation runner", () => {
     expect(waitedMs).toBeGreaterThan(500);
   });
 
-  it("parses one role's backlog of medium bodies over many turns, and throttles those that are late", async () => {
+  it("lets another role overtake one role's backlog of unparsed requests, and throttles the overdue ones", async () => {
     const { clock, runner, requestOf } = start();
     const parsed: string[] = [];
     const parse = (role: string) =>
@@ -128,7 +128,7 @@ describe("the operation runner", () => {
     expect(parsed.length).toBeLessThan(8);
   });
 
-  it("starts no request of a principal whose unread responses exceed its share", async () => {
+  it("refuses new requests of a principal whose unread responses exceed its share of memory", async () => {
     const { memory, run } = start();
     memory.responses.of("hoarder").add(memory.responses.bytesMax * 0.75);
     await expect(run("hoarder")).rejects.toThrow(CoveyError);

@@ -93,7 +93,7 @@ describe.each(RECORDED)("a recorded $operation request from $sdk", ({ lines, ope
   const bytes = Buffer.from(lines.join("\r\n"), "latin1");
   const parts = partsOf(lines);
 
-  it("is accepted on the fast path, and by node:http", async () => {
+  it("is accepted both by the server's own fast HTTP parser and by its fallback, node:http", async () => {
     const before = await endpoint.handedOver();
     const client = await RawClient.connect(endpoint.port);
     for (const [i, request] of [bytes, "GET / HTTP/1.1\r\nHost: a\r\n\r\n", bytes].entries()) {
@@ -106,7 +106,7 @@ describe.each(RECORDED)("a recorded $operation request from $sdk", ({ lines, ope
     client.socket.destroy();
   });
 
-  it("is refused by the endpoint with any signed byte changed", async () => {
+  it("is refused by the HTTP endpoint if any signed byte is changed", async () => {
     expect(parts).toHaveLength(bytes.length);
     const served = endpoint.database.calls.length;
     const client = await RawClient.connect(endpoint.port);
@@ -128,7 +128,7 @@ describe.each(RECORDED)("a recorded $operation request from $sdk", ({ lines, ope
     client.socket.destroy();
   }, 60_000);
 
-  it("is refused by the gate if a signed byte has any other value, except for the case of header names", () => {
+  it("fails the signature check if a signed byte is altered, unless only a header name's case changes", () => {
     for (const [at, part] of parts.entries()) {
       if (part === "unsigned") continue;
       for (const mask of MASKS) {

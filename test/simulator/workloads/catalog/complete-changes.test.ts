@@ -53,7 +53,7 @@ beforeEach(async () => {
   [n1, n2, n3] = cluster.nodes as [SimulatedNode, SimulatedNode, SimulatedNode];
 });
 
-describe("in a healthy cluster, the next request through another node", () => {
+describe("right after a table change returns in a healthy cluster, a request through another node", () => {
   it("finds a new table ACTIVE, and a deleted one gone", async () => {
     expect(await create()).toMatchObject({ TableDescription: { TableStatus: "CREATING" } });
     for (const node of [n2, n3]) expect(node.tables.byName(TableName)).toBeDefined();
@@ -63,7 +63,7 @@ describe("in a healthy cluster, the next request through another node", () => {
     expect(await described()).toBe("ResourceNotFoundException");
   });
 
-  it("finds an index ACTIVE and then gone, even if another table has rows in the outboxes", async () => {
+  it("finds a new GSI ACTIVE and a deleted one gone, even while another table has pending GSI updates", async () => {
     await change("CreateTable", tableRequest("Busy", "pk:S", { globalIndexes: ["byColor color:S - ALL"] }));
     await create();
     await put("Busy", "a");
@@ -77,7 +77,7 @@ describe("in a healthy cluster, the next request through another node", () => {
     expect(await described()).not.toHaveProperty("Table.GlobalSecondaryIndexes");
   });
 
-  it("finds an index on a small table ACTIVE, with all its rows", async () => {
+  it("finds a new GSI on a small table ACTIVE and fully backfilled", async () => {
     await create();
     for (let i = 0; i < 30; i++) await put(TableName, `${i}`);
     await change("UpdateTable", ADD_INDEX);
@@ -87,7 +87,7 @@ describe("in a healthy cluster, the next request through another node", () => {
     expect(await send(n2, "Scan", { IndexName: "byColor" })).toMatchObject({ Count: 30 });
   });
 
-  it("finds time to live DISABLED, and can enable it again", async () => {
+  it("finds time to live already ENABLED or DISABLED, so that it can be switched again at once", async () => {
     await create();
     await put(TableName, "a");
     for (const Enabled of [true, false, true]) {
@@ -98,7 +98,7 @@ describe("in a healthy cluster, the next request through another node", () => {
     }
   });
 
-  it("finds a stream ENABLED and then DISABLED", async () => {
+  it("finds a stream that was just enabled ENABLED, and one that was just disabled DISABLED", async () => {
     await create();
     for (const [StreamSpecification, StreamStatus] of [
       [{ StreamEnabled: true, StreamViewType: "KEYS_ONLY" }, "ENABLED"],
@@ -114,8 +114,8 @@ describe("in a healthy cluster, the next request through another node", () => {
   });
 });
 
-describe("table changes with a node that does not respond", () => {
-  it("wait for a frozen node only once, and again after it has caught up", async () => {
+describe("CreateTable and DeleteTable with a node that does not respond", () => {
+  it("wait for a frozen node on the first call only, until it has recovered and freezes again", async () => {
     await create("First");
     for (const name of ["Second", "Third"]) {
       n3.clock.pauseUntil(world.nowMs + 1_000);
@@ -134,7 +134,7 @@ describe("table changes with a node that does not respond", () => {
     await change("DeleteTable", {});
   });
 
-  it("get a response before the request's deadline", async () => {
+  it("stop waiting for a frozen node in time to respond before the request's deadline", async () => {
     await create("First");
     n3.clock.pauseUntil(world.nowMs + 1_000);
     const context = { timeoutMs: 200 };

@@ -45,7 +45,7 @@ beforeEach(async () => {
   cluster = await startCluster({ nodeCount: 3, partitionCount: 2, settings: SETTINGS });
 });
 
-describe("a first attempt that arrives after its retry", () => {
+describe("a table change whose delayed first attempt arrives after its retry", () => {
   it.each(CHANGES)("does not apply %s to a newer table of the same name", async (operation, input) => {
     await create();
     expect(await send(0, operation, input, RETRY)).toBe("ok");
@@ -65,7 +65,7 @@ describe("a first attempt that arrives after its retry", () => {
   });
 });
 
-describe("a first attempt that its node holds until the operation is forgotten", () => {
+describe("a table change whose first attempt stalls in a node beyond the deduplication window", () => {
   it.each(CHANGES)("does not apply %s to a newer table of the same name", async (operation, input) => {
     const { world } = cluster;
     await create();
@@ -78,14 +78,14 @@ describe("a first attempt that its node holds until the operation is forgotten",
     expect(await send(0, "DescribeTable", { TableName })).toBe("ok");
   });
 
-  it("does not create a table that has been deleted since", async () => {
+  it("is refused if it is a CreateTable, which could bring back a deleted table", async () => {
     const held = { ...FIRST, heldMs: 30_000 };
     expect(await send(1, "CreateTable", tableRequest(TableName, "pk:S"), held)).toBe("ServiceUnavailable");
   });
 });
 
-describe("a retry", () => {
-  it("deletes the table if the first attempt was refused", async () => {
+describe("a retried DeleteTable", () => {
+  it("succeeds if deletion protection refused the first attempt and has since been turned off", async () => {
     const protect = (DeletionProtectionEnabled: boolean) =>
       send(0, "UpdateTable", { TableName, DeletionProtectionEnabled });
     await create();
