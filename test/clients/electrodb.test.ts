@@ -59,7 +59,7 @@ describe("ElectroDB", () => {
 
   afterAll(() => client.destroy());
 
-  it("creates an entity once, and gets it", async () => {
+  it("creates an entity, reads it back, and is refused when it creates it again", async () => {
     const created = { ...first, due: "2026-01-01", tags: ["a"], detail: { views: 1 } };
     await tasks.create(created).go();
     await expect(tasks.create(created).go()).rejects.toThrow(/conditional request failed/i);

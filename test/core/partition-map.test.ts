@@ -51,7 +51,7 @@ describe("a partition map with unequal hash ranges and non-consecutive partition
     expect([...doubled].flat()).toEqual([9, 18, 2, 4, 40, 80, 0, 0]);
   });
 
-  it("assigns numeric ids, such as table ids, only to partitions that exist", () => {
+  it("picks an existing partition to run the background jobs of each table", () => {
     expect([0, 1, 2, 3, 4].map((id) => map.ownerOf(id))).toEqual([9, 2, 40, 0, 9]);
     expect(map.has(1)).toBe(false);
     expect(() => map.rangeOf(1)).toThrow("there is no partition 1");

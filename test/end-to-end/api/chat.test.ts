@@ -11,7 +11,7 @@ describe("the example chat application", () => {
     await chat(nodes().http[i]!, undefined, `chat-${i}`);
   });
 
-  it.each([0, 1, 2])("works through CoveyClient at node %i", async (i) => {
+  it.each([0, 1, 2])("stores and reads messages with a CoveyClient connected to node %i", async (i) => {
     await chatClient(nodes().grpc[i]!, undefined, `chat-client-${i}`);
   });
 });

@@ -117,7 +117,7 @@ describe("three nodes that bootstrap a cluster with --expect 3", () => {
   });
 });
 
-describe("an outside node", () => {
+describe("a node that tries to join", () => {
   it("that belongs to another cluster is refused with a log line that names the cluster, and both keep running", async () => {
     const cluster = await start();
     const before = await clusterIdsNow(cluster, [0, 1, 2]);

@@ -54,7 +54,7 @@ describe.each(WAYS)("requests from web pages, served by %s", (way) => {
   });
 });
 
-describe("web page requests other than POST", () => {
+describe("GET and OPTIONS requests from a browser", () => {
   beforeEach(async () => {
     endpoint = await new Endpoint().start();
   });

@@ -84,7 +84,7 @@ it("every gRPC method refuses a call that is unsigned, or signed for another met
   expect(fixture.database.executions).toEqual([]);
 });
 
-it("a principal without permissions can only get the cluster topology and open an empty request stream", async () => {
+it("a principal without permissions may call only two gRPC methods: GetTopology and Pipeline", async () => {
   const credentials = world.user("nobody", "s3:*");
   const allowed = [];
   for (const [name, { path }] of Object.entries({ ...databaseService, ...clusterService }))
