@@ -1,9 +1,16 @@
 /** What the supervisor and its nodes ask each other. */
 import type { Socket } from "node:net";
 import type { StartProblem } from "../../core/start-error.js";
+import { VERSION } from "../../core/version.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import type { SupervisedNode } from "../../node/supervision.js";
 import type { CorePlan } from "./plan.js";
+
+/**
+ * A node runs only under a supervisor with the same value. Raise the suffix when a call changes, so that this also holds
+ * between builds that have the same version.
+ */
+export const RELEASE = `${VERSION}+calls.2`;
 
 /** The hidden flag of `covey start` that makes the process a node of the supervisor that started it. */
 export const WORKER_FLAG = "--supervised";

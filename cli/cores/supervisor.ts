@@ -8,7 +8,6 @@ import { join } from "node:path";
 import { backoffMs } from "../../core/async/backoff.js";
 import type { Clock } from "../../core/clock.js";
 import { StartError } from "../../core/start-error.js";
-import { VERSION } from "../../core/version.js";
 import type { NodeConfig } from "../../node/config/settings.js";
 import type { Logger } from "../../node/logging.js";
 import { EXIT_CANNOT_START, EXIT_DISK, type Running } from "../../node/node-process.js";
@@ -18,7 +17,7 @@ import { removeIfRetired, type CoreDirectory } from "../../storage/directory/cor
 import { prepare } from "../../storage/directory/data-directory.js";
 import { systemFileSync } from "../../storage/directory/file-sync.js";
 import { StoreFailedError } from "../../storage/errors.js";
-import type { DrainState, NodeState, Probe } from "./calls.js";
+import { RELEASE, type DrainState, type NodeState, type Probe } from "./calls.js";
 import { Child, type Exit } from "./child.js";
 import { Dispatcher } from "./dispatcher.js";
 import { mergeMetrics } from "./merge-metrics.js";
@@ -151,7 +150,7 @@ class Supervisor implements Running {
     if (this.#isStopping) return;
     const startedMs = this.#clock.monotonicMs();
     const child = new Child(this.#clock, {
-      plan: () => ({ ...slot.plan, release: VERSION }),
+      plan: () => ({ ...slot.plan, release: RELEASE }),
       problems: (probe) => this.#problems(probe),
       metrics: () => this.#metrics(),
       drain: (timeoutMs) => this.#drainAll((one) => one.drain(timeoutMs)),

@@ -4,7 +4,6 @@ import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/async/pause.js";
 import { StartError } from "../../core/start-error.js";
 import { SystemClock } from "../../core/system.js";
-import { VERSION } from "../../core/version.js";
 import { HttpError } from "../../node/admin/admin-errors.js";
 import type { AdminHandlers } from "../../node/admin/admin-handlers.js";
 import { LIVE } from "../../node/admin/api/routes.js";
@@ -17,6 +16,7 @@ import {
   closedState,
   Health,
   NOT_RUNNING,
+  RELEASE,
   type NodeCalls,
   type NodeState,
   type SupervisorCalls,
@@ -34,9 +34,9 @@ export async function runWorker(startNode: StartNode): Promise<void> {
   const plan = await supervisor.call("plan");
   if (plan === undefined) return die();
   // The package was replaced under a running supervisor, whose settings may not be those that this release needs.
-  if (plan.release !== VERSION) {
+  if (plan.release !== RELEASE) {
     process.stderr.write(
-      `covey: this node cannot run Covey ${VERSION} under a supervisor of ${plan.release}: restart "covey start"\n`,
+      `covey: this node cannot run Covey ${RELEASE} under a supervisor of ${plan.release}: restart "covey start"\n`,
     );
     // With EXIT_CANNOT_START, the supervisor would stop the machine's other nodes too.
     process.exit(EXIT_BUG);

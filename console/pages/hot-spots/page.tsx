@@ -36,7 +36,7 @@ export default function HotSpotsPage() {
           <>
             {hot.unreachable.length > 0 && (
               <Alert color="yellow" py="xs">
-                These stats leave out {hot.unreachable.join(", ")}, which did not respond.
+                These figures leave out {hot.unreachable.join(", ")}, which did not respond.
               </Alert>
             )}
             <Loaded query={heat}>

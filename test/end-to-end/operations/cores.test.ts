@@ -108,9 +108,9 @@ it.runIf(IS_LONG)(
 it("a node refuses to start under a multi-core supervisor of another release, as after an in-place upgrade", async () => {
   const node = fork(MAIN, ["start", WORKER_FLAG], { execArgv: [], serialization: "advanced", silent: true });
   onTestFinished(() => void node.kill("SIGKILL"));
-  void new Channel(node, { plan: () => ({ release: "0.0.1" }) });
+  void new Channel(node, { plan: () => ({ release: "0.1.0" }) });
   const exited = new Promise((resolve) => node.once("exit", resolve));
-  expect(await text(node.stderr!)).toContain('under a supervisor of 0.0.1: restart "covey start"');
+  expect(await text(node.stderr!)).toContain('under a supervisor of 0.1.0: restart "covey start"');
   expect(await exited).toBe(EXIT_BUG);
 });
 
