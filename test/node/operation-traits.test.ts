@@ -24,7 +24,7 @@ describe("lists of operation names", () => {
     expect(NAMES.map((name) => [name, traitsOf(name).effect])).toEqual(onServer);
   });
 
-  it("gRPC has a method for every operation, except those that only AWS tools call", () => {
+  it("gRPC has a typed method for every operation that is not listed as an exception", () => {
     const untyped = [
       "DescribeEndpoints",
       "DescribeLimits",

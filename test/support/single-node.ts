@@ -466,7 +466,7 @@ export class SingleNode {
       clock: this.clock,
       background: new Background({ clock: this.clock }),
       random: new SeededRandom(1),
-      logger: { warn: log, error: log },
+      logger: { info: log, warn: log, error: log },
       isFirstReplica: () => true,
     };
     this.database = createDatabase({

@@ -18,7 +18,7 @@ export interface JobContext {
   readonly time: ReferenceTime;
   readonly random: Random;
   readonly background: Background;
-  readonly logger: Record<"warn" | "error", (fields: object, message: string) => void>;
+  readonly logger: Record<"info" | "warn" | "error", (fields: object, message: string) => void>;
   /** Whether this node is the first live node in the partition's replica list. */
   readonly isFirstReplica: (partition: PartitionId) => boolean;
 }
