@@ -79,7 +79,7 @@ it("covey restore brings back a deleted table, and covey backup verify names a b
   );
 });
 
-it("every example in the --help of covey backup and covey restore works", async () => {
+it("runs every example in the help of backup and restore", async () => {
   const names = [
     "pitr",
     "create",

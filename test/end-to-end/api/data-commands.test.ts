@@ -68,7 +68,7 @@ async function covey(line: string, terminal: Terminal = {}): Promise<string> {
   return chunks.join("");
 }
 
-it("every example in the --help of covey table, put, get, query, scan, delete, sql and sample works", async () => {
+it("runs every example in the help of table, put, get, query, scan, delete, sql and sample", async () => {
   const { program, chunks } = createProgram({});
   const printed: Record<string, string> = {};
   for (const command of program.commands.flatMap((one) => (one.commands.length > 0 ? one.commands : [one]))) {

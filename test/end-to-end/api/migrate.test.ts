@@ -85,89 +85,78 @@ function startWriting(api: DynamoApi): () => Promise<void> {
   return () => ((isStopped = true), done);
 }
 
-it(
-  "the --help examples of covey migrate copy a table under write load, despite crashes of nodes and command",
-  { timeout: 3_600_000 },
-  async () => {
-    const [source, target] = await Promise.all([startCluster(), startCluster()]);
-    const shell = new Shell(source.endpoint);
-    onTestFinished(() => shell.remove());
-    const [help] = await Promise.all([
-      shell.ok("covey migrate --help"),
-      shell.ok(
-        "covey table create orders --key user:S,n:N --index by_state=state:S --local-index by_version=user:S,version:N --ttl ends",
-      ),
-    ]);
-    const [follow, verify, finish, ...others] = help
-      .match(/(?<=^ {2})covey .*/gm)!
-      .map((line) => line.replace("$SOURCE", source.endpoint).replace("$TARGET", target.endpoint));
-    expect(others).toEqual([]);
-    // This item is older than the index by_size, and does not fit it.
-    const Key = keyOf(-1);
-    await source.api.call("PutItem", { TableName, Item: { ...Key, size: { S: "large" } } });
-    const bySize = addIndexChange({}, { name: "by_size", key: [{ name: "size", type: "N" }] });
-    await source.api.call("UpdateTable", { TableName, ...bySize });
-    await untilActive(source.api, TableName, { timeoutMs: LONG_WAIT.timeout });
-    const table = (await source.api.call("DescribeTable", { TableName })).Table!;
-    const Tags = [{ Key: "team", Value: "shop" }];
-    await source.api.call("TagResource", { ResourceArn: table.TableArn, Tags });
-    const loader = new BatchWriter(source.api, table, { parallel: 8, onDone: () => undefined });
-    await loader.add(
-      Array.from({ length: ITEMS }, (_, i) => ({ write: { PutRequest: { Item: itemOf(i, 0) } } })),
-    );
-    await loader.finish();
-    const stopWriting = startWriting(source.api);
-    onTestFinished(stopWriting);
+it("runs every example in the help of migrate", { timeout: 3_600_000 }, async () => {
+  const [source, target] = await Promise.all([startCluster(), startCluster()]);
+  const shell = new Shell(source.endpoint);
+  onTestFinished(() => shell.remove());
+  const [help] = await Promise.all([
+    shell.ok("covey migrate --help"),
+    shell.ok(
+      "covey table create orders --key user:S,n:N --index by_state=state:S --local-index by_version=user:S,version:N --ttl ends",
+    ),
+  ]);
+  const [follow, verify, finish, ...others] = help
+    .match(/(?<=^ {2})covey .*/gm)!
+    .map((line) => line.replace("$SOURCE", source.endpoint).replace("$TARGET", target.endpoint));
+  expect(others).toEqual([]);
+  // This item is older than the index by_size, and does not fit it.
+  const Key = keyOf(-1);
+  await source.api.call("PutItem", { TableName, Item: { ...Key, size: { S: "large" } } });
+  const bySize = addIndexChange({}, { name: "by_size", key: [{ name: "size", type: "N" }] });
+  await source.api.call("UpdateTable", { TableName, ...bySize });
+  await untilActive(source.api, TableName, { timeoutMs: LONG_WAIT.timeout });
+  const table = (await source.api.call("DescribeTable", { TableName })).Table!;
+  const Tags = [{ Key: "team", Value: "shop" }];
+  await source.api.call("TagResource", { ResourceArn: table.TableArn, Tags });
+  const loader = new BatchWriter(source.api, table, { parallel: 8, onDone: () => undefined });
+  await loader.add(
+    Array.from({ length: ITEMS }, (_, i) => ({ write: { PutRequest: { Item: itemOf(i, 0) } } })),
+  );
+  await loader.finish();
+  const stopWriting = startWriting(source.api);
+  onTestFinished(stopWriting);
 
-    const killed = shell.start(follow!);
-    await expect.poll(killed.stderr, LONG_WAIT).toContain("copying the items");
-    await Promise.all([source.crash(), target.crash()]);
-    await killed.kill("SIGKILL");
-    const following = shell.start(follow!);
-    await expect.poll(following.stderr, LONG_WAIT).toContain("the target has caught up");
-    await Promise.all([source.crash(), target.crash()]);
+  const killed = shell.start(follow!);
+  await expect.poll(killed.stderr, LONG_WAIT).toContain("copying the items");
+  await Promise.all([source.crash(), target.crash()]);
+  await killed.kill("SIGKILL");
+  const following = shell.start(follow!);
+  await expect.poll(following.stderr, LONG_WAIT).toContain("the target has caught up");
+  await Promise.all([source.crash(), target.crash()]);
 
-    const verified = await shell.run(verify!);
-    expect(verified).toMatchObject({ status: 0, stderr: expect.stringContaining(": no difference\n") });
-    expect(await following.ended).toMatchObject({
-      status: 0,
-      stderr: expect.stringMatching(/taken over\n$/),
-    });
-    if (IS_LONG) console.log(following.stderr(), verified.stderr, `at most ${shell.peakMegabytes} MB`);
-    const ttl = async () =>
-      (await target.api.call("DescribeTimeToLive", { TableName })).TimeToLiveDescription;
-    expect(await ttl()).toEqual({ TimeToLiveStatus: "DISABLED" });
+  const verified = await shell.run(verify!);
+  expect(verified).toMatchObject({ status: 0, stderr: expect.stringContaining(": no difference\n") });
+  expect(await following.ended).toMatchObject({
+    status: 0,
+    stderr: expect.stringMatching(/taken over\n$/),
+  });
+  if (IS_LONG) console.log(following.stderr(), verified.stderr, `at most ${shell.peakMegabytes} MB`);
+  const ttl = async () => (await target.api.call("DescribeTimeToLive", { TableName })).TimeToLiveDescription;
+  expect(await ttl()).toEqual({ TimeToLiveStatus: "DISABLED" });
 
-    await stopWriting();
-    await source.api.call("UpdateItem", {
-      TableName,
-      Key,
-      UpdateExpression: "SET copied = #size",
-      ExpressionAttributeNames: { "#size": "size" },
-    });
-    const finished = await shell.run(`${finish!} --quiet-for 100ms`);
-    expect(finished).toMatchObject({ status: 0, stderr: expect.stringMatching(/ready for writes\n$/) });
-    expect(await itemsOf(target.api)).toEqual(await itemsOf(source.api));
-    expect(await ttl()).toMatchObject({ AttributeName: "ends" });
-    expect(await listTables(target.api)).toEqual([TableName]);
-    const { KeySchema, GlobalSecondaryIndexes, LocalSecondaryIndexes, TableArn } = (
-      await target.api.call("DescribeTable", { TableName })
-    ).Table!;
-    expect([
-      KeySchema,
-      GlobalSecondaryIndexes?.[0]?.KeySchema,
-      LocalSecondaryIndexes?.[0]?.KeySchema,
-    ]).toEqual(
-      [table, table.GlobalSecondaryIndexes![0]!, table.LocalSecondaryIndexes![0]!].map(
-        (one) => one.KeySchema,
-      ),
-    );
-    expect(await target.api.call("Scan", { TableName, IndexName: "by_size" })).toMatchObject({ Count: 0 });
-    expect(await tagsOf(target.api, TableArn!)).toEqual(Tags);
-    const after = (await source.api.call("DescribeTable", { TableName })).Table!;
-    expect(after.StreamSpecification?.StreamEnabled).not.toBe(true);
-  },
-);
+  await stopWriting();
+  await source.api.call("UpdateItem", {
+    TableName,
+    Key,
+    UpdateExpression: "SET copied = #size",
+    ExpressionAttributeNames: { "#size": "size" },
+  });
+  const finished = await shell.run(`${finish!} --quiet-for 100ms`);
+  expect(finished).toMatchObject({ status: 0, stderr: expect.stringMatching(/ready for writes\n$/) });
+  expect(await itemsOf(target.api)).toEqual(await itemsOf(source.api));
+  expect(await ttl()).toMatchObject({ AttributeName: "ends" });
+  expect(await listTables(target.api)).toEqual([TableName]);
+  const { KeySchema, GlobalSecondaryIndexes, LocalSecondaryIndexes, TableArn } = (
+    await target.api.call("DescribeTable", { TableName })
+  ).Table!;
+  expect([KeySchema, GlobalSecondaryIndexes?.[0]?.KeySchema, LocalSecondaryIndexes?.[0]?.KeySchema]).toEqual(
+    [table, table.GlobalSecondaryIndexes![0]!, table.LocalSecondaryIndexes![0]!].map((one) => one.KeySchema),
+  );
+  expect(await target.api.call("Scan", { TableName, IndexName: "by_size" })).toMatchObject({ Count: 0 });
+  expect(await tagsOf(target.api, TableArn!)).toEqual(Tags);
+  const after = (await source.api.call("DescribeTable", { TableName })).Table!;
+  expect(after.StreamSpecification?.StreamEnabled).not.toBe(true);
+});
 
 it("covey migrate uses separate AWS profiles for source and destination, and says which one denied access", async () => {
   const scopes: string[] = [];

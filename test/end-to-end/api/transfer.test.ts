@@ -31,7 +31,7 @@ afterAll(async () => {
 const linesOf = (text: string): string[] => text.split("\n").slice(0, -1);
 const parseLines = <T>(text: string): T[] => linesOf(text).map((line) => JSON.parse(line) as T);
 
-it("every example in the --help of covey export, import and tail works", async () => {
+it("runs every example in the help of export, import and tail", async () => {
   await shell.ok("covey table create chat --key chat_id:S,message_id:N --stream new-and-old-images");
   await shell.ok(
     `covey put chat '{"chat_id": "garden", "message_id": 7, "likes": 2, "pinned": true, "text": "=1"}'`,

@@ -156,7 +156,7 @@ it("the admin API finds the partition and replicas of a partition key, and expla
   });
 });
 
-it("every example in the --help of covey top, ring and doctor works", async () => {
+it("runs every example in the help of top, ring and doctor", async () => {
   const bundle = join(nodes().directory, "report.json");
   const printed: Record<string, string> = {};
   const helps = await Promise.all(["top", "ring", "doctor"].map((command) => covey(command, "--help")));
