@@ -51,7 +51,7 @@ run_failing() {
 
 run_eventually() {
   _begin "$@"
-  local _deadline=$((SECONDS + PATIENCE_SECONDS))
+  local _deadline=$((SECONDS + WAIT_SECONDS))
   _try
   while [ "$_status" != 0 ] || ! _matches "$3"; do
     [ "$SECONDS" -lt "$_deadline" ]
@@ -99,7 +99,7 @@ _serve() {
   (trap - EXIT; eval "$1") >> "$_log" 2>&1 &
   set +m
   _servers+=($!)
-  local _deadline=$((SECONDS + PATIENCE_SECONDS))
+  local _deadline=$((SECONDS + WAIT_SECONDS))
   until [ -z "$2" ] || grep -qF -- "$2" "$_log"; do
     kill -0 "${_servers[-1]}" || grep -qF -- "$2" "$_log"
     [ "$SECONDS" -lt "$_deadline" ]
@@ -118,7 +118,7 @@ stop() {
 }
 
 eventually() {
-  local _deadline=$((SECONDS + PATIENCE_SECONDS))
+  local _deadline=$((SECONDS + WAIT_SECONDS))
   until "$@"; do
     [ "$SECONDS" -lt "$_deadline" ] || return 1
     sleep 0.5
