@@ -56,6 +56,8 @@ export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
   readonly diskStalled?: () => boolean;
   /** Whether a peer is about to stop, in which case no ballots are handed to it. Defaults to false for all peers. */
   readonly isLeaving?: (nodeId: NodeId) => boolean;
+  /** Must not be ahead of the configurations. Defaults to false for all peers. */
+  readonly isFenced?: NodeContext["isFenced"];
   /** Called when a peer's message has a different configuration epoch from ours for this partition. */
   readonly onEpochMismatch?: (peer: NodeId, partition: PartitionId, theirEpoch: number) => void;
 }
@@ -121,6 +123,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
       shouldYield: (configuration) =>
         options.diskStalled?.() === true ||
         (this.#successor !== undefined && votersOf(configuration).some(this.#successor)),
+      isFenced: (nodeId) => options.isFenced?.(nodeId) === true,
       onCommandBug: (partition, error) => {
         if (error instanceof OversizedError) this.#context.counters.oversized++;
         if (options.onCommandBug === undefined) this.#context.fail(error);

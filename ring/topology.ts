@@ -222,6 +222,12 @@ export function hasHandedOver(nodeId: NodeId, before: Topology, after: Topology)
   return !before.fenced.includes(member.storeId) && before.lineage?.id === after.lineage?.id;
 }
 
+/** Returns the members whose stores are fenced. They stay listed until their partitions have moved. */
+export function fencedNodes({ members, fenced }: Topology): Set<NodeId> {
+  const stores = new Set(fenced);
+  return new Set(members.filter(({ storeId }) => stores.has(storeId)).map(({ nodeId }) => nodeId));
+}
+
 /** Returns the members that are not leaving and can therefore be given partitions. */
 export function stayingMembers(topology: Topology): TopologyMember[] {
   return topology.members.filter(({ state }) => state !== "leaving");

@@ -10,7 +10,13 @@ import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
 import { configurationOf, isQuorum, sourceFor } from "../../ring/configuration.js";
 import type { MembershipChange } from "./membership-change.js";
 import { sameSet, type PartitionChange } from "./partition-change.js";
-import { sameNodes, takesPart, type PartitionConfiguration, type Topology } from "../../ring/topology.js";
+import {
+  fencedNodes,
+  sameNodes,
+  takesPart,
+  type PartitionConfiguration,
+  type Topology,
+} from "../../ring/topology.js";
 
 /**
  * Limits on concurrent moves. A move counts toward `total` until it finishes, but toward `perSource` and `perTarget`
@@ -178,11 +184,6 @@ function transfersOf(
       const source = sourceFor(target, known, (nodeId) => reachable.has(nodeId));
       return source === undefined ? [] : [{ partition, source, target }];
     });
-}
-
-function fencedNodes({ members, fenced }: Topology): Set<NodeId> {
-  const stores = new Set(fenced);
-  return new Set(members.filter(({ storeId }) => stores.has(storeId)).map(({ nodeId }) => nodeId));
 }
 
 /** Activates joining members that have all their partitions, and drops leaving members that have none left. */

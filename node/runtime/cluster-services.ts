@@ -28,7 +28,7 @@ import { SystemMachine } from "../../replication/system-group/system-machine.js"
 import type { Transport } from "../../replication/transport.js";
 import { votersOf } from "../../ring/configuration.js";
 import { RingOrder } from "../../ring/stand-ins.js";
-import { lastRecoveryOf, partitionsOf, type Topology } from "../../ring/topology.js";
+import { fencedNodes, lastRecoveryOf, partitionsOf, type Topology } from "../../ring/topology.js";
 import type { CachedStore } from "../../storage/cache/cached-store.js";
 import { MajorityWatch } from "./majority-watch.js";
 import type { RuntimeContext } from "./platform.js";
@@ -393,6 +393,7 @@ export class ClusterServices {
       configurations: configurationsOf(topology),
       neighbourhood: this.#neighbourhood(),
       isLeaving: (nodeId) => this.#isLeaving(nodeId),
+      isFenced: (nodeId) => fencedNodes(this.topology.topology).has(nodeId),
       onFailure: fail,
       onCommandBug: (partition, err) => logger.error({ partition, err }, "unhandled error in command"),
       onSystemApplied: (index, effects) => this.systemGroup.applied(index, effects),

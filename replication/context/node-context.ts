@@ -46,6 +46,8 @@ export interface NodeContext extends NodeParts {
    * other voter is not.
    */
   readonly shouldYield: (configuration: Configuration) => boolean;
+  /** Whether the node's store is barred from the cluster for good (R16). */
+  readonly isFenced: (nodeId: NodeId) => boolean;
   /** Logs that the state machine threw on a command or that a payload was too large. The command had no effect. */
   readonly onCommandBug: (partition: PartitionId, error: unknown) => void;
   /**

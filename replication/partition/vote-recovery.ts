@@ -17,7 +17,7 @@ import type { Prepare, Promised } from "../messages.js";
 import { VoterStateQuery } from "./voter-state-query.js";
 
 interface VoteRecoveryOptions {
-  readonly context: Pick<NodeContext, "self" | "boot" | "transport">;
+  readonly context: Pick<NodeContext, "self" | "boot" | "transport" | "isFenced">;
   readonly consensus: Replica;
   readonly catchUp: Pick<CatchUp, "acceptedAtMost" | "acceptedEnd">;
   /** See `Restored.forgotten`. */

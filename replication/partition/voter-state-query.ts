@@ -17,6 +17,9 @@
  * reports that instead. Its ballots are never resumed either, and an entry committed with its vote and ours is in a
  * third log, as long as the affected voters are a minority.
  *
+ * A learner does not wait for a voter whose store is fenced, which is often the very node that it replaces. It can have
+ * voted only in a later configuration, and by then it refused that node.
+ *
  * The query is a Prepare with a ballot that cannot be promised, and the refusal carries the promise and log end. A
  * replica that has lost its own state signals this by granting the ballot, which is safe because no one can campaign
  * with it.
@@ -25,6 +28,7 @@ import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core
 import type { NodeId } from "../../core/ids.js";
 import { majorityOf, votersOf } from "../../ring/configuration.js";
 import { EMPTY_LOG } from "../consensus/messages.js";
+import { isVoter } from "../consensus/quorum.js";
 import type { Replica } from "../consensus/replica.js";
 import type { NodeContext } from "../context/node-context.js";
 import { compareEnds, type Applied } from "../log/records.js";
@@ -37,7 +41,7 @@ export interface VoterState {
 }
 
 export class VoterStateQuery {
-  readonly #context: Pick<NodeContext, "self" | "transport">;
+  readonly #context: Pick<NodeContext, "self" | "transport" | "isFenced">;
   readonly #consensus: Pick<Replica, "partition" | "configuration">;
   /** A ballot that cannot be promised. It includes the boot id, so that replies from before a restart are ignored. */
   readonly #queryBallot: Ballot;
@@ -50,7 +54,7 @@ export class VoterStateQuery {
    * damaged, in which case the replica's state may still be complete (R39).
    */
   constructor(
-    context: Pick<NodeContext, "self" | "boot" | "transport">,
+    context: Pick<NodeContext, "self" | "boot" | "transport" | "isFenced">,
     consensus: Pick<Replica, "partition" | "configuration">,
     { forgotten } = { forgotten: true },
   ) {
@@ -118,10 +122,13 @@ export class VoterStateQuery {
     let promised = BALLOT_NONE;
     let accepted: Applied = { index: 0, ballot: BALLOT_NONE };
     let forgetful = this.#hasForgotten ? 1 : 0;
+    const isLearner = !isVoter(this.#consensus.configuration, this.#context.self);
     for (const nodeId of others) {
       const reply = this.#replies.get(nodeId);
       if (reply === undefined) {
-        if (!this.#forgetful.has(nodeId) || ++forgetful >= majorityOf(others.length + 1)) return undefined;
+        const isGone = isLearner && this.#context.isFenced(nodeId);
+        if (!(isGone || this.#forgetful.has(nodeId)) || ++forgetful >= majorityOf(others.length + 1))
+          return undefined;
         continue;
       }
       if (compareBallots(reply.promised, promised) > 0) promised = reply.promised;

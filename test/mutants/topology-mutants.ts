@@ -160,6 +160,15 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     patch("ring/topology.ts", "Math.max(replicationFactor, machines", "Math.max(1, machines"),
   ),
   caughtBy("all")(
+    "R16",
+    "a learner that has lost writes waits for the fenced node that it replaces",
+    patch(
+      "replication/partition/voter-state-query.ts",
+      "isLearner && this.#context.isFenced(nodeId)",
+      "false",
+    ),
+  ),
+  caughtBy("all")(
     "S26",
     "lagging replicas copy from each other",
     patch("replication/catch-up/catch-up.ts", "Math.max(commitIndex + 1, newest", "Math.max(0, newest"),

@@ -135,7 +135,7 @@ class Forgetful {
   readonly #memory: VoterStateQuery;
   readonly #queryBallot: Ballot;
 
-  constructor(boot: number) {
+  constructor(boot: number, fenced: readonly string[] = []) {
     const transport = {
       send: (to: string, message: PeerMessage): void => void this.sent.push({ to, message }),
       sendBulk: (): void => undefined,
@@ -144,7 +144,7 @@ class Forgetful {
     };
     const configuration = (): Configuration => ({ epoch: 1, voters: [this.voters], learners: [] });
     this.#memory = new VoterStateQuery(
-      { self: "a", boot, transport },
+      { self: "a", boot, transport, isFenced: (nodeId) => fenced.includes(nodeId) },
       {
         partition: 0,
         get configuration() {
@@ -198,6 +198,16 @@ describe("recovering a forgotten promise from the other replicas", () => {
     expect(replica.recovered()).toBeUndefined();
     replica.hear("c", ballot(4), { index: 11, ballot: ballot(2) });
     expect(replica.recovered()).toEqual({ promised: ballot(5), accepted: { index: 9, ballot: ballot(3) } });
+  });
+
+  test("a learner does not wait for a fenced voter, but a voter does", () => {
+    const known = { promised: ballot(5), accepted: { index: 9, ballot: ballot(5) } };
+    const replica = new Forgetful(7, ["d"]);
+    replica.hear("b", known.promised, known.accepted);
+    expect(replica.recovered(["b", "c", "d"])).toBeUndefined();
+    replica.hear("c", known.promised, known.accepted);
+    expect(replica.recovered(["a", "b", "c", "d"])).toBeUndefined();
+    expect(replica.recovered(["b", "c", "d"])).toEqual(known);
   });
 
   test("ignores replicas that have also forgotten, unless they and this replica form a majority", () => {
