@@ -119,15 +119,18 @@ class Exports implements Workload {
   }
 
   async #import(name: string, S3KeyPrefix: string, exported: readonly string[]): Promise<void> {
-    const { cluster } = this.#run;
+    const { cluster, nemesis } = this.#run;
     const started = await cluster.insist<{ ImportTableDescription: Description }>("ImportTable", {
       ...{ ClientToken: name, InputFormat: "DYNAMODB_JSON", InputCompressionType: "GZIP" },
       S3BucketSource: { S3Bucket, S3KeyPrefix },
       TableCreationParameters: tableRequest(name, "pk:S"),
     });
     const failure = await this.#failureOf("Import", { ImportArn: started.ImportTableDescription.ImportArn });
-    if (failure !== undefined)
+    if (failure !== undefined) {
+      // The nemesis accepts a loss in any run whose partitions cannot recover otherwise (R39).
+      if (nemesis.hasAcceptedLoss) return;
       throw new InvariantViolation("B17", `the import of ${name} failed: ${failure}`);
+    }
     const { Items } = await cluster.insist<{ Items: Item[] }>("Scan", {
       TableName: name,
       ConsistentRead: true,
