@@ -230,8 +230,9 @@ export class SimulatedNode extends SimulatedProcess {
       calls.add(end);
       clock.deliver(() => {
         work(this).then(end, (error: unknown) => {
-          // A real node has closed its ports by the time it closes its store.
-          const isCutOff = clock.stopped || (this.#isStopping && error instanceof StoreClosedError);
+          // A real node has closed its ports by the time it closes its store. If the disk fails first, it still stops.
+          const isStoreGone = error instanceof StoreClosedError || isInjected(error);
+          const isCutOff = clock.stopped || (this.#isStopping && isStoreGone);
           if (!(error instanceof CoveyError) && !isCutOff) this.#cluster.world.fail(error);
           end();
         });
