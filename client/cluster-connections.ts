@@ -203,7 +203,8 @@ function topologyOf(message: covey.v1.Topology.$Properties): Topology {
       address: node.grpcAddress ?? "",
       alive: node.grpcAddress !== "" && node.state !== NODE_STATE_DEAD && node.state !== NODE_STATE_LEFT,
     })),
-    partitions: (message.partitions ?? []).map((partition) => ({
+    partitions: (message.partitions ?? []).map((partition, i) => ({
+      number: partition.number ?? i,
       replicas: partition.replicaNodeIds ?? [],
       leader: partition.leaderNodeId || undefined,
     })),

@@ -997,7 +997,7 @@ export class CoveyClient {
    * Yields records from all shards of a stream as they arrive, until the caller stops iterating. Records are fetched on
    * demand. If a node fails, reading resumes on another node after the last records that were yielded.
    *
-   * @returns Pages of `{ shardId, records, position, isClosed }`, in order for each shard.
+   * @returns Pages of `{ shardId, records, position, isClosed }`, in order for each shard, and parents before children.
    * @throws CoveyError: ResourceNotFoundException, or TrimmedDataAccessException if a position is too old.
    * @example
    * for await (const { records } of client.followStream({ streamArn, fromLatest: true }))

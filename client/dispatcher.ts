@@ -110,6 +110,8 @@ export class Dispatcher {
     } else cluster.refreshWhenOld();
     const { operation, body, operationId, token, purpose } = request;
     const partition = token === undefined ? undefined : cluster.routes.partitionOf(token);
+    const partitionCount = cluster.session.partitionCount(cluster.routes.partitionCount);
+    if (partitionCount === 0) cluster.refreshSoon();
     const node = cluster.choose({ partition, purpose }, avoid);
     if (!node) throw new CoveyError("ServiceUnavailable", "the topology contains no nodes");
     try {
@@ -121,6 +123,7 @@ export class Dispatcher {
         timeoutMs: Math.min(remainingMs, this.#options.attemptTimeoutMs),
         leaderOfPartition: purpose === "leader" ? partition : undefined,
         written: purpose === "replica" ? cluster.session.writtenTo(partition) : [],
+        partitionCount,
       });
     } catch (error) {
       if (error instanceof CoveyError && isNodeFailure(error)) {

@@ -37,6 +37,8 @@ export interface ConnectionCall {
   readonly leaderOfPartition: PartitionId | undefined;
   /** This client's earlier writes, which an eventually consistent read must reflect. */
   readonly written: readonly Written[];
+  /** The number of partitions that the client assumed, or 0 if it does not know (L18). */
+  readonly partitionCount: number;
 }
 
 export interface ConnectionOptions {
@@ -297,7 +299,8 @@ export class NodeConnection {
     const nowMs = this.#options.clock.monotonicMs();
     for (const [id, pending] of this.#queue) {
       if (!this.#writable || this.#sent.size >= this.#options.callsInFlightMax) break;
-      const { operation, body, operationId, retry, timeoutMs, leaderOfPartition, written } = pending.call;
+      const { operation, body, operationId, retry, timeoutMs, leaderOfPartition, written, partitionCount } =
+        pending.call;
       this.#queue.delete(id);
       const leftMs = Math.max(1, pending.deadlineMs - nowMs);
       // Behind a backlog, a late call would time out at the node, waste its time and leave the outcome unknown.
@@ -307,7 +310,13 @@ export class NodeConnection {
         continue;
       }
       this.#sent.set(id, pending);
-      const call: covey.v1.Call.$Properties = { id, operation, body, timeoutMs: Math.ceil(leftMs) };
+      const call: covey.v1.Call.$Properties = {
+        id,
+        operation,
+        body,
+        timeoutMs: Math.ceil(leftMs),
+        partitionCount,
+      };
       if (operationId !== undefined) call.operationId = operationId;
       if (retry) call.retry = true;
       if (leaderOfPartition !== undefined) call.leaderOfPartition = leaderOfPartition;

@@ -10,7 +10,7 @@ export interface Topology {
   readonly clusterId: string;
   readonly epoch: Epoch;
   readonly nodes: readonly TopologyNode[];
-  /** Indexed by partition number. */
+  /** Equal ranges of tokens, in token order. A partition may have several (L13). */
   readonly partitions: readonly TopologyPartition[];
 }
 
@@ -22,6 +22,7 @@ export interface TopologyNode {
 }
 
 export interface TopologyPartition {
+  readonly number: PartitionId;
   /** In preference order. */
   readonly replicas: readonly NodeId[];
   readonly leader: NodeId | undefined;
@@ -41,8 +42,10 @@ export type Load = (nodeId: NodeId) => number | undefined;
 
 export class RouteTable {
   #topology: Topology | undefined;
-  #leaders: (NodeId | undefined)[] = [];
-  #map: PartitionMap | undefined;
+  /** By number, with the leaders learned since the last topology. */
+  #partitions = new Map<PartitionId, TopologyPartition>();
+  /** Maps a token to its position in the topology's table. */
+  #ranges: PartitionMap | undefined;
   #nodes = new Map<NodeId, TopologyNode>();
   /** Round-robin counter for breaking ties. */
   #turn = 0;
@@ -50,6 +53,11 @@ export class RouteTable {
   /** 0 until the first topology arrives. */
   get epoch(): Epoch {
     return this.#topology?.epoch ?? 0;
+  }
+
+  /** 0 until the first topology arrives. */
+  get partitionCount(): number {
+    return this.#partitions.size;
   }
 
   get nodes(): readonly TopologyNode[] {
@@ -71,14 +79,15 @@ export class RouteTable {
     // only after contact with it.
     const nodes = topology.nodes.filter(({ address }) => address !== "");
     this.#topology = { ...topology, nodes };
-    this.#map = PartitionMap.even(topology.partitions.length);
-    this.#leaders = topology.partitions.map(({ leader }) => leader);
+    this.#ranges = PartitionMap.of(topology.partitions.length);
+    this.#partitions = new Map(topology.partitions.map((partition) => [partition.number, partition]));
     this.#nodes = new Map(nodes.map((node) => [node.nodeId, node]));
   }
 
   /** Records a leader hint from a node. */
   learnLeader(partition: PartitionId, leader: NodeId): void {
-    if (partition < this.#leaders.length && this.#nodes.has(leader)) this.#leaders[partition] = leader;
+    const known = this.#partitions.get(partition);
+    if (known !== undefined && this.#nodes.has(leader)) this.#partitions.set(partition, { ...known, leader });
   }
 
   addressOf(nodeId: NodeId): string | undefined {
@@ -87,7 +96,7 @@ export class RouteTable {
 
   /** Returns `undefined` until a topology is known. */
   partitionOf(token: number): PartitionId | undefined {
-    return this.#map?.of(token);
+    return this.#ranges && this.#topology!.partitions[this.#ranges.of(token)]!.number;
   }
 
   /**
@@ -109,9 +118,8 @@ export class RouteTable {
 
   #chooseReplica(route: Route, load: Load, usable: (nodeId: NodeId) => boolean): NodeId | undefined {
     if (route.partition === undefined) return undefined;
-    const replicas = this.#topology?.partitions[route.partition]?.replicas ?? [];
+    const { replicas = [], leader } = this.#partitions.get(route.partition) ?? {};
     if (route.purpose === "replica") return this.#leastLoaded(replicas.filter(usable), load);
-    const leader = this.#leaders[route.partition];
     if (leader !== undefined && usable(leader)) return leader;
     return replicas.find(usable);
   }

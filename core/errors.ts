@@ -6,6 +6,7 @@
  *
  * `node` maps these codes to HTTP and gRPC statuses, and `client` maps them back.
  */
+import { SYSTEM_PARTITION } from "./ids.js";
 
 export const ERROR_CODES = [
   // Caller errors, with DynamoDB's names.
@@ -98,10 +99,10 @@ export class CoveyError extends Error {
  */
 export function quorumUnavailable(
   partition: number,
-  replicas: { readonly needed: number; readonly reachable: number; readonly isSystemGroup: boolean },
+  replicas: { readonly needed: number; readonly reachable: number },
 ): CoveyError {
-  const { needed, reachable, isSystemGroup } = replicas;
-  const group = isSystemGroup ? "the system group" : `partition ${partition}`;
+  const { needed, reachable } = replicas;
+  const group = groupName(partition);
   return new CoveyError(
     "ServiceUnavailable",
     reachable < needed
@@ -111,11 +112,16 @@ export function quorumUnavailable(
   );
 }
 
+/** Names a partition or the system group in a message. */
+export function groupName(partition: number): string {
+  return partition === SYSTEM_PARTITION ? "the system group" : `partition ${partition}`;
+}
+
 /** Creates the error for a write that the leader has already sent out and that may or may not commit (R10). */
 export function unknownOutcome(partition: number, why: string): CoveyError {
   return new CoveyError(
     "InternalServerError",
-    `the outcome of the write to partition ${partition} is unknown: ${why}`,
+    `the outcome of the write to ${groupName(partition)} is unknown: ${why}`,
     {
       outcome: "unknown",
       details: { partition },

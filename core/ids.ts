@@ -12,10 +12,11 @@ export type StoreId = string;
 /** Identifies a cluster. Agreed once, at bootstrap (R34). Every component rejects the id of another cluster. */
 export type ClusterId = string;
 
-/**
- * Identifies a fixed range of tokens. With Q partitions, ids run from 0 to Q - 1, and Q is the id of the system group.
- */
+/** Identifies a range of tokens. Ids run from 0 without gaps, and a split adds the next one (L13). */
 export type PartitionId = number;
+
+/** Stands for the system group wherever a partition is named. No partition has this id. */
+export const SYSTEM_PARTITION: PartitionId = 16_384;
 
 /** The version of the topology document, or of one partition's configuration in it. Starts at 1. */
 export type Epoch = number;

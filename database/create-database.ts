@@ -11,7 +11,7 @@ import { CoveyError, type ErrorCode } from "../core/errors.js";
 import type { Epoch, NodeId, PartitionId } from "../core/ids.js";
 import { SeededRandom, type Random } from "../core/random.js";
 import type { CachedPartitions, LocalPartitions } from "../replication/local-partitions.js";
-import type { Partitions } from "../replication/partitions.js";
+import type { PartitionRouter } from "../replication/partitions.js";
 import { Freshness } from "../replication/system-group/freshness.js";
 import { requireRoom } from "../replication/system-group/system-group.js";
 import { TimeSlice } from "../replication/time-slice.js";
@@ -48,7 +48,7 @@ import { tableNameOf } from "./validation/table-name.js";
 import { checkAttributeTypes, checkTypes } from "./validation/type-check.js";
 
 export interface DatabaseDependencies {
-  readonly partitions: Partitions;
+  readonly partitions: PartitionRouter;
   /** The partition replicas on this node. */
   readonly local: LocalPartitions & CachedPartitions;
   /** Shared with this node's state machine. */

@@ -82,7 +82,7 @@ export class Inspector {
     if (typeof given !== "string" && !(type in given)) throw validationError(expected);
     try {
       const value = canonicalValue(typeof given === "string" ? { [type]: given } : given);
-      const partition = this.#services.partitions.map.of(collectionOf(table, value).token);
+      const partition = this.#services.partitions.current.map.of(collectionOf(table, value).token);
       // Report the token that clients compute. The stored one would give away bits of an encrypted table's sealed key (E3).
       const token = tokenOf(encodeKeyValue(type, value[type]!));
       return { key: { name, value: valueOf(type, value[type]!) }, token, partition };

@@ -5,6 +5,7 @@
 import { ByteWriter } from "../core/byte-writer.js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError } from "../core/errors.js";
+import type { PartitionId } from "../core/ids.js";
 import type {
   Effect,
   Evaluation,
@@ -28,7 +29,7 @@ import { encodeStreamPage, encodeStreamPlace } from "./commands/stream-request.j
 import { writeTableIds } from "./commands/table-ids.js";
 import type { ExpireCommand } from "./commands/expire-command.js";
 import type { ItemWriteCommand } from "./commands/item-command.js";
-import { decodeCommand } from "./commands/write-command.js";
+import { decodeCommand, type DatabaseCommand } from "./commands/write-command.js";
 import { encodeWriteResult, type Written } from "./commands/write-result.js";
 import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import type { FeedDriver } from "./jobs/feed/feed-driver.js";
@@ -57,6 +58,8 @@ import { readSizes } from "./replica/sizes-read.js";
 import { retainWrite } from "./replica/retain-write.js";
 import { readStreamPage, readStreamPlace } from "./replica/stream-read.js";
 import { OutboxBound } from "./replica/outbox-bound.js";
+import { ownRows, readOtherHalf } from "./replica/own-rows.js";
+import { SplitWrites, sweepHalfWrite, type SplitWritesOptions } from "./replica/split-write.js";
 import type { ParticipantInputs } from "./replica/transaction-participant.js";
 import { participantWrite } from "./replica/transaction-steps.js";
 import { resealWrite } from "./sealing/reseal-write.js";
@@ -87,7 +90,9 @@ export interface MachineDependencies {
    * The outboxes of the partitions that this node leads. If absent, a backlog never causes writes to be refused, and
    * deliveries are never confirmed.
    */
-  readonly outboxes?: Pick<FeedDriver, "fullness" | "delivery">;
+  readonly outboxes?: Pick<FeedDriver, "fullness" | "delivery" | "drain">;
+  /** Returns this node's replica of a partition. If absent, no partition can be sealed. */
+  readonly replicaOf?: SplitWritesOptions["replicaOf"];
   /** Shared with this node's database. By default, cluster time is the time on `clock`. */
   readonly changeRows?: ChangeRows;
   /** Maximum bytes of a committed transaction to apply per entry (T17). Default: FINISH_BYTES_MAX. */
@@ -109,6 +114,7 @@ class DatabaseMachine implements PartitionMachine {
   readonly #slice: TimeSlice;
   readonly #outboxes: MachineDependencies["outboxes"];
   readonly #services: ParticipantInputs;
+  readonly #splits: SplitWrites;
   readonly #expiryLeadMs: () => number;
   readonly #time: () => TimeBounds;
 
@@ -116,6 +122,7 @@ class DatabaseMachine implements PartitionMachine {
     tables,
     clock,
     outboxes,
+    replicaOf = () => undefined,
     changeRows,
     finishBytesMax,
     expiryLeadMs,
@@ -127,6 +134,11 @@ class DatabaseMachine implements PartitionMachine {
     this.#tables = tables;
     this.#slice = new TimeSlice(clock);
     this.#outboxes = outboxes;
+    this.#splits = new SplitWrites({
+      clock,
+      replicaOf,
+      drain: (partition) => outboxes?.drain(partition) ?? true,
+    });
     this.#services = {
       tables,
       outboxBound: outboxes && new OutboxBound(outboxes, { ...DEFAULT_CONFIG, ...config }),
@@ -137,6 +149,18 @@ class DatabaseMachine implements PartitionMachine {
 
   decodeWrite(bytes: Uint8Array): WriteCommand {
     const command = decodeCommand(bytes);
+    if (command.kind === "split") return this.#at("latest", this.#splits.step(command));
+    if (command.kind === "sweepHalf") return sweepHalfWrite(command);
+    const write = this.#writeOf(command);
+    const mayWait =
+      command.kind !== "transaction" || (command.step !== "decide" && command.step !== "finish");
+    return {
+      keys: write.keys,
+      evaluate: (context) => this.#splits.check(write.evaluate(context), context, mayWait),
+    };
+  }
+
+  #writeOf(command: Exclude<DatabaseCommand, { kind: "split" | "sweepHalf" }>): WriteCommand {
     switch (command.kind) {
       case "sweep":
         // An empty sweep writes nothing; it only forces a replica to become the leader.
@@ -169,9 +193,12 @@ class DatabaseMachine implements PartitionMachine {
     }
   }
 
-  async read(bytes: Uint8Array, view: PartitionView): Promise<Uint8Array> {
+  async read(bytes: Uint8Array, allRows: PartitionView): Promise<Uint8Array> {
     const request = decodeReadRequest(bytes);
+    const view = ownRows(allRows);
     switch (request.kind) {
+      case "otherHalf":
+        return encodeKeys(await readOtherHalf(request.gte, allRows));
       case "get":
         return await readStoredItems(request, view, this.#tables, this.#slice);
       case "page":
@@ -183,13 +210,13 @@ class DatabaseMachine implements PartitionMachine {
       case "keys":
         return await readKeys(request, view);
       case "streamPage":
-        return encodeStreamPage(await readStreamPage(request, view));
+        return encodeStreamPage(await readStreamPage(request, allRows));
       case "streamTime":
-        return encodeStreamPlace(await readStreamPlace(request, view));
+        return encodeStreamPlace(await readStreamPlace(request, allRows));
       case "derived":
         return await readDerived(request, view);
       case "delivery":
-        return await this.#awaitDelivery(request);
+        return await this.#awaitDelivery(view.range.partition, request);
       case "clock":
         return encodeClockState(await readClockState(view));
       case "changes":
@@ -204,8 +231,8 @@ class DatabaseMachine implements PartitionMachine {
     }
   }
 
-  async #awaitDelivery({ keys }: DeliveryRequest): Promise<Uint8Array> {
-    const delivery = await this.#outboxes?.delivery(keys);
+  async #awaitDelivery(partition: PartitionId, { keys }: DeliveryRequest): Promise<Uint8Array> {
+    const delivery = await this.#outboxes?.delivery(partition, keys);
     // This error makes the coordinator look for the current leader.
     if (delivery === "notLeader") throw new CoveyError("ServiceUnavailable", "this node is not the leader");
     return encodeIsDelivered(delivery === "delivered");

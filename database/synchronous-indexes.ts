@@ -7,7 +7,13 @@ import { within } from "../core/async/within.js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError } from "../core/errors.js";
 import type { PartitionId } from "../core/ids.js";
-import type { Partitions, ReadOptions } from "../replication/partitions.js";
+import {
+  type PartitionRouter,
+  type ReadOptions,
+  followSplits,
+  MovedError,
+  type Partitions,
+} from "../replication/partitions.js";
 import { encodeReadRequest } from "./commands/read-request.js";
 import { decodeIsDelivered } from "./commands/read-result.js";
 import type { Written } from "./commands/write-result.js";
@@ -28,11 +34,11 @@ export interface IndexWaitCounters {
 
 export class SynchronousIndexes {
   readonly counters: IndexWaitCounters = { waits: 0, timeouts: 0 };
-  readonly #partitions: Partitions;
+  readonly #partitions: PartitionRouter;
   readonly #clock: Clock;
   readonly #defaultMode: IndexMode;
 
-  constructor(partitions: Partitions, clock: Clock, defaultMode: IndexMode) {
+  constructor(partitions: PartitionRouter, clock: Clock, defaultMode: IndexMode) {
     this.#partitions = partitions;
     this.#clock = clock;
     this.#defaultMode = defaultMode;
@@ -66,9 +72,11 @@ export class SynchronousIndexes {
     const options = { consistency: "strong", deadlineMs: nowMs + waitMs, trace } as const;
     // A read can outlast its deadline, for example while the leader's disk is slow, so we need a timer of our own.
     const replies = await within(this.#clock, waitMs, () =>
-      Promise.all(
-        Array.from(this.#byPartition(itemKeys), ([partition, keys]) =>
-          this.#isDelivered(partition, keys, options),
+      followSplits(this.#partitions, (now) =>
+        Promise.all(
+          Array.from(this.#byPartition(now, itemKeys), ([partition, keys]) =>
+            this.#isDelivered(now, partition, keys, options),
+          ),
         ),
       ),
     );
@@ -77,24 +85,25 @@ export class SynchronousIndexes {
   }
 
   async #isDelivered(
+    partitions: Partitions,
     partition: PartitionId,
     keys: readonly Uint8Array[],
     options: ReadOptions,
   ): Promise<boolean> {
     try {
       const request = encodeReadRequest({ kind: "delivery", keys });
-      return decodeIsDelivered(await this.#partitions.read(partition, request, options));
+      return decodeIsDelivered(await partitions.read(partition, request, options));
     } catch (error) {
       // The write has committed, so the client must not get an error.
-      if (error instanceof CoveyError) return false;
+      if (error instanceof CoveyError && !(error instanceof MovedError)) return false;
       throw error;
     }
   }
 
-  #byPartition(itemKeys: readonly Uint8Array[]): Map<PartitionId, Uint8Array[]> {
+  #byPartition({ map }: Partitions, itemKeys: readonly Uint8Array[]): Map<PartitionId, Uint8Array[]> {
     const groups = new Map<PartitionId, Uint8Array[]>();
     for (const key of itemKeys) {
-      const partition = this.#partitions.map.of(addressOfItemKey(key).token);
+      const partition = map.of(addressOfItemKey(key).token);
       const keys = groups.get(partition);
       if (keys === undefined) groups.set(partition, [key]);
       else keys.push(key);

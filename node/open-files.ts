@@ -22,6 +22,8 @@ const OWN_FILES = 128;
  */
 const SHARED_FILES_MIN = 256;
 
+const FIXED_FILES = OWN_FILES + ADMIN_CONNECTIONS_MAX + GOSSIP_CONNECTIONS_MAX;
+
 type Connections = Pick<NodeConfig, "httpConnectionsMax" | "grpcConnectionsMax">;
 
 export interface Wanted extends Connections {
@@ -43,18 +45,22 @@ export function openFilesLimit(): number {
   return typeof soft === "number" ? soft : Infinity;
 }
 
+/** Says what to do if `limit` is too low to run a node with so many partitions. */
+export function lackOfFiles(limit: number, partitions: number): string | undefined {
+  const needed = FIXED_FILES + partitions + SHARED_FILES_MIN;
+  if (limit >= needed) return undefined;
+  return `this process can open ${limit} files but needs at least ${needed}: raise the limit with "ulimit -n" or LimitNOFILE in systemd`;
+}
+
 /**
  * Divides `limit` between connections and the store. The connection limits are kept as configured, unless they exceed
  * two thirds of the available files. Throws StartError if the limit is too low to run a node.
  */
 export function shareOpenFiles(limit: number, wanted: Wanted): OpenFiles {
   const { httpConnectionsMax: http, grpcConnectionsMax: grpc, partitions } = wanted;
-  const rest = limit - OWN_FILES - ADMIN_CONNECTIONS_MAX - GOSSIP_CONNECTIONS_MAX - partitions;
-  if (rest < SHARED_FILES_MIN)
-    throw new StartError(
-      "open-files",
-      `this process can open ${limit} files but needs at least ${limit - rest + SHARED_FILES_MIN}: raise the limit with "ulimit -n" or LimitNOFILE in systemd`,
-    );
+  const lack = lackOfFiles(limit, partitions);
+  if (lack !== undefined) throw new StartError("open-files", lack);
+  const rest = limit - FIXED_FILES - partitions;
   const connections = Math.min(http + grpc, Math.floor((rest * 2) / 3));
   const httpConnectionsMax = Math.floor((connections * http) / (http + grpc));
   return {

@@ -12,6 +12,8 @@ export interface LocalPartition {
   readonly position: Position;
   /** The applied state, which includes only committed changes. */
   readonly view: PartitionView;
+  /** The local copy that becomes the partition's child when it splits. */
+  readonly twin: { isReadyFor(begin: number): boolean };
   /** Call when a read from `view` fails. Corruption quarantines the replica, and any other error stops the node. */
   readFailed(error: unknown): void;
   /**

@@ -9,8 +9,9 @@
 import type { LogIndex } from "../core/ids.js";
 import type { Position } from "../core/position.js";
 import type { Range, Row } from "../storage/store.js";
+import type { PartitionRange } from "./log/range-record.js";
 
-export type { Range, Row };
+export type { PartitionRange, Range, Row };
 
 /**
  * A change to the partition's column family. The key's first byte is the record kind. Values have no version, because
@@ -51,6 +52,8 @@ export interface WriteContext {
   readonly values: readonly (Uint8Array | undefined)[];
   /** The position that the write will have in the partition's history if it is logged. */
   readonly position: Position;
+  /** The partition's tokens, as if all earlier commands had been applied. */
+  readonly range: PartitionRange;
   /**
    * Returns the latest Unix timestamp, in milliseconds, that the clocks of a majority of voters have passed (X16). Use
    * it for decisions that must not depend on a single clock. Returns undefined until enough voters have reported their
@@ -77,6 +80,8 @@ export interface VersionedValue {
  * A read-only view of one partition's applied state on this replica. Only `getVersions` includes the values' versions.
  */
 export interface PartitionView {
+  /** The partition's tokens. It changes before the rows do, so the rows are never from a later range. */
+  readonly range: PartitionRange;
   get(key: Uint8Array): Promise<Uint8Array | undefined>;
   getMany(keys: readonly Uint8Array[]): Promise<(Uint8Array | undefined)[]>;
   getVersions(keys: readonly Uint8Array[]): Promise<(VersionedValue | undefined)[]>;

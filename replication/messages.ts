@@ -186,6 +186,8 @@ export interface PartitionRequest {
   readonly retry: boolean;
   /** An eventual read must reflect all entries up to this index (R37). 0 means no minimum. */
   readonly afterIndex: LogIndex;
+  /** The depth that the sender assumed for the partition. Undefined if the request is valid at any depth (L9). */
+  readonly depth: number | undefined;
 }
 
 /** A client's request, forwarded to a replica that can serve it. */
@@ -219,6 +221,8 @@ export interface ForwardReply {
         readonly retryable: boolean;
       }
     | undefined;
+  /** True if the partition has split since the request's depth. There is then neither a result nor an error. */
+  readonly isMoved?: boolean | undefined;
   /** The node that served the request or that the sender believes is the leader. Empty if unknown. */
   readonly leader: NodeId;
 }

@@ -1,14 +1,19 @@
 /** Opens and closes a node's replicas as configurations change, and manages the data left by closed replicas. */
-import type { NodeId, PartitionId } from "../core/ids.js";
+import { Semaphore } from "../core/async/semaphore.js";
+import { type NodeId, type PartitionId, SYSTEM_PARTITION, type Epoch } from "../core/ids.js";
+import { firstDepthOf, parentOf } from "../core/partition-map.js";
+import { reached } from "../core/reached.js";
 import { votersOf, type Configuration } from "../ring/configuration.js";
-import type { Family } from "../storage/store.js";
+import { type Family, familyOf } from "../storage/store.js";
 import { isReplica, isVoter, replicasOf } from "./consensus/quorum.js";
 import type { NodeContext } from "./context/node-context.js";
-import { withLostState, isBlank, restorePartition } from "./log/restore.js";
+import { rangeOf } from "./log/range-record.js";
+import { withLostState, isBlank, restorePartition, type Restored } from "./log/restore.js";
 import type { PartitionMachine } from "./machine.js";
 import type { OnApplied } from "./partition/applied-state.js";
 import { isCorrupt } from "./log/records.js";
 import { PartitionReplica } from "./partition/partition-replica.js";
+import { readTwin, restoreTwin, type TwinHost } from "./partition/twin.js";
 
 /** Covers every key in a column family, since the first byte is the record kind. */
 const WHOLE_FAMILY = { gte: Uint8Array.of(0), lt: Uint8Array.of(0xff) };
@@ -23,8 +28,10 @@ export interface OpenReplicasOptions {
   /** The state machines for the data partitions and for the system group. */
   readonly machine: PartitionMachine;
   readonly systemMachine: PartitionMachine;
-  /** Configurations by partition number; the last one is the system group's. */
+  /** Configurations by partition number, followed by the system group's. */
   readonly configurations: readonly Configuration[];
+  /** Whether the disk has room for twins of replicas of this total size. If omitted, it always has. */
+  readonly hasRoomForTwin?: (bytes: number) => Promise<boolean>;
   /** Called when the system group's state changes on this node. */
   readonly onSystemApplied?: OnApplied;
   /** Whether the store may have lost synced writes. If so, its replicas cannot vote until they are rebuilt (R16). */
@@ -40,27 +47,48 @@ export interface OpenReplicasOptions {
   readonly hasUnrecordedLoss?: boolean;
 }
 
-export class OpenReplicas {
+export class OpenReplicas implements TwinHost {
   readonly #context: NodeContext;
   readonly #options: OpenReplicasOptions;
-  readonly #systemPartition: PartitionId;
+  readonly #onOpened: () => void;
   readonly #replicas = new Map<PartitionId, PartitionReplica>();
   /** Partitions without a replica that are known to have no data here, so that `leftovers` need not look again. */
   readonly #empty = new Set<PartitionId>();
+  /** Children that this node should hold, and that wait for their parent's twin (L10). */
+  readonly #waiting = new Set<PartitionId>();
+  /** Replicas are opened and closed by one caller at a time. */
+  readonly #changes = new Semaphore(1);
   #configurations: readonly Configuration[];
   #peers: ReadonlySet<NodeId>;
+  #isStopped = false;
 
-  constructor(context: NodeContext, options: OpenReplicasOptions) {
+  /** `onOpened` is called when children that had to wait may have been opened. */
+  constructor(context: NodeContext, options: OpenReplicasOptions, onOpened: () => void) {
     this.#context = context;
     this.#options = options;
-    this.#systemPartition = options.configurations.length - 1;
+    this.#onOpened = onOpened;
     this.#configurations = [...options.configurations];
     this.#peers = this.#findPeers();
   }
 
   /** The configurations of all partitions, including those not held here, by partition number. */
   get configurations(): readonly Configuration[] {
-    return this.#configurations;
+    return this.#configurations.slice(0, -1);
+  }
+
+  /** Returns undefined for a partition that this node has not heard of yet. */
+  configurationOf(partition: PartitionId): Configuration | undefined {
+    if (partition === SYSTEM_PARTITION) return this.#configurations.at(-1);
+    return this.exists(partition) ? this.#configurations[partition] : undefined;
+  }
+
+  /** Returns the epoch of the messages that can be delivered now, or 0 if none can. */
+  epochOf(partition: PartitionId): Epoch {
+    return this.#waiting.has(partition) ? 0 : (this.configurationOf(partition)?.epoch ?? 0);
+  }
+
+  exists(partition: PartitionId): boolean {
+    return partition < this.#configurations.length - 1;
   }
 
   /** All other nodes that appear in any configuration. */
@@ -82,31 +110,63 @@ export class OpenReplicas {
   }
 
   /** Opens every replica that this node should hold and that is not open yet. */
-  open(): Promise<unknown> {
-    return Promise.all(this.#configurations.map((_, partition) => this.#open(partition)));
+  open(): Promise<void> {
+    return this.#changes.take(() => this.#openAll());
   }
 
   /**
    * Applies newer configurations, which must already be on disk. Opens the replicas that this node has gained and
-   * closes those it has lost, leaving their data in place. Calls must not overlap.
+   * closes those it has lost, leaving their data in place. `onConfigured` is called as soon as they are in force.
    */
-  async reconfigure(configurations: readonly Configuration[]): Promise<void> {
-    this.#configurations = [...configurations];
-    this.#peers = this.#findPeers();
-    const closed: Promise<void>[] = [];
-    for (const [partition, configuration] of configurations.entries()) {
-      const replica = this.#replicas.get(partition);
-      if (replica === undefined) continue;
-      if (isReplica(configuration, this.#context.self)) {
-        replica.configure(configuration);
-      } else {
-        this.#replicas.delete(partition);
-        closed.push(replica.close());
+  reconfigure(configurations: readonly Configuration[], onConfigured: () => void): Promise<void> {
+    return this.#changes.take(async () => {
+      const known = this.#configurations.length - 1;
+      this.#configurations = [...configurations];
+      this.#peers = this.#findPeers();
+      for (let child = known; this.exists(child); child++) if (this.#isHeld(child)) this.#waiting.add(child);
+      onConfigured();
+      const closed: Promise<void>[] = [];
+      for (const [partition, replica] of this.#replicas) {
+        const configuration = this.configurationOf(partition)!;
+        if (this.#isHeld(partition) && !this.#mustBeForkedAgain(replica, configuration)) {
+          replica.configure(configuration);
+        } else {
+          this.#replicas.delete(partition);
+          closed.push(replica.close());
+        }
       }
-    }
-    await Promise.all(closed);
-    if (closed.length > 0) await this.#writesDone();
-    await this.open();
+      await Promise.all(closed);
+      if (closed.length > 0) await this.#writesDone();
+      await this.#openAll();
+    });
+  }
+
+  /** Stops the twins. Resolves when they no longer use the store, and no replica is being opened. */
+  stop(): Promise<void> {
+    this.#isStopped = true;
+    return this.#changes.take(async () => {
+      await Promise.all(Array.from(this.values(), ({ twin }) => twin.stop()));
+    });
+  }
+
+  openWaitingChildren(): void {
+    if (this.#waiting.size > 0) this.open().then(this.#onOpened).catch(this.#context.fail);
+  }
+
+  async hasRoomFor(partition: PartitionId): Promise<boolean> {
+    const growing = [...this.values()].filter(
+      ({ range, twin }) => range.begin !== 0 && range.partition <= partition && !twin.isReadyFor(range.begin),
+    );
+    const sizes = await Promise.all(growing.map((one) => this.bytesOf(one.partition)));
+    return (await this.#options.hasRoomForTwin?.(sizes.reduce((sum, bytes) => sum + bytes, 0))) ?? true;
+  }
+
+  /** Returns the children that this node holds no copy of, but can still make from their parent's rows (L19). */
+  forkable(): PartitionId[] {
+    return [...this.configurations.keys()].filter((child) => {
+      const parent = this.#isHeld(child) ? this.#unsweptParentOf(child) : undefined;
+      return parent?.consensus.isComplete === true && this.get(child)?.consensus.isComplete !== true;
+    });
   }
 
   /**
@@ -115,13 +175,12 @@ export class OpenReplicas {
    */
   async leftovers(): Promise<PartitionId[]> {
     const { store } = this.#context;
-    const others = [...this.#configurations.keys()].filter(
-      (partition) =>
-        partition !== this.#systemPartition && !this.#replicas.has(partition) && !this.#empty.has(partition),
+    const others = [...this.configurations.keys()].filter(
+      (partition) => !this.#isHeld(partition) && !this.#empty.has(partition),
     );
     const hasData = await Promise.all(
       others.map((partition) =>
-        store.scan(partition, { ...WHOLE_FAMILY, limit: 1 }).then(
+        store.scan(familyOf(store, partition), { ...WHOLE_FAMILY, limit: 1 }).then(
           (rows) => rows.length > 0,
           // Treat a corrupt block as leftover data, so that it gets deleted instead of stopping the node.
           (error: unknown) => isCorrupt(error) || Promise.reject(error as Error),
@@ -136,12 +195,14 @@ export class OpenReplicas {
   async dropData(partition: PartitionId): Promise<void> {
     if (this.#replicas.has(partition)) throw new Error(`partition ${partition} has a replica on this node`);
     const { gte, lt } = WHOLE_FAMILY;
-    await this.#context.store.write([{ family: partition, key: gte, end: lt }], { sync: "none" });
+    const { store } = this.#context;
+    await store.write([{ family: familyOf(store, partition), key: gte, end: lt }], { sync: "none" });
   }
 
   /** Returns the approximate size on disk of this node's replica of a partition. */
   bytesOf(partition: PartitionId): Promise<number> {
-    return this.#context.store.approximateBytes(partition, WHOLE_FAMILY);
+    const { store } = this.#context;
+    return store.approximateBytes(familyOf(store, partition), WHOLE_FAMILY);
   }
 
   #findPeers(): ReadonlySet<NodeId> {
@@ -168,14 +229,87 @@ export class OpenReplicas {
     consensus.promiseAtLeast({ round, nodeId: self, boot });
   }
 
+  get #foundingCount(): number {
+    return this.#context.store.nodeFamily;
+  }
+
+  #isChild(partition: PartitionId): boolean {
+    return partition >= this.#foundingCount && partition !== SYSTEM_PARTITION;
+  }
+
+  #isHeld(partition: PartitionId): boolean {
+    return isReplica(this.configurationOf(partition)!, this.#context.self);
+  }
+
+  /** Returns the local replica of the child's parent, if it still has all rows that the child began with. */
+  #unsweptParentOf(child: PartitionId): PartitionReplica | undefined {
+    if (!this.#isChild(child)) return undefined;
+    const depth = firstDepthOf(this.#foundingCount, child);
+    const parent = this.get(parentOf(this.#foundingCount, child));
+    if (parent === undefined || parent.consensus.configuration.depth !== depth) return undefined;
+    const { range } = parent;
+    return range.depth < depth || (range.depth === depth && range.sweep === "due") ? parent : undefined;
+  }
+
+  /** Whether an unsafe recovery or an accepted loss has left this node as the only voter. Nobody can then send it a copy. */
+  #isOnlySource(configuration: Configuration): boolean {
+    const voters = votersOf(configuration);
+    return configuration.recoveryEpoch !== undefined && voters.every((voter) => voter === this.#context.self);
+  }
+
+  #mustBeForkedAgain({ partition, consensus }: PartitionReplica, configuration: Configuration): boolean {
+    const isRecovered = configuration.recoveryEpoch !== consensus.configuration.recoveryEpoch;
+    return (
+      this.#isChild(partition) && isRecovered && !consensus.isComplete && this.#isOnlySource(configuration)
+    );
+  }
+
+  /** Opens parents before their children, which may need their twins. */
+  async #openAll(): Promise<void> {
+    const partitions = [...this.configurations.keys()];
+    const open = (some: PartitionId[]) => Promise.all(some.map((partition) => this.#open(partition)));
+    await open([...partitions.slice(0, this.#foundingCount), SYSTEM_PARTITION]);
+    for (let first = this.#foundingCount; this.exists(first); first *= 2)
+      await open(partitions.slice(first, 2 * first));
+  }
+
+  /**
+   * Reads a child's replica. It never starts empty (L10), unless every copy is lost (L19). Resolves to undefined if it must
+   * wait for its parent.
+   */
+  async #restoreChild(child: PartitionId, configuration: Configuration): Promise<Restored | undefined> {
+    const { store, settings } = this.#context;
+    const parentId = parentOf(this.#foundingCount, child);
+    if (this.#waiting.has(parentId) || this.get(parentId)?.twin.mayBecome(child) === true) return undefined;
+    await this.#writesDone();
+    await readTwin(store, child, () => false);
+    const read = await restorePartition(store, familyOf(store, child), settings);
+    if (read.tail.lastIndex > 0) return read;
+    if (!this.#isOnlySource(configuration))
+      return { ...read, complete: read.complete && this.#options.hasUnrecordedLoss === true };
+    const parent = this.#unsweptParentOf(child);
+    if (parent === undefined) return read;
+    reached("a lost child is forked again");
+    if (parent.isAtRecordedDepth && parent.consensus.isComplete) parent.twin.forkAgain(child);
+    return undefined;
+  }
+
   async #open(partition: PartitionId): Promise<void> {
-    const configuration = this.#configurations[partition]!;
-    if (!isReplica(configuration, this.#context.self) || this.#replicas.has(partition)) return;
-    const system = partition === this.#systemPartition;
+    if (this.#isStopped || this.#replicas.has(partition)) return;
+    if (!this.#isHeld(partition)) {
+      this.#waiting.delete(partition);
+      if (this.#isChild(partition)) this.get(parentOf(this.#foundingCount, partition))?.twin.drop(partition);
+      return;
+    }
+    const configuration = this.configurationOf(partition)!;
+    const system = partition === SYSTEM_PARTITION;
     const { store, settings } = this.#context;
     const { machine, systemMachine, onSystemApplied } = this.#options;
-    const family: Family = system ? store.systemFamily : partition;
-    const read = await restorePartition(store, family, settings);
+    const family: Family = system ? store.systemFamily : familyOf(store, partition);
+    const read = await (this.#isChild(partition)
+      ? this.#restoreChild(partition, configuration)
+      : restorePartition(store, family, settings));
+    if (read === undefined) return void this.#waiting.add(partition);
     const found = this.#options.distrusted?.() === true ? withLostState(read) : read;
     // A new learner starts with a snapshot, because the log may have been trimmed (R18).
     const waits = configuration.learners.includes(this.#context.self) && isBlank(found);
@@ -185,6 +319,11 @@ export class OpenReplicas {
       found.tail.lastIndex === 0 &&
       votersOf(configuration).some((voter) => voter !== this.#context.self);
     const restored = { ...found, complete: found.complete && !waits, hasDamagedTail, hasLostLog };
+    const range = rangeOf(
+      { partition: system ? 0 : partition, foundingCount: this.#foundingCount },
+      restored.range,
+    );
+    const twin = system ? undefined : await restoreTwin(store, range, restored.complete);
     const replica = new PartitionReplica({
       context: this.#context,
       partition,
@@ -192,11 +331,15 @@ export class OpenReplicas {
       configuration,
       machine: system ? systemMachine : machine,
       restored,
+      range,
+      host: this,
+      twin,
       ...(system && onSystemApplied !== undefined ? { onApplied: onSystemApplied } : {}),
     });
     if (this.#options.isLossAccepted === true) this.#skipLostRounds(replica);
     this.#replicas.set(partition, replica);
     this.#empty.delete(partition);
+    this.#waiting.delete(partition);
     if (waits) replica.catchUp.startAsLearner(this.#context.clock.monotonicMs());
     // Notify the outbox listener, because changes may be left over from when the replica was last open.
     if (!system) this.#context.onOutbox(partition);

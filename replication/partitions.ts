@@ -3,6 +3,7 @@
  * routed to a replica that can serve it, either locally or over the peer stream.
  */
 import { forEachBounded } from "../core/async/for-each-bounded.js";
+import { CoveyError } from "../core/errors.js";
 import type { LogIndex, PartitionId } from "../core/ids.js";
 import type { PartitionMap } from "../core/partition-map.js";
 import type { RequestTrace } from "../core/request-trace.js";
@@ -12,6 +13,8 @@ export type Consistency = "strong" | "eventual";
 
 /** Tracks one client's writes across all nodes, so that its eventual reads reflect them (R37). */
 export interface Session {
+  /** The number of partitions that the client assumed (L18). Undefined means as many as the cluster was founded with. */
+  readonly partitionCount?: number | undefined;
   /** Returns the log index of the client's latest write to the partition, or 0 if there is none. */
   writtenTo(partition: PartitionId): LogIndex;
   /** Records that a write was committed at `index`. */
@@ -52,10 +55,7 @@ export interface ReadOptions extends RequestOptions {
   readonly readHere?: ViewRead | undefined;
 }
 
-export interface Partitions {
-  /** The data partitions and their tokens. The system group is not among them. */
-  readonly map: PartitionMap;
-
+export interface PartitionRequests {
   /**
    * Evaluates a write at the partition's leader and returns its result once it is committed. Throws a CoveyError:
    * - ServiceUnavailable or ThrottlingException, with outcome `none`
@@ -73,12 +73,67 @@ export interface Partitions {
   read(partition: PartitionId, command: Uint8Array, options: ReadOptions): Promise<Uint8Array>;
 }
 
-/** Runs `work` for every partition, like `forEachBounded`. Resolves to each partition's result, in token order. */
+/**
+ * The partitions as of one moment. Each request names the depth that `map` has for its partition, and rejects with
+ * MovedError if the partition has split since (L9). So get it anew for each piece of work; see `followSplits`.
+ */
+export interface Partitions extends PartitionRequests {
+  /** The data partitions and their tokens. The system group is not among them. */
+  readonly map: PartitionMap;
+}
+
+export interface PartitionRouter {
+  /** The partitions as this node knows them now. */
+  readonly current: Partitions;
+  /** Sends requests about rows that stay in a partition when it splits, such as its stream records and its outbox. */
+  readonly anyDepth: PartitionRequests;
+  /** Resolves when `current` shows every split that this node's copy of the system group has. */
+  catchUp(): Promise<void>;
+  /** Returns the Unix time in milliseconds at which a child in `current` was split off. */
+  sealedAtMs(child: PartitionId): number;
+}
+
+/** The partition has split, and the request had no effect. It is thrown when `PartitionRouter.current` shows the split. */
+export class MovedError extends CoveyError {
+  constructor(partition: PartitionId) {
+    super("ServiceUnavailable", `partition ${partition} has split`);
+  }
+}
+
+/** Runs `work` with the current partitions, and again whenever it rejects with MovedError. */
+export async function followSplits<R>(
+  router: Pick<PartitionRouter, "current">,
+  work: (partitions: Partitions) => Promise<R>,
+): Promise<R> {
+  for (;;) {
+    try {
+      return await work(router.current);
+    } catch (error) {
+      if (!(error instanceof MovedError)) throw error;
+    }
+  }
+}
+
+/**
+ * Runs `work` for every partition, like `forEachBounded`. If a partition splits before its work is done, the work starts again
+ * for each half. Resolves to the results by partition, in token order. A later child has what its parent had.
+ */
 export async function forEachPartition<R>(
-  { map }: Pick<Partitions, "map">,
+  router: Pick<PartitionRouter, "current">,
   concurrency: number,
-  work: (partition: PartitionId) => Promise<R>,
+  work: (partition: PartitionId, partitions: Partitions) => Promise<R>,
 ): Promise<ReadonlyMap<PartitionId, R>> {
-  const results = await forEachBounded(map.all, concurrency, (partition) => work(partition));
-  return new Map(map.all.map((partition, i) => [partition, results[i]!]));
+  const { map } = router.current;
+  const results = await forEachBounded(map.all, concurrency, async (whole) => {
+    const done: [PartitionId, R][] = [];
+    const { firstToken, lastToken } = map.rangeOf(whole);
+    for (let token = firstToken; token <= lastToken;)
+      token = await followSplits(router, async (partitions) => {
+        const partition = partitions.map.of(token);
+        done.push([partition, await work(partition, partitions)]);
+        return partitions.map.rangeOf(partition).lastToken + 1;
+      });
+    return done;
+  });
+  return new Map(results.flat());
 }

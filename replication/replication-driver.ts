@@ -5,7 +5,14 @@
  */
 import { PartitionMap } from "../core/partition-map.js";
 import { AgreedTime } from "./agreed-time.js";
-import { bootIdOf, firstIdOf, type LogIndex, type NodeId, type PartitionId } from "../core/ids.js";
+import {
+  bootIdOf,
+  firstIdOf,
+  type LogIndex,
+  type NodeId,
+  type PartitionId,
+  SYSTEM_PARTITION,
+} from "../core/ids.js";
 import { OversizedError } from "./message-limits.js";
 import { Arrivals } from "./requests/arrivals.js";
 import { Forwarding } from "./requests/forwarding.js";
@@ -25,7 +32,7 @@ import { QuorumReads, type QuorumReadCounters } from "./requests/quorum-reads.js
 import { OpenReplicas, type OpenReplicasOptions } from "./open-replicas.js";
 import type { PartitionReplica } from "./partition/partition-replica.js";
 import type { CachedPartitions, LocalPartition, LocalPartitions } from "./local-partitions.js";
-import type { Partitions, ReadOptions, WriteOptions } from "./partitions.js";
+import type { Partitions, ReadOptions, WriteOptions, PartitionRequests } from "./partitions.js";
 import { votersOf, type Configuration } from "../ring/configuration.js";
 import { keptHints } from "./kept-hints.js";
 import { Maintenance } from "./maintenance.js";
@@ -35,6 +42,9 @@ import { StandIns, type RingView } from "./catch-up/stand-ins.js";
 import { Ticker } from "../core/async/ticker.js";
 import { TurnScheduler } from "./context/turn-scheduler.js";
 import { FailedAssertion } from "./consensus/assertion.js";
+import { renumbered, renumbering } from "./wire-numbers.js";
+
+const UNKNOWN_PARTITION: Configuration = { epoch: 0, voters: [[]], learners: [] };
 
 export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
   /** Random hex digits, unique to this start (R38). */
@@ -62,9 +72,7 @@ export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
   readonly onEpochMismatch?: (peer: NodeId, partition: PartitionId, theirEpoch: number) => void;
 }
 
-export class ReplicationDriver implements Partitions, LocalPartitions, CachedPartitions {
-  readonly map: PartitionMap;
-  readonly systemPartition: PartitionId;
+export class ReplicationDriver implements PartitionRequests, LocalPartitions, CachedPartitions {
   readonly counters = new IntegrityCounters();
   readonly elections = new ElectionCounters();
   readonly handoff = new HandoffCounters();
@@ -83,6 +91,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   readonly #maintenance: Maintenance;
   readonly #earlyMessages = new EarlyMessages();
   readonly #arrivals: Arrivals;
+  #current: Partitions;
   #failed = false;
   #stopped = false;
   /** Returns whether a given node may take over leadership from this one. Undefined unless this node has resigned. */
@@ -90,11 +99,10 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
 
   constructor(options: ReplicationOptions) {
     this.#options = options;
-    this.systemPartition = options.configurations.length - 1;
-    this.map = PartitionMap.even(this.systemPartition);
+    this.#current = this.#partitionsOf(options.configurations);
     const { self, store, clock, random, settings, continueTrace } = options;
-    const { systemPartition } = this;
-    const transport = new CommitNotices({ ...options, waitMs: settings.tellCommitMs, systemPartition });
+    const wire = renumbering(options.transport, store.nodeFamily);
+    const transport = new CommitNotices({ ...options, transport: wire, waitMs: settings.tellCommitMs });
     this.#notices = transport;
     const fail = (error: unknown): void => this.#fail(error);
     const configurationOf = (partition: PartitionId): Configuration => this.configurationOf(partition);
@@ -137,14 +145,14 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
       },
       fail,
     };
-    this.#replicas = new OpenReplicas(this.#context, options);
+    this.#replicas = new OpenReplicas(this.#context, options, () => this.#releaseMessages());
     this.#scrub = new Scrub(this.#context, () => this.#replicas.values());
     const { neighbourhood } = options;
     if (neighbourhood !== undefined) {
       this.#standIns = new StandIns({
         context: this.#context,
         neighbourhood,
-        configurations: () => this.#replicas.configurations.slice(0, systemPartition),
+        configurations: () => this.#replicas.configurations,
         replicaOf,
         appliedBy: (peer, partition) => this.appliedBy(peer, partition),
       });
@@ -155,7 +163,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     this.#forwarding = new Forwarding({ ...this.#context, arrivals, replicaOf });
     this.#clientRequests = new ClientRequests({
       ...this.#context,
-      systemPartition,
+      map: () => this.#current.map,
       arrivals,
       configurationOf,
       replicaOf,
@@ -217,7 +225,16 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     this.#quorumReads.stop();
     this.#standIns?.stop();
     for (const replica of this.#replicas.values()) replica.giveUpRequests();
-    await this.#scrub.stop();
+    await Promise.all([this.#scrub.stop(), this.#replicas.stop()]);
+  }
+
+  get self(): NodeId {
+    return this.#options.self;
+  }
+
+  /** The partitions of the newest configurations. This class's own `read` and `write` name no depth. */
+  get current(): Partitions {
+    return this.#current;
   }
 
   get quorumReads(): QuorumReadCounters {
@@ -236,12 +253,11 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
 
   /** Yields the local replicas, excluding the system group. */
   *localPartitions(): IterableIterator<LocalPartition> {
-    for (const replica of this.#replicas.values())
-      if (replica.partition !== this.systemPartition) yield replica;
+    for (const replica of this.#replicas.values()) if (replica.partition !== SYSTEM_PARTITION) yield replica;
   }
 
   localPartition(partition: PartitionId): LocalPartition | undefined {
-    return partition === this.systemPartition ? undefined : this.#replicas.get(partition);
+    return partition === SYSTEM_PARTITION ? undefined : this.#replicas.get(partition);
   }
 
   /**
@@ -250,7 +266,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
    */
   versionOf(partition: PartitionId): number | undefined {
     const replica = this.#replicas.get(partition);
-    const system = this.#replicas.get(this.systemPartition);
+    const system = this.#replicas.get(SYSTEM_PARTITION);
     if (system === undefined || replica?.cachedView(0) === undefined) return undefined;
     return replica.visibleIndex + system.visibleIndex;
   }
@@ -259,8 +275,9 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     return this.#replicas.values();
   }
 
+  /** A child that this node has not heard of yet has epoch 0 and no replicas. */
   configurationOf(partition: PartitionId): Configuration {
-    return this.#replicas.configurations[partition]!;
+    return this.#replicas.configurationOf(partition) ?? UNKNOWN_PARTITION;
   }
 
   /** Returns the node believed to lead the partition, or undefined if none is known. */
@@ -278,12 +295,12 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
    * until enough voters have reported their clocks.
    */
   agreedMs(): number | undefined {
-    return this.#context.agreedTime.of(this.configurationOf(this.systemPartition));
+    return this.#context.agreedTime.of(this.configurationOf(SYSTEM_PARTITION));
   }
 
   /** Returns cluster time (B4): like `agreedMs`, but nearly the same on every node. */
   clusterMs(): number | undefined {
-    return this.#context.agreedTime.precise(this.configurationOf(this.systemPartition));
+    return this.#context.agreedTime.precise(this.configurationOf(SYSTEM_PARTITION));
   }
 
   /** Returns how many milliseconds each linked peer's clock is ahead of ours, minus the latency of its last message. */
@@ -323,14 +340,24 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
 
   // Requests.
 
-  write(partition: PartitionId, command: Uint8Array, options: WriteOptions): Promise<Uint8Array> {
+  write(
+    partition: PartitionId,
+    command: Uint8Array,
+    options: WriteOptions,
+    depth?: number,
+  ): Promise<Uint8Array> {
     this.#ticker.speedUp();
-    return this.#clientRequests.write(partition, command, options);
+    return this.#clientRequests.write(partition, command, options, depth);
   }
 
-  read(partition: PartitionId, command: Uint8Array, options: ReadOptions): Promise<Uint8Array> {
+  read(
+    partition: PartitionId,
+    command: Uint8Array,
+    options: ReadOptions,
+    depth?: number,
+  ): Promise<Uint8Array> {
     this.#ticker.speedUp();
-    return this.#clientRequests.read(partition, command, options);
+    return this.#clientRequests.read(partition, command, options, depth);
   }
 
   cachedView(partition: PartitionId, options: ReadOptions): CachedView | undefined {
@@ -350,8 +377,9 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   }
 
   /** Handles a message from a peer. Called by the transport's owner. */
-  onMessage(from: NodeId, message: PeerMessage): void {
+  onMessage(from: NodeId, received: PeerMessage): void {
     if (this.#failed || this.#stopped) return;
+    const message = renumbered(received, this.#context.store.nodeFamily);
     switch (message.kind) {
       case "forward":
         this.#ticker.speedUp();
@@ -371,7 +399,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   /** Delivers a message only if its configuration epoch matches ours (R31). */
   #onPartitionMessage(from: NodeId, message: PartitionMessage): void {
     const { partition } = message;
-    const epoch = this.#replicas.configurations[partition]?.epoch ?? 0;
+    const epoch = this.#replicas.epochOf(partition);
     if (message.epoch === epoch) {
       try {
         return this.#deliver(from, message);
@@ -380,7 +408,8 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
       }
     }
     if (message.epoch > epoch) this.#earlyMessages.hold(from, message);
-    this.#options.onEpochMismatch?.(from, partition, message.epoch);
+    if (message.epoch !== this.configurationOf(partition).epoch)
+      this.#options.onEpochMismatch?.(from, partition, message.epoch);
   }
 
   #deliver(from: NodeId, message: PartitionMessage): void {
@@ -434,6 +463,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     this.#digests.tick(now);
     if (this.#maintenance.tick(now)) {
       for (const replica of this.#replicas.values()) isBusy ||= replica.busy;
+      this.#replicas.openWaitingChildren();
       this.#scrub.maintain(now);
       this.#standIns?.maintain(now);
     }
@@ -467,14 +497,36 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   async reconfigure(configurations: readonly Configuration[]): Promise<void> {
     if (this.#stopped) return;
     try {
-      await this.#replicas.reconfigure(configurations);
+      await this.#replicas.reconfigure(configurations, () => {
+        if (configurations.length - 1 > this.#current.map.all.length)
+          this.#current = this.#partitionsOf(configurations);
+      });
     } catch (error) {
       this.#rethrow(error);
     }
+    this.#releaseMessages();
+  }
+
+  #releaseMessages(): void {
+    if (this.#stopped) return;
     this.#earlyMessages.release(
-      (partition) => this.#replicas.configurations[partition]?.epoch ?? 0,
+      (partition) => this.#replicas.epochOf(partition),
       (from, message) => this.#onPartitionMessage(from, message),
     );
+  }
+
+  #partitionsOf(configurations: readonly Configuration[]): Partitions {
+    const map = PartitionMap.of(this.#options.store.nodeFamily, configurations.length - 1);
+    return {
+      map,
+      write: (partition, command, options) => this.write(partition, command, options, map.depthOf(partition)),
+      read: (partition, command, options) => this.read(partition, command, options, map.depthOf(partition)),
+    };
+  }
+
+  /** See `OpenReplicas.forkable`. */
+  forkable(): PartitionId[] {
+    return this.#replicas.forkable();
   }
 
   /** See `OpenReplicas.leftovers`. */

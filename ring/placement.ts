@@ -33,8 +33,9 @@ export interface PlacementMember {
 export interface PlacementRequest {
   /** At least one member, with distinct ids, in any order. */
   readonly members: readonly PlacementMember[];
-  /** A power of two. */
   readonly partitionCount: number;
+  /** The number of partitions before the first split. Defaults to `partitionCount`. */
+  readonly foundingCount?: number;
   /** Replicas per partition. If there are fewer machines than this, every machine holds every partition. */
   readonly replicationFactor: number;
   /**
@@ -82,7 +83,8 @@ class Placement {
   readonly #firstLow: readonly number[];
   readonly #firstHigh: readonly number[];
 
-  constructor(members: readonly PlacementMember[], { partitionCount, replicationFactor }: PlacementRequest) {
+  constructor(members: readonly PlacementMember[], request: PlacementRequest) {
+    const { partitionCount, replicationFactor } = request;
     this.#members = members;
     this.#replicaCount = replicaCountOn(members, replicationFactor);
     const machines = members.map(({ machine }) => machine);
@@ -90,7 +92,7 @@ class Placement {
     const { zoneOf, sizes } = zonesOf(members);
     this.#zoneOf = zoneOf;
     this.#bounds = zoneBounds(sizes, this.#replicaCount);
-    this.#walks = walkRing(members, partitionCount);
+    this.#walks = walkRing(members, request);
     const shares = fairShares(members, { partitionCount, replicas: this.#replicaCount });
     this.#low = shares.map(roundedDown);
     this.#high = shares.map(roundedUp);

@@ -17,9 +17,9 @@ export class RingOrder {
   readonly #members: readonly RingNode[];
   readonly #walks: readonly Uint16Array[];
 
-  constructor({ members, partitionCount }: Topology) {
-    this.#members = members;
-    this.#walks = walkRing(members, partitionCount);
+  constructor(topology: Topology) {
+    this.#members = topology.members;
+    this.#walks = walkRing(topology.members, topology);
   }
 
   of(partition: number): RingNode[] {

@@ -9,6 +9,7 @@
 import { z } from "zod";
 import { ACCOUNT_ID_PATTERN, REGION_PATTERN, type NodeId } from "../core/ids.js";
 import { FormatError, list, parseDocument, row, text } from "../core/json-document.js";
+import { PARTITIONS_MAX } from "../core/partition-map.js";
 import { replicationFactorSchema } from "./replication-factor.js";
 import { TOPOLOGY_LIMITS, type OwnershipState, type MovePhase, type Topology } from "./topology.js";
 
@@ -72,10 +73,11 @@ const documentSchema = z.object({
     }),
     1,
     TOPOLOGY_LIMITS.partitions,
-  ).refine(
-    ({ length }) => Number.isInteger(Math.log2(length)),
-    "the number of partitions is not a power of two",
   ),
+  sealTimes: list(z.int().min(0), 0, PARTITIONS_MAX).default([]),
+  split: z
+    .object({ id: epochSchema, count: z.int().max(PARTITIONS_MAX), openTo: z.int(), isCanceled: z.boolean() })
+    .optional(),
 });
 
 export function encodeTopology(topology: Topology): Uint8Array {
@@ -96,6 +98,9 @@ export function encodeTopology(topology: Topology): Uint8Array {
     votersEpoch,
     ...(topology.lineage === undefined ? {} : { lineage: topology.lineage }),
     fenced,
+    // Until the first split, the document is as release 0.1.0 wrote it (L20).
+    ...(topology.sealTimes.length > 0 && { sealTimes: topology.sealTimes }),
+    split: topology.split,
     // Each row is [epoch, phase, replicas, next, target, recoveredAt]. A missing `next` or `target` is [], and trailing
     // empty fields are omitted.
     partitions: topology.partitions.map(
@@ -122,6 +127,12 @@ export function decodeTopology(bytes: Uint8Array): Topology {
   const document = parseDocument(documentSchema, bytes, BYTES_MAX);
   const { clusterId, epoch, replicationFactor, members, voters, votersEpoch, lineage, fenced, partitions } =
     document;
+  const { sealTimes, split } = document;
+  const foundingCount = partitions.length - sealTimes.length;
+  if (!Number.isInteger(Math.log2(foundingCount)))
+    throw new FormatError("partitions", "the number of partitions is not a power of two");
+  if (split !== undefined && !(partitions.length <= split.openTo && split.openTo <= split.count))
+    throw new FormatError("split", "the open partitions are not among those to come");
   const toNodes = (path: string, positions: readonly number[]): NodeId[] =>
     positions.map((position) => {
       if (position >= members.length) throw new FormatError(path, `there is no member ${position}`);
@@ -133,6 +144,9 @@ export function decodeTopology(bytes: Uint8Array): Topology {
     epoch,
     clusterVersion: document.clusterVersion,
     partitionCount: partitions.length,
+    foundingCount,
+    sealTimes,
+    ...(split !== undefined && { split }),
     replicationFactor,
     members,
     voters: toNodes("voters", voters),

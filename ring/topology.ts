@@ -17,6 +17,7 @@ import {
   type PartitionId,
   type StoreId,
 } from "../core/ids.js";
+import { parentOf } from "../core/partition-map.js";
 import { CLUSTER_VERSION_0_2, CLUSTER_VERSIONS } from "../core/version.js";
 import { machineCountOf, replicaCountOn } from "./machines.js";
 import { place } from "./placement.js";
@@ -85,14 +86,31 @@ export interface Lineage {
   readonly lost: readonly NodeId[];
 }
 
+/** A doubling of the number of partitions that is under way. */
+export interface Split {
+  /** The epoch of the topology that started it. */
+  readonly id: Epoch;
+  /** The number of partitions when it is done. */
+  readonly count: number;
+  /** The parents of the children below this number may have begun to split. Those that have not sealed do not move (L17). */
+  readonly openTo: number;
+  /** If true, no further partition begins, and the split ends once the open ones are canceled or sealed. */
+  readonly isCanceled: boolean;
+}
+
 export interface Topology {
   readonly clusterId: ClusterId;
   readonly arnScope: ArnScope;
   readonly epoch: Epoch;
   /** Nodes write and send nothing newer than this (S28). It never decreases. */
   readonly clusterVersion: number;
-  /** The number of partitions (Q). It is a power of two and never changes. */
+  /** The number of partitions. Only a split changes it, by one for each seal (L13). */
   readonly partitionCount: number;
+  /** The number of partitions that the cluster began with, a power of two. */
+  readonly foundingCount: number;
+  /** For each child, in order, the Unix time of its seal in milliseconds. */
+  readonly sealTimes: readonly number[];
+  readonly split?: Split | undefined;
   readonly replicationFactor: number;
   readonly members: readonly TopologyMember[];
   /** The voters of the system group: 3, 5 or 7 (1 in smaller clusters), changed one at a time (R29). */
@@ -152,6 +170,8 @@ export function initialTopology(inputs: TopologyInputs): Topology {
     epoch: 1,
     clusterVersion,
     partitionCount,
+    foundingCount: partitionCount,
+    sealTimes: [],
     replicationFactor,
     members,
     // Release 0.1.0 ignores the replication factor here, and all bootstrap nodes must get the same result.
@@ -250,4 +270,10 @@ export function partitionsOf(topology: Topology, nodeId: NodeId): PartitionId[] 
 
 export function sameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   return a.length === b.length && a.every((nodeId, i) => nodeId === b[i]);
+}
+
+/** Returns the partitions that may have begun to split and whose seal is not recorded, in the order of their seals. */
+export function openParentsOf({ split, foundingCount, partitionCount }: Topology): PartitionId[] {
+  const length = (split?.openTo ?? 0) - partitionCount;
+  return Array.from({ length }, (_, i) => parentOf(foundingCount, partitionCount + i));
 }

@@ -26,7 +26,7 @@ const POINTS_PER_DIGEST = 8;
  */
 export function walkRing(
   nodes: readonly { readonly nodeId: string; readonly weight: number }[],
-  partitionCount: number,
+  { partitionCount, foundingCount = partitionCount }: { partitionCount: number; foundingCount?: number },
 ): Uint16Array[] {
   const digests: Record<string, { vnodes: number }> = {};
   const numberOf = new Map<string, number>();
@@ -43,8 +43,8 @@ export function walkRing(
   });
   const nodeAt = Uint16Array.from(ring.ring, (point) => numberOf.get(point.server)!);
 
-  const map = PartitionMap.even(partitionCount);
-  return map.all.map((partition) => {
+  const map = PartitionMap.of(foundingCount, partitionCount);
+  return map.all.map((_, partition) => {
     const walk = new Uint16Array(nodes.length);
     const seen = new Uint8Array(nodes.length);
     let found = 0;

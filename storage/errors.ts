@@ -135,6 +135,13 @@ export class StoreClosedError extends StorageError {
   }
 }
 
+/** The store was reopened after the snapshot was taken (L14). Whatever needed the snapshot must start again. */
+export class SnapshotLostError extends StorageError {
+  constructor() {
+    super("StoreClosed", "the store was reopened, which ended this snapshot");
+  }
+}
+
 /** Matches RocksDB's corruption messages. The bindings expose only the message, not the status code. */
 const CORRUPTION = /checksum mismatch|corrupt|bad block|bad entry|truncated|ahead of WALs/i;
 

@@ -5,9 +5,27 @@
  * simulator. Keys are non-empty and sort by unsigned bytes. The store may keep the bytes passed to `write`, so the
  * caller must never modify them. The caller owns every byte array that the store returns.
  */
+import type { PartitionId } from "../core/ids.js";
 
-/** A column family number: `0 … partitionCount - 1` for partitions, followed by `nodeFamily` and `systemFamily`. */
+/**
+ * A column family number. The founding partitions come first, then `nodeFamily`, `systemFamily` and one that the store keeps
+ * for itself, and then the children of splits. The journal names families by number, so a number never changes (L14).
+ */
 export type Family = number;
+
+/** The number of families that belong to no partition. */
+export const OTHER_FAMILIES = 3;
+
+/** The partitions that a store has families for. */
+export interface Families {
+  readonly partitionCount: number;
+  /** The number of partitions before the first split. Defaults to `partitionCount`. */
+  readonly foundingCount?: number | undefined;
+}
+
+export function familyOf({ nodeFamily }: Pick<Store, "nodeFamily">, partition: PartitionId): Family {
+  return partition < nodeFamily ? partition : partition + OTHER_FAMILIES;
+}
 
 export interface Mutation {
   readonly family: Family;
@@ -74,6 +92,7 @@ export interface Snapshot extends Reader {
 }
 
 export interface Store extends Reader {
+  /** The number of partitions that have a family. During a split, that includes the children to come. */
   readonly partitionCount: number;
   /** The column family for the node's own records: its identity, counters, and promises that belong to no partition. */
   readonly nodeFamily: Family;
@@ -101,6 +120,9 @@ export interface Store extends Reader {
     family: Family,
     range: { readonly gte: Uint8Array; readonly lt: Uint8Array },
   ): Promise<number>;
+
+  /** Frees the space of the family's deleted rows, which also slow scans down. It may take minutes. */
+  compact(family: Family): Promise<void>;
 
   /** Waits for pending writes, syncs them and releases the directory. A second call waits for the first. */
   close(): Promise<void>;

@@ -205,6 +205,8 @@ async function serve(): Promise<void> {
   const cluster: ClusterView = {
     nodeId: node.nodeId,
     epoch: 1,
+    partitionCount: 128,
+    foundingCount: 128,
     leaderOf: () => node.nodeId,
     topology: () => ({
       clusterId: "bench",

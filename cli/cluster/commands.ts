@@ -10,6 +10,7 @@ import type * as handlers from "./handlers.js";
 import { addInspectCommands, withOutputOption } from "../inspect/commands.js";
 import type { InspectOptions } from "../inspect/options.js";
 import type { ChangeOptions } from "./member-change.js";
+import type { SplitOptions } from "./split.js";
 
 const DAY_MS = 24 * 3_600_000;
 
@@ -87,6 +88,16 @@ export function addClusterCommands(program: Command, context: CommandContext): v
   ).action((options: ChangeOptions) =>
     run(({ changeMembers }) => changeMembers({ change: "updateMembers" }, options, context)),
   );
+  add(
+    "split",
+    "double the number of partitions; shows the plan first, and waits until the split and its rebalance are done. If a split is under way, follows that one",
+    [],
+  )
+    .summary("double the number of partitions")
+    .option("--yes", "start the split without asking")
+    .option("--cancel", "stop the split that is under way; partitions that have split stay split")
+    .addOption(durationOption("--timeout", "how long to wait for the split", { defaultMs: DAY_MS }))
+    .action((options: SplitOptions) => run(({ split }) => split(options, context)));
 
   addUpgradeCommands(program, context);
 }

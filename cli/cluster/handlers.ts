@@ -6,4 +6,5 @@ export { printPage } from "../admin/page.js";
 export { showConsoleLink } from "./console-link.js";
 export { drain, undrain } from "./drain.js";
 export { changeMembers } from "./member-change.js";
+export { split } from "./split.js";
 export { finishUpgrade, showUpgrade } from "./upgrade.js";

@@ -2,8 +2,10 @@
 import { AdminError } from "../admin/admin-client.js";
 import { FailoverClient } from "../admin/failover-client.js";
 import type { RouteInput, RouteOutput } from "../../node/admin/api/routes.js";
+import { describeSplit } from "../../node/admin/api/summary.js";
 import { Connection, type ConnectionOptions } from "../connection.js";
 import { counted, formatBytes, formatDuration } from "../format.js";
+import { splitAdvice, withSplitReason } from "../inspect/splits.js";
 import { describeMoves, describeWarnings } from "../inspect/status.js";
 import { CommandError, EXIT_TIMEOUT, type CommandContext } from "../command-context.js";
 import { pause } from "../../core/async/pause.js";
@@ -29,7 +31,8 @@ export async function changeMembers(
   const cluster = new FailoverClient([options.admin], Connection.of(options));
   // Find the other members to fall back on, because the node given by --admin may be the one that is leaving.
   await cluster.discoverMembers();
-  const { members, epoch } = await cluster.ask((node) => node.call("topology"));
+  const before = await cluster.ask((node) => node.call("topology"));
+  const { members, epoch } = before;
   const leaving =
     change.change === "decommission"
       ? members.filter(({ name, nodeId, machine }) => [nodeId, name, machine].includes(change.node))
@@ -38,7 +41,7 @@ export async function changeMembers(
   let sinceEpoch: number | undefined = epoch;
   if (leaving.length > 0 && leaving.every(({ state }) => state === "leaving"))
     for (const { name } of leaving) context.print(`${name} is already leaving\n`);
-  else sinceEpoch = await commitPlan(cluster, change, { members, isAgreed }, context);
+  else sinceEpoch = await commitPlan(cluster, change, { topology: before, isAgreed }, context);
   if (sinceEpoch === undefined) return;
   const hasEnded = (topology: TopologyView): boolean =>
     topology.epoch >= sinceEpoch &&
@@ -62,14 +65,19 @@ function hasLeft({ members }: TopologyView, { nodeId, name }: TopologyView["memb
 async function commitPlan(
   cluster: FailoverClient,
   change: RouteInput<"plan">,
-  { members, isAgreed }: { readonly members: TopologyView["members"]; readonly isAgreed: boolean },
+  { topology, isAgreed }: { readonly topology: TopologyView; readonly isAgreed: boolean },
   { confirm, print }: CommandContext,
 ): Promise<number | undefined> {
   const plan = await cluster.ask((node) => node.call("plan", change));
+  const { members } = topology;
   print(describePlan(plan, members));
+  // A plan that names a node changes the number of nodes, so the advice might be out of date.
+  if (!("node" in change)) print(describeWarnings(splitAdvice(topology)));
   // If a member is joining, commit even a plan with no moves, because committing it makes the member active.
   const changesMembers = "node" in change || members.some(({ state }) => state === "joining");
   if (!changesMembers && plan.summary.length === 0 && plan.partitions === 0) return undefined;
+  if (topology.split?.isCanceled === false)
+    print(describeWarnings(["This change cancels the split that is under way."]));
   if (!isAgreed && !(await confirm("Commit this plan?"))) throw new CommandError("not committed");
   const { epoch } = await cluster.ask((node) => node.call("commit", { ...change, planId: plan.planId }));
   return epoch;
@@ -99,24 +107,25 @@ export function isAtRest({ partitions }: Pick<TopologyView, "partitions">): bool
   return partitions.every(({ phase, target }) => phase === "stable" && target === undefined);
 }
 
-async function untilEnded(
+/** Prints the progress until `hasEnded`, and resolves to that topology. Throws CommandError after `timeoutMs`. */
+export async function untilEnded(
   cluster: FailoverClient,
   hasEnded: (topology: TopologyView) => boolean,
   timeoutMs: number,
   { clock, print }: CommandContext,
-): Promise<void> {
+): Promise<TopologyView> {
   const startedMs = clock.monotonicMs();
   let reported = { text: "", atMs: -Infinity };
   for (;;) {
     const topology = await fetchTopology(cluster);
-    if (topology !== undefined && hasEnded(topology)) return;
+    if (topology !== undefined && hasEnded(topology)) return topology;
     const nowMs = clock.monotonicMs();
     if (nowMs - startedMs > timeoutMs)
       throw new CommandError(
-        `not done after ${formatDuration(timeoutMs)}; the moves continue, and covey status shows them`,
+        `not done after ${formatDuration(timeoutMs)}; ${topology?.split ? "the split continues, and covey status shows it" : "the moves continue, and covey status shows them"}`,
         EXIT_TIMEOUT,
       );
-    const text = topology === undefined ? "no node is responding" : describeMoves(topology.progress);
+    const text = topology === undefined ? "no node is responding" : describeProgress(topology);
     if (text !== reported.text && nowMs - reported.atMs >= REPORT_MS) {
       print(`${text}\n`);
       reported = { text, atMs: nowMs };
@@ -125,13 +134,17 @@ async function untilEnded(
   }
 }
 
+function describeProgress({ split, partitions, progress }: TopologyView): string {
+  return split === undefined ? describeMoves(progress) : describeSplit(split, partitions.length);
+}
+
 /**
  * Fetches the topology, or returns undefined if no node responds. The caller keeps waiting, because the outage may be
  * transient and the plan is already committed.
  */
 async function fetchTopology(cluster: FailoverClient): Promise<TopologyView | undefined> {
   try {
-    return await cluster.ask((node) => node.call("topology"));
+    return await withSplitReason(cluster, await cluster.ask((node) => node.call("topology")));
   } catch (error) {
     if (error instanceof AdminError) return undefined;
     throw error;

@@ -1,5 +1,6 @@
 /** Asks the nodes about the cluster's members, their load and their health. */
 import { AdminClient, AdminError } from "../admin/admin-client.js";
+import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import type { Connection } from "../connection.js";
 import { isAtRest } from "../cluster/member-change.js";
@@ -154,12 +155,17 @@ function clusterOf(
     replicationFactor,
     replicasMin: Math.min(...topology.partitions.map(({ replicas }) => replicas.length)),
     isMoving: !isAtRest(topology),
+    isSplitting: topology.split !== undefined,
+    needsSplit: topology.needsSplit === true && topology.clusterVersion >= CLUSTER_VERSION_0_2,
     withoutMajority: lostMajority.partitions.length + (lostMajority.systemGroup ? 1 : 0),
     disk: Math.max(...Array.from(readings.values(), ({ load }) => load.diskBytesUsed / load.diskBytes)),
   };
 }
 
-/** Returns the highest commit index of each partition. A replica that has not reached it by the next poll is behind. */
+/**
+ * Returns the highest commit index of each partition. A replica that has not reached it by the next poll is behind. After a
+ * split, the system group's old number is a child's, so a replica may seem behind for one poll.
+ */
 function commitIndexesOf(readings: Readings): ReadonlyMap<number, number> {
   const indexes = new Map<number, number>();
   for (const { status } of readings.values())

@@ -4,6 +4,7 @@ import { healthOf, upgradeOf } from "../../node/admin/api/summary.js";
 import { toleratedLosses } from "../../core/fault-tolerance.js";
 import { counted, formatDuration, formatPercent } from "../format.js";
 import { backupTroubles, summarizeBackups, unprotectedTables, type BackupStatus } from "./backup-findings.js";
+import { splitAdvice } from "./splits.js";
 import { problem, runbook, warning, type Trouble } from "./trouble.js";
 
 const CLOCK_OFFSET_MS_MAX = 5_000;
@@ -21,7 +22,15 @@ export interface Finding extends Trouble {
 type Nodes = Pick<RouteOutput<"nodes">, "nodes" | "total">;
 type Topology = Pick<
   RouteOutput<"topology">,
-  "lostMajority" | "members" | "progress" | "partitions" | "warnings" | "replicationFactor" | "clusterVersion"
+  | "lostMajority"
+  | "members"
+  | "progress"
+  | "partitions"
+  | "warnings"
+  | "replicationFactor"
+  | "clusterVersion"
+  | "split"
+  | "needsSplit"
 >;
 type ClusterNode = Nodes["nodes"][number];
 type Reachable = ClusterNode & { readonly [Key in "details" | "load"]-?: NonNullable<ClusterNode[Key]> };
@@ -62,7 +71,7 @@ export function findingsOf(cluster: Nodes, topology: Topology, backups: BackupSt
     ],
     [
       "replication",
-      topology.warnings.map((message) => ({ level: "warning", message })),
+      [...topology.warnings, ...splitAdvice(topology)].map((message) => ({ level: "warning", message })),
       `Every partition has ${counted(topology.replicationFactor, "replica")}. ${toleranceOf(topology)}`,
     ],
     [

@@ -25,14 +25,17 @@ export async function ring(
   print(isJson ? jsonOf(location) : describeLocation(location));
 }
 
-/** Joins the two responses, with the names of nodes instead of their ids. */
+/** Joins the two responses in token order, with the names of nodes instead of their ids. */
 function partitionsOf(topology: RouteOutput<"topology">, live: RouteOutput<"partitions">) {
   const names = new Map(topology.members.map(({ nodeId, name }) => [nodeId, name]));
   const nameOf = (nodeId: string): string => names.get(nodeId) ?? nodeId;
   const lost = new Set(topology.lostMajority.partitions);
-  const map = PartitionMap.even(topology.partitions.length);
-  return topology.partitions.map(({ replicas, next, target = next }, partition) => {
-    const { leader, hints } = live.partitions[partition]!;
+  const { length } = topology.partitions;
+  const map = PartitionMap.of(topology.foundingCount ?? length, length);
+  return map.all.map((partition) => {
+    const { replicas, next, target = next } = topology.partitions[partition]!;
+    // A partition may have split between the two responses.
+    const { leader, hints = [] } = live.partitions[partition] ?? {};
     return {
       partition,
       firstToken: map.rangeOf(partition).firstToken,

@@ -1,9 +1,10 @@
 /** `covey status` shows one node's view of the members, partitions, moves and backups. */
 import type { RouteOutput } from "../../node/admin/api/routes.js";
-import { upgradeOf } from "../../node/admin/api/summary.js";
+import { describeSplit, upgradeOf } from "../../node/admin/api/summary.js";
 import { counted, escapeControls, formatBytes, formatDuration, table } from "../format.js";
 import { backupTroubles, summarizeBackups, type BackupStatus } from "./backup-findings.js";
 import { clientOf, jsonOf, type InspectOptions } from "./options.js";
+import { splitAdvice, withSplitReason } from "./splits.js";
 import type { CommandContext } from "../command-context.js";
 
 type TopologyView = RouteOutput<"topology">;
@@ -21,7 +22,7 @@ export async function showStatus(options: InspectOptions, { print }: CommandCont
     node.ask((client) => client.call("topology")),
     node.ask((client) => client.call("backupStatus")),
   ]);
-  const overview = overviewOf(status, nodes, topology);
+  const overview = overviewOf(status, nodes, await withSplitReason(node, topology));
   print(
     options.output === "json"
       ? jsonOf({ ...overview, backups })
@@ -56,8 +57,9 @@ export function overviewOf(
     }),
     progress,
     waiting,
+    split: topology.split,
     lostMajority,
-    warnings,
+    warnings: [...warnings, ...splitAdvice(topology)],
   };
 }
 
@@ -89,7 +91,7 @@ export function describe(overview: Overview): string {
   return [
     `cluster ${clusterId}, version ${clusterVersion}, epoch ${epoch}: ${counted(partitions, "partition")} with ${describeReplicas(overview)}\n\n`,
     table([head, ...rows]),
-    `\n${describeMoves(overview.progress)}\n`,
+    `\n${describeChanges(overview)}\n`,
     describeWaiting(overview.waiting),
     upgrade.stage === "none" ? "" : `${escapeControls(upgrade.sentence)}\n`,
     describeWarnings(overview.warnings),
@@ -135,6 +137,13 @@ function describeWaiting(waiting: TopologyView["waiting"]): string {
 function named(partitions: readonly number[]): string {
   const list = partitions.slice(0, NAMED_MAX).join(", ") + (partitions.length > NAMED_MAX ? ", …" : "");
   return `${counted(partitions.length, "partition")} (${list})`;
+}
+
+/** A split and moves are both under way only while a change of members cancels the split. */
+function describeChanges({ split, partitions, progress }: Overview): string {
+  if (split === undefined) return describeMoves(progress);
+  const moves = progress.partitionsLeft === 0 ? "" : `\n${describeMoves(progress)}`;
+  return escapeControls(describeSplit(split, partitions)) + moves;
 }
 
 export function describeMoves(progress: TopologyView["progress"]): string {

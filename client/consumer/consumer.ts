@@ -6,7 +6,7 @@
  *
  * Each change is delivered at least once, and changes to the same item arrive in order. Use `eventID` to detect
  * duplicates. Workers that use the same lease table share the work. If one dies, the others resume from its last
- * checkpoint.
+ * checkpoint. When a partition splits, they finish its shard before they begin the two new ones.
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
@@ -14,8 +14,9 @@ import { pause } from "../../core/async/pause.js";
 import { newId, SystemClock } from "../../core/system.js";
 import type { CoveyClient } from "../covey-client.js";
 import { LeaseTable, type Lease } from "./leases.js";
+import { hasEnded, lacksChildren, missingLeases, readableLeases } from "./lineage.js";
 import { SHARD_END, ShardReader } from "./shard-reader.js";
-import type { StreamRecord } from "../streams/stream-requests.js";
+import type { Shard, StreamRecord } from "../streams/stream-requests.js";
 
 export interface ConsumerOptions {
   readonly client: CoveyClient;
@@ -110,9 +111,7 @@ export class StreamConsumer {
    */
   async start(): Promise<void> {
     await this.#leases.open();
-    const known = new Set((await this.#leases.list()).map(({ name }) => name));
-    const missing = (await this.#shardIds()).filter((id) => !known.has(id));
-    await Promise.all(missing.map((id) => this.#leases.add(id)));
+    await this.#addLeases((await this.#describe()).shards);
     this.#running = this.#run();
   }
 
@@ -164,19 +163,36 @@ export class StreamConsumer {
     };
   }
 
-  async #shardIds(): Promise<readonly string[]> {
+  async #describe(): Promise<{ readonly shards: readonly Shard[]; readonly isDisabled: boolean }> {
     const { client, streamArn } = this.#options;
-    const ids: string[] = [];
+    const shards: Shard[] = [];
+    let isDisabled = true;
     let exclusiveStartShardId: string | undefined;
     do {
       const { streamDescription } = await client.describeStream({
         streamArn,
         ...(exclusiveStartShardId !== undefined && { exclusiveStartShardId }),
       });
-      ids.push(...streamDescription.shards.map(({ shardId }) => shardId));
+      shards.push(...streamDescription.shards);
+      isDisabled &&= streamDescription.streamStatus === "DISABLED";
       exclusiveStartShardId = streamDescription.lastEvaluatedShardId;
     } while (exclusiveStartShardId !== undefined);
-    return ids;
+    return { shards, isDisabled };
+  }
+
+  /** Creates the leases that the shards lack, each after its parent's. Resolves to all leases. */
+  async #addLeases(shards: readonly Shard[]): Promise<readonly Lease[]> {
+    const leases = await this.#leases.list();
+    const adding = new Map<string, Promise<unknown>>();
+    for (const { name, parent } of missingLeases(shards, leases, this.#options.fromLatest === true)) {
+      const turn = adding.get(parent) ?? Promise.resolve();
+      adding.set(
+        name,
+        turn.then(() => this.#leases.add(name, { parent })),
+      );
+    }
+    await Promise.all(adding.values());
+    return adding.size === 0 ? leases : await this.#leases.list();
   }
 
   async #run(): Promise<void> {
@@ -201,12 +217,7 @@ export class StreamConsumer {
 
   /** Renews this worker's leases and saves their checkpoints, then acquires or releases shards to balance the load. */
   async #round(): Promise<void> {
-    const leases = await this.#renewAll();
-    const shards = leases.filter(({ checkpoint }) => checkpoint !== SHARD_END);
-    if ((shards.length === 0 || (await this.#isGone())) && !this.#hasEnded) {
-      this.#hasEnded = true;
-      this.#options.onEnd?.();
-    }
+    const shards = readableLeases(await this.#followStream(await this.#renewAll()));
     const share = Math.ceil(shards.length / this.#leases.workerCount);
     const staying = [...this.#held].filter(([, { isLeaving }]) => !isLeaving);
     for (const [name, shard] of staying.slice(share)) this.#releaseShard(name, shard);
@@ -221,6 +232,23 @@ export class StreamConsumer {
       if (this.#isStopped) await this.#leases.release(taken);
       else this.#begin(taken);
     }
+  }
+
+  /** Adds leases for the children of ended shards, and notices the end of the stream. Resolves to all leases. */
+  async #followStream(before: readonly Lease[]): Promise<readonly Lease[]> {
+    if (this.#hasEnded) return before;
+    if (await this.#isGone()) this.#end();
+    if (this.#missedCount > 0 || (before.length > 0 && !lacksChildren(before))) return before;
+    const { shards, isDisabled } = await this.#describe();
+    const leases = await this.#addLeases(shards);
+    // If the stream is enabled, there are children, though the node that was asked may not know them yet.
+    if (isDisabled && leases.every(hasEnded)) this.#end();
+    return leases;
+  }
+
+  #end(): void {
+    this.#hasEnded = true;
+    this.#options.onEnd?.();
   }
 
   /**
@@ -247,7 +275,8 @@ export class StreamConsumer {
       streamArn,
       shardId: lease.name,
       checkpoint: lease.checkpoint,
-      fromLatest,
+      // A child goes on where its parent ended.
+      fromLatest: fromLatest && lease.parent === "",
       handle,
       onError: (error) => onError?.(error),
     });

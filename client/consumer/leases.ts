@@ -24,6 +24,8 @@ export interface Lease {
   readonly counter: number;
   /** The owner's position in the shard. Empty if reading has not started. */
   readonly checkpoint: string;
+  /** The lease that must reach its end before this shard is read. Empty if there is none. */
+  readonly parent: string;
 }
 
 export interface LeaseTableOptions {
@@ -91,7 +93,9 @@ export class LeaseTable {
   async heartbeat(): Promise<void> {
     const { workerId } = this.#options;
     const own = this.#workers.get(workerId)?.presence;
-    this.#presence = own ? await this.keep(own) : await this.add(WORKER_PREFIX + workerId, workerId);
+    this.#presence = own
+      ? await this.keep(own)
+      : await this.add(WORKER_PREFIX + workerId, { owner: workerId });
     for (const { presence } of this.#workers.values())
       if (presence !== own && !this.isHeld(presence)) await this.#remove(presence);
   }
@@ -102,8 +106,8 @@ export class LeaseTable {
   }
 
   /** Creates a lease, with no owner by default. Resolves to `undefined` if the lease already exists. */
-  async add(name: string, owner = ""): Promise<Lease | undefined> {
-    const lease = { name, owner, counter: 0, checkpoint: "" };
+  async add(name: string, { owner = "", parent = "" }): Promise<Lease | undefined> {
+    const lease = { name, owner, counter: 0, checkpoint: "", parent };
     const response = await unlessRefused(
       this.#options.client.putItem({
         tableName: this.#options.tableName,
@@ -165,8 +169,8 @@ async function unlessRefused<T>(write: Promise<T>): Promise<T | undefined> {
   }
 }
 
-function itemOf({ name, owner, counter, checkpoint }: Lease): ReturnedItem {
-  return { [KEY]: name, owner, counter, checkpoint };
+function itemOf({ name, owner, counter, checkpoint, parent }: Lease): ReturnedItem {
+  return { [KEY]: name, owner, counter, checkpoint, ...(parent !== "" && { parent }) };
 }
 
 function leaseOf(item: ReturnedItem): Lease {
@@ -175,5 +179,6 @@ function leaseOf(item: ReturnedItem): Lease {
     owner: item["owner"] as string,
     counter: item["counter"] as number,
     checkpoint: item["checkpoint"] as string,
+    parent: (item["parent"] as string | undefined) ?? "",
   };
 }

@@ -25,6 +25,8 @@ export interface DescribeStreamInput {
 
 export interface Shard {
   readonly shardId: string;
+  /** Present if the shard began with a split. Read the parent to its end first. */
+  readonly parentShardId?: string;
   readonly sequenceNumberRange: {
     readonly startingSequenceNumber: string;
     /** Present only if the shard is closed. */
@@ -104,9 +106,12 @@ export interface FollowStreamInput {
   readonly streamArn: string;
   /** Positions to resume from, keyed by shard id. Use the `position` of each shard's last page. */
   readonly positions?: Readonly<Record<string, string>>;
-  /** If true, shards without a position yield only new records. By default, they start at the oldest record. */
+  /**
+   * If true, shards without a position yield only new records. By default, they start at the oldest record. The
+   * children of a followed shard always do.
+   */
   readonly fromLatest?: boolean;
-  /** Defaults to all shards. */
+  /** Defaults to all shards, also those that later splits open. A parent's records come before its children's. */
   readonly shardIds?: readonly string[];
   /** Stops the iteration, even while it is waiting for records. */
   readonly signal?: AbortSignal;

@@ -55,6 +55,7 @@ export function planMoves(
   const placement = place({
     members,
     partitionCount: after.partitionCount,
+    foundingCount: after.foundingCount,
     replicationFactor: after.replicationFactor,
     previous: after.partitions.map((partition) =>
       basis(partition, staying).map((nodeId) => successorOf.get(nodeId) ?? nodeId),

@@ -16,6 +16,7 @@ import {
   takesPart,
   type PartitionConfiguration,
   type Topology,
+  openParentsOf,
 } from "../../ring/topology.js";
 
 /**
@@ -66,7 +67,13 @@ export function scheduleMoves(
   const changes: (PartitionChange | MembershipChange)[] = [];
   const waiting: { partition: PartitionId; reason: string }[] = [];
   const running = new RunningMoves(limits);
-  const moves: Move[] = topology.partitions.map((configuration, partition) => ({ partition, configuration }));
+  const splitting = openParentsOf(topology);
+  const moves: Move[] = [];
+  for (const [partition, configuration] of topology.partitions.entries()) {
+    if (!splitting.includes(partition)) moves.push({ partition, configuration });
+    else if (configuration.target !== undefined)
+      waiting.push({ partition, reason: "its split is being canceled" });
+  }
 
   for (const move of moves.filter(({ configuration }) => configuration.phase !== "stable")) {
     running.add(transfersOf(move, observation));

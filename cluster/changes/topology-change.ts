@@ -20,7 +20,9 @@ import {
   type PartitionConfiguration,
   type Topology,
   type TopologyMember,
+  openParentsOf,
 } from "../../ring/topology.js";
+import { canceled, changeBySplit, type SplitChange } from "./split-change.js";
 
 export interface MoveTarget {
   readonly partition: PartitionId;
@@ -43,7 +45,13 @@ interface VersionChange {
   readonly version: number;
 }
 
-export type TopologyChange = MembershipChange | PlanChange | PartitionChange | RecoveryChange | VersionChange;
+export type TopologyChange =
+  | MembershipChange
+  | PlanChange
+  | PartitionChange
+  | RecoveryChange
+  | VersionChange
+  | SplitChange;
 
 export type ChangeOutcome = { readonly kind: "changed"; readonly topology: Topology } | Refused;
 
@@ -68,6 +76,8 @@ function transform(topology: Topology, change: TopologyChange): Topology | Refus
     case "finishMove":
     case "cancelMove":
     case "reorder": {
+      if (openParentsOf(topology).includes(change.partition))
+        return refused("wrongState", `partition ${change.partition} is splitting`);
       const result = changePartition(topology, change);
       if ("kind" in result) return result;
       return { ...topology, partitions: topology.partitions.with(change.partition, result) };
@@ -76,19 +86,29 @@ function transform(topology: Topology, change: TopologyChange): Topology | Refus
     case "restartPositions":
     case "recoverVoters":
     case "beginLineage":
-      return changeByRecovery(topology, change);
+      return changeByRecovery(canceled(topology), change);
+    case "startSplit":
+    case "openSplits":
+    case "recordSeal":
+    case "cancelSplit":
+    case "endSplit":
+      return changeBySplit(topology, change);
+    case "addVoter":
+    case "removeVoter":
+      return changeMembership(topology, change);
     case "raiseVersion":
       if (change.version > topology.clusterVersion) return { ...topology, clusterVersion: change.version };
       return refused("wrongState", `the cluster is already at version ${topology.clusterVersion}`);
     case "commitPlan":
-      return commitPlan(topology, change.basedOn, change.targets);
+      return commitPlan(canceled(topology), change.basedOn, change.targets);
     case "cancelPlan":
       return {
         ...topology,
         partitions: topology.partitions.map((partition) => withTarget(partition, undefined)),
       };
     default:
-      return changeMembership(topology, change);
+      // Splits and moves take turns, and whatever changes the members or their data comes first (L17).
+      return changeMembership(canceled(topology), change);
   }
 }
 

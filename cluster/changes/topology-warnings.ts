@@ -1,6 +1,7 @@
 /** Warnings for operators about which failures a topology cannot survive, and how to fix that. */
 import { toleratedLosses } from "../../core/fault-tolerance.js";
 import type { NodeId } from "../../core/ids.js";
+import { PARTITIONS_MAX } from "../../core/partition-map.js";
 import { majorityOf } from "../../ring/configuration.js";
 import { machineCountOf, sharingOf } from "../../ring/machines.js";
 import {
@@ -111,9 +112,8 @@ function idleWarnings({ members, partitions }: Topology): string[] {
   if (idle.length === 0) return [];
   const names = idle.slice(0, NAMED_MAX).map(({ name }) => name);
   const list = names.join(", ") + (idle.length > NAMED_MAX ? ", …" : "");
-  return [
-    `No replica is placed on ${list}. The cluster's partition count is ${partitions.length} and cannot be changed.`,
-  ];
+  const remedy = partitions.length < PARTITIONS_MAX ? ' Run "covey split".' : "";
+  return [`No replica is placed on ${list}. The cluster's partition count is ${partitions.length}.${remedy}`];
 }
 
 /**

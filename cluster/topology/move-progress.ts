@@ -109,7 +109,7 @@ function viewOf(
 
 /** Whether `topology` has a move that `before` lacks. */
 export function hasNewMoves(topology: Topology, before: Topology): boolean {
-  return topology.partitions.some((each, i) => isToMove(each) && !isToMove(before.partitions[i]!));
+  return topology.partitions.some((each, i) => isToMove(each) && !isToMove(before.partitions[i] ?? each));
 }
 
 function isToMove({ phase, target }: PartitionConfiguration): boolean {

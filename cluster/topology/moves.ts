@@ -112,6 +112,11 @@ export class Moves {
     return bytes;
   }
 
+  /** The latest report of each node. */
+  get reports(): ReadonlyMap<NodeId, TopologyReport> {
+    return this.#reports;
+  }
+
   reported(from: NodeId, report: TopologyReport): void {
     const isRepeated = JSON.stringify(report) === JSON.stringify(this.#reports.get(from));
     this.#reports.set(from, report);

@@ -1,4 +1,4 @@
-import type { PartitionId } from "../../core/ids.js";
+import { type PartitionId, SYSTEM_PARTITION } from "../../core/ids.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 
 /**
@@ -10,7 +10,7 @@ export async function estimateSizes(
 ): Promise<(partition: PartitionId) => number> {
   const held = [...replication.replicas()]
     .map(({ partition }) => partition)
-    .filter((partition) => partition !== replication.systemPartition);
+    .filter((partition) => partition !== SYSTEM_PARTITION);
   const bytes = await Promise.all(held.map((partition) => replication.bytesOf(partition)));
   const sizes = new Map(held.map((partition, i) => [partition, bytes[i]!]));
   const total = bytes.reduce((sum, each) => sum + each, 0);

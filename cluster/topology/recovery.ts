@@ -14,8 +14,9 @@
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
-import type { NodeId } from "../../core/ids.js";
+import { type NodeId, SYSTEM_PARTITION } from "../../core/ids.js";
 import { pause } from "../../core/async/pause.js";
+import { BALLOT_NONE } from "../../core/ballot.js";
 import { reached } from "../../core/reached.js";
 import type { PartitionReplica } from "../../replication/partition/partition-replica.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
@@ -251,9 +252,9 @@ export class Recovery {
 
   #state(): SurvivorState {
     const { replication, topology: driver } = this.#options;
-    const systemGroup = replication.replicaOf(replication.systemPartition)!;
+    const systemGroup = replication.replicaOf(SYSTEM_PARTITION)!;
     const copies = [...replication.replicas()]
-      .filter(({ partition }) => partition !== replication.systemPartition)
+      .filter(({ partition }) => partition !== SYSTEM_PARTITION)
       .map((copy) => [copy.partition, copyOf(copy)] as const);
     const unseen = systemGroup.consensus.lastIndex - driver.followedIndex;
     return {
@@ -261,7 +262,7 @@ export class Recovery {
       // Each log entry that this node has not applied yet may contain one more topology.
       epochBound: driver.newestEpoch + unseen,
       system: copyOf(systemGroup),
-      copies: new Map(copies),
+      copies: new Map([...copies, ...replication.forkable().map((child) => [child, FORKABLE] as const)]),
       leftovers: driver.leftovers,
     };
   }
@@ -271,6 +272,9 @@ export class Recovery {
     this.#options.transport.send(to, { kind: "control", topic: RECOVERY_TOPIC, bytes });
   }
 }
+
+/** A child that can be forked again counts as the least of all complete copies (L19). */
+const FORKABLE: CopyState = { lastBallot: BALLOT_NONE, lastIndex: 0, commitIndex: 0, complete: true };
 
 function copyOf({ consensus, transferring }: PartitionReplica): CopyState {
   const { lastBallot, lastIndex, commitIndex, isComplete } = consensus;

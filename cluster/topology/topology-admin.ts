@@ -3,13 +3,14 @@
  * of the topology and the request, so no state is kept between the two calls. A commit names the epoch it was planned
  * on, and is refused as stale if the topology has changed since.
  */
-import type { Epoch } from "../../core/ids.js";
+import { type Epoch, SYSTEM_PARTITION } from "../../core/ids.js";
 import { commitChangesOf, type MovePlan } from "../changes/move-plan.js";
 import type { Refused } from "../changes/refusal.js";
 import { refused } from "../changes/refusal.js";
 import { applyChanges, type ChangeOutcome, type TopologyChange } from "../changes/topology-change.js";
 import { currentWarnings, remainingWarnings } from "../changes/topology-warnings.js";
 import { partitionsOf, type Topology } from "../../ring/topology.js";
+import { planSplit, type SplitContext, type SplitPlan } from "../changes/split-plan.js";
 import { describeUpdate, pendingUpdates, updateWarning } from "./member-updates.js";
 import { planIdOf, recoveryIdOf } from "./plan-id.js";
 import type { Recovery } from "./recovery.js";
@@ -75,7 +76,7 @@ export class TopologyAdmin {
       })),
       /** Groups in which this node cannot reach a majority. Requests to these groups fail (R33). */
       lostMajority: {
-        systemGroup: without.includes(topology.partitionCount),
+        systemGroup: without.includes(SYSTEM_PARTITION),
         partitions: without.filter((partition) => partition < topology.partitionCount),
       },
       /** Problems that need an operator's attention, as full sentences. */
@@ -84,6 +85,12 @@ export class TopologyAdmin {
         ...updates.map((update) => updateWarning(topology, update)),
         ...this.#localWarnings(),
       ],
+      foundingCount: topology.foundingCount,
+      split: topology.split && {
+        count: topology.split.count,
+        isCanceled: topology.split.isCanceled,
+        waitingFor: this.#driver.splits.waitingFor,
+      },
       partitions: topology.partitions,
     };
   }
@@ -108,11 +115,7 @@ export class TopologyAdmin {
   async commit(request: TopologyRequest, basis: Basis): Promise<ChangeOutcome> {
     const bytesOf = await this.#driver.estimateSizes();
     return this.#change((topology) => {
-      if ("basedOn" in basis && topology.epoch !== basis.basedOn)
-        return refused(
-          "stale",
-          `the plan is based on epoch ${basis.basedOn}, but the topology is at epoch ${topology.epoch}: plan again`,
-        );
+      if ("basedOn" in basis && topology.epoch !== basis.basedOn) return stale(basis.basedOn, topology);
       const plan = planOf(topology, request, { ...this.#driver.context(), bytesOf });
       if (plan.kind === "refused") return plan;
       if ("planId" in basis && planIdOf(plan) !== basis.planId)
@@ -138,6 +141,28 @@ export class TopologyAdmin {
       const isPlanned = partitions.some(({ target }) => target !== undefined);
       return isPlanned ? [{ kind: "cancelPlan" }, ...staying] : staying;
     });
+  }
+
+  /** Returns what doubling the number of partitions would take, without changing anything. */
+  async planSplit(freeBytesOf: SplitContext["freeBytesOf"]): Promise<SplitPlan | Refused> {
+    const bytesOf = await this.#driver.estimateSizes();
+    return planSplit(this.#driver.topology, { ...this.#driver.context(), bytesOf, freeBytesOf });
+  }
+
+  /** Starts the split if the topology is still the one that it was planned for. Throws the same errors as `commit`. */
+  async startSplit(basedOn: Epoch, freeBytesOf: SplitContext["freeBytesOf"]): Promise<ChangeOutcome> {
+    const bytesOf = await this.#driver.estimateSizes();
+    return this.#change((topology) => {
+      if (topology.epoch !== basedOn) return stale(basedOn, topology);
+      const plan = planSplit(topology, { ...this.#driver.context(), bytesOf, freeBytesOf });
+      return plan.kind === "refused" ? plan : [{ kind: "startSplit" }];
+    });
+  }
+
+  /** Lets no further partition split. Does nothing if there is no split. Throws the same errors as `commit`. */
+  async cancelSplit(): Promise<ChangeOutcome> {
+    await this.#driver.writer.refresh();
+    return this.#change(({ split }) => (split?.isCanceled === false ? [{ kind: "cancelSplit" }] : []));
   }
 
   /** Raises the cluster version, after which older builds cannot run (S29). Throws the same errors as `commit`. */
@@ -171,6 +196,13 @@ export class TopologyAdmin {
     if (outcome.kind === "changed") await this.#driver.take(outcome.topology);
     return outcome;
   }
+}
+
+function stale(basedOn: Epoch, { epoch }: Topology): Refused {
+  return refused(
+    "stale",
+    `the plan is based on epoch ${basedOn}, but the topology is at epoch ${epoch}: plan again`,
+  );
 }
 
 function summaryOf(topology: Topology, { changes }: MovePlan): string[] {

@@ -5,6 +5,7 @@
  * epochs anyway (R29, R30).
  */
 import type { Epoch, NodeId } from "../../core/ids.js";
+import { depthOf } from "../../core/partition-map.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import { configurationOf, systemConfigurationOf, type Configuration } from "../../ring/configuration.js";
 import { memberOf, type Topology } from "../../ring/topology.js";
@@ -19,6 +20,8 @@ export interface TopologyApplierOptions {
   readonly replication: ReplicationDriver;
   /** The topology that replication was started with. */
   readonly topology: Topology;
+  /** Resolves when the store has families for so many partitions (L14). */
+  readonly growStore: (partitionCount: number) => Promise<void>;
   /** Called once a newer topology is persisted and active. */
   readonly onChange: (topology: Topology, before: Topology) => void;
   readonly fail: (error: unknown) => void;
@@ -26,7 +29,11 @@ export interface TopologyApplierOptions {
 
 /** Returns the replication configurations, indexed by partition, with the system group's last. */
 export function configurationsOf(topology: Topology): Configuration[] {
-  return [...topology.partitions.map(configurationOf), systemConfigurationOf(topology)];
+  const partitions = topology.partitions.map((one, partition) => {
+    const depth = depthOf(topology.foundingCount, topology.partitionCount, partition);
+    return { ...configurationOf(one), ...(depth > 0 && { depth }) };
+  });
+  return [...partitions, systemConfigurationOf(topology)];
 }
 
 export class TopologyApplier {
@@ -87,6 +94,9 @@ export class TopologyApplier {
     this.#offered = undefined;
     if (topology.clusterVersion > before.clusterVersion)
       await versions.recordVersion(topology.clusterVersion);
+    // A node that has joined since the split began, or whose directory is older, has not had its turn.
+    if (topology.partitionCount > store.partitionCount)
+      await this.#options.growStore(topology.split?.count ?? topology.partitionCount);
     await storeTopology(store, topology);
     if (memberOf(topology, self) !== undefined) await replication.reconfigure(configurationsOf(topology));
     this.#topology = topology;

@@ -8,7 +8,13 @@
 import type { Background } from "../../core/background.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
-import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
+import {
+  type Epoch,
+  type LogIndex,
+  type NodeId,
+  type PartitionId,
+  SYSTEM_PARTITION,
+} from "../../core/ids.js";
 import { Ticker } from "../../core/async/ticker.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import type { SystemChange, SystemGroup } from "../../replication/system-group/system-group.js";
@@ -24,7 +30,8 @@ import { Moves } from "./moves.js";
 import { hasNewMoves, MoveProgress } from "./move-progress.js";
 import { Newcomers } from "./newcomers.js";
 import { estimateSizes } from "./partition-sizes.js";
-import { TopologyApplier } from "./topology-applier.js";
+import { Splits, type SplitsOptions } from "./splits.js";
+import { TopologyApplier, type TopologyApplierOptions } from "./topology-applier.js";
 import {
   decodeTopologyMessage,
   encodeTopologyMessage,
@@ -48,7 +55,11 @@ const ADMISSIONS_MAX = 100;
 /** Minimum interval between messages sent to the same peer about an epoch mismatch. */
 const ASK_MS = 100;
 
-export interface TopologyDriverOptions extends Pick<FenceCheckOptions, "commitBarrier"> {
+export interface TopologyDriverOptions
+  extends
+    Pick<FenceCheckOptions, "commitBarrier">,
+    Pick<SplitsOptions, "sendSplitStep">,
+    Pick<TopologyApplierOptions, "growStore"> {
   readonly self: NodeId;
   readonly clusterName: string;
   readonly clock: Clock;
@@ -68,6 +79,10 @@ export interface TopologyDriverOptions extends Pick<FenceCheckOptions, "commitBa
    * Extra changes to commit to the system group along with the first topology recorded after an unsafe recovery (R33).
    */
   readonly lineageChanges?: () => readonly SystemChange[];
+  /** Says why this node could not run with so many partitions, if it could not. */
+  readonly obstacleToGrowth: (partitionCount: number) => string | undefined;
+  /** Runs `work` after handing this node's leadership over, and lets it lead again afterwards. */
+  readonly whileResigned: (work: () => Promise<void>) => Promise<void>;
   /** Called when a newer topology becomes active on this node. */
   readonly onChange: (topology: Topology, before: Topology) => void;
   readonly log: (what: object, message: string) => void;
@@ -77,6 +92,7 @@ export interface TopologyDriverOptions extends Pick<FenceCheckOptions, "commitBa
 export class TopologyDriver {
   readonly writer: TopologyWriter;
   readonly moves: Moves;
+  readonly splits: Splits;
   readonly upgrade: Upgrade;
   readonly #options: TopologyDriverOptions;
   readonly #applier: TopologyApplier;
@@ -89,6 +105,8 @@ export class TopologyDriver {
   #sizes: Promise<(partition: PartitionId) => number> | undefined;
   /** The newest epoch that this node has asked a peer for. */
   #fetched = { epoch: 0, atMs: -Infinity };
+  /** The id of the last split for which this node was told to reopen its store. */
+  #grownFor = 0;
   readonly #newcomers = new Newcomers();
   readonly #reporting: Ticker;
   readonly #stops: (() => void)[] = [];
@@ -125,6 +143,18 @@ export class TopologyDriver {
       take: (topology) => this.take(topology),
       send: (to, message) => this.#send(to, message),
     });
+    this.splits = new Splits({
+      ...options,
+      writer: this.writer,
+      topology: () => this.topology,
+      take: (topology) => this.take(topology),
+      onDuty: () => this.onDuty === self,
+      reportOf: (nodeId) => {
+        if (nodeId === self) return this.#report();
+        return options.transport.isLinked(nodeId) ? this.moves.reports.get(nodeId) : undefined;
+      },
+      sendGrow: (to, { id }) => (to === self ? this.#grow(id) : this.#send(to, { kind: "grow", split: id })),
+    });
     this.moves = new Moves({
       ...options,
       writer: this.writer,
@@ -132,7 +162,7 @@ export class TopologyDriver {
       isReachable: (nodeId) => options.transport.isLinked(nodeId),
       report: () => this.#report(),
       onDuty: () => this.onDuty === self,
-      leadsSystemGroup: () => replication.replicaOf(replication.systemPartition)?.consensus.isOpen ?? false,
+      leadsSystemGroup: () => replication.replicaOf(SYSTEM_PARTITION)?.consensus.isOpen ?? false,
       wakeSystemGroup: () => systemGroup.refresh(),
       sendDrop: (to, partitions) => {
         if (to === self) void this.#drop(partitions);
@@ -153,7 +183,7 @@ export class TopologyDriver {
   get onDuty(): NodeId | undefined {
     const { self, replication, transport } = this.#options;
     const isThere = (nodeId: NodeId): boolean => nodeId === self || transport.isLinked(nodeId);
-    const leader = replication.leaderOf(replication.systemPartition);
+    const leader = replication.leaderOf(SYSTEM_PARTITION);
     const { voters } = this.topology;
     if (leader !== undefined && voters.includes(leader) && isThere(leader)) return leader;
     return voters.find(isThere);
@@ -190,9 +220,17 @@ export class TopologyDriver {
     return this.#applier.run(() => Promise.resolve());
   }
 
+  /** Resolves once every seal that this node's copy of the system group has recorded is active on this node. */
+  async untilSealsActive(): Promise<void> {
+    const record = this.#options.systemGroup.get(TOPOLOGY_RECORD);
+    const recorded = record && recordedTopology(record);
+    if (recorded !== undefined && recorded.partitionCount > this.topology.partitionCount)
+      await this.take(recorded);
+  }
+
   /**
-   * Returns the groups in which this node cannot reach a majority. The system group is listed under its partition
-   * number. Returns an empty list once this node has left the cluster, because the other nodes are then unreachable by
+   * Returns the groups in which this node cannot reach a majority. The system group is listed as
+   * `SYSTEM_PARTITION`. Returns an empty list once this node has left the cluster, because the other nodes are then unreachable by
    * design, not because they have failed.
    */
   withoutMajority(): PartitionId[] {
@@ -220,7 +258,7 @@ export class TopologyDriver {
   #watchedGroups(): PartitionId[] {
     const { self, replication } = this.#options;
     const isMember = this.topology.members.some(({ nodeId }) => nodeId === self);
-    return isMember ? [...replication.map.all, replication.systemPartition] : [];
+    return isMember ? [...replication.current.map.all, SYSTEM_PARTITION] : [];
   }
 
   get progress() {
@@ -258,11 +296,13 @@ export class TopologyDriver {
     this.#followRecord();
     this.#observeProgress();
     this.moves.start();
+    this.splits.wake();
   }
 
   async stop(): Promise<void> {
     for (const stop of this.#stops.splice(0)) stop();
     this.moves.stop();
+    this.splits.stop();
     await this.#applier.stop();
   }
 
@@ -315,6 +355,8 @@ export class TopologyDriver {
       case "drop":
         void this.#drop(message.partitions);
         return;
+      case "grow":
+        return this.#grow(message.split);
       case "askVersions":
       case "versions":
         return this.upgrade.receive(from, message);
@@ -339,6 +381,20 @@ export class TopologyDriver {
     void this.#applier.run(() => this.#findLeftovers());
     this.#reporting.speedUp();
     this.moves.pollSoon();
+    this.splits.wake();
+  }
+
+  /** Reopens the store with families for the split's children (L14). */
+  #grow(id: Epoch): void {
+    const { store, growStore, obstacleToGrowth, whileResigned, log } = this.#options;
+    const { split } = this.topology;
+    if (split?.id !== id || store.partitionCount >= split.count || this.#grownFor === id) return;
+    this.#grownFor = id;
+    const reason = obstacleToGrowth(split.count);
+    if (reason !== undefined) return log({ reason }, "this node cannot take part in the split");
+    whileResigned(() => growStore(split.count))
+      .then(() => log({ partitionCount: split.count }, "store reopened for a split"))
+      .catch((error: unknown) => this.#fail(error));
   }
 
   #observeProgress(): void {
@@ -355,7 +411,11 @@ export class TopologyDriver {
   }
 
   #report(): TopologyReport {
-    return reportOf(this.topology, this.#options.replication, this.#leftovers);
+    const { replication, store } = this.#options;
+    return reportOf(this.topology, replication, {
+      leftovers: this.#leftovers,
+      families: store.partitionCount,
+    });
   }
 
   /**
@@ -365,7 +425,9 @@ export class TopologyDriver {
   #sendReport(nowMs: number): boolean {
     const { self, transport } = this.#options;
     const report = this.#report();
-    const text = JSON.stringify({ ...report, copied: [] });
+    const text = JSON.stringify({ ...report, copied: [] }, (key, value: unknown) =>
+      key === "bytes" ? 0 : value,
+    );
     const isNew = text !== this.#lastReport;
     if (isNew || nowMs - this.#reportedMs >= (report.copied.length > 0 ? COPIED_MS : REPEAT_MS)) {
       this.#lastReport = text;
@@ -374,7 +436,9 @@ export class TopologyDriver {
         if (voter !== self && transport.isLinked(voter)) this.#send(voter, { kind: "report", report });
       this.moves.pollSoon();
     }
-    return isNew || this.topology.partitions.some(({ phase }) => phase !== "stable");
+    return (
+      isNew || report.split !== undefined || this.topology.partitions.some(({ phase }) => phase !== "stable")
+    );
   }
 
   async #findLeftovers(): Promise<void> {

@@ -31,6 +31,8 @@ const messageSchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("report"), report: reportSchema }),
   // Partitions whose data can be deleted, each with the epoch on which that decision was based.
   z.object({ kind: z.literal("drop"), partitions: stepsSchema }),
+  // It is the receiver's turn to reopen its store for the split with this id (L14).
+  z.object({ kind: z.literal("grow"), split: epochSchema }),
   // Sent by a node that has no cluster. The reply is either a topology that includes the node, or a refusal.
   z.object({ kind: z.literal("join"), clusterName: nameSchema, member: memberSchema, ...build }),
   z.object({ kind: z.literal("joinRefused"), reason: text(1, REASON_MAX) }),

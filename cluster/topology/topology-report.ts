@@ -3,14 +3,15 @@
  * A reported fact never becomes false later, except for `copied`, which is only for display.
  */
 import { z } from "zod";
-import type { PartitionId } from "../../core/ids.js";
+import { type PartitionId, SYSTEM_PARTITION } from "../../core/ids.js";
 import { list } from "../../core/json-document.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import { isMoving } from "../../ring/configuration.js";
 import { epochSchema, nameSchema, partitionIdSchema } from "../../ring/topology-codec.js";
-import { TOPOLOGY_LIMITS, type Topology } from "../../ring/topology.js";
+import { TOPOLOGY_LIMITS, type Topology, openParentsOf, partitionsOf } from "../../ring/topology.js";
 
 const { partitions: partitionsMax, replicationFactor } = TOPOLOGY_LIMITS;
+const count = z.int().min(0);
 const step = z.object({ partition: partitionIdSchema, epoch: epochSchema });
 export const stepsSchema = list(step, 0, partitionsMax);
 
@@ -25,11 +26,30 @@ export const reportSchema = z.object({
   /** Moving partitions for which this node, as leader, has committed an OPEN entry in the given epoch. */
   opened: stepsSchema,
   /** Bytes that this node has received so far for each partition it is copying as a learner. */
-  copied: list(z.object({ partition: partitionIdSchema, bytes: z.int().min(0) }), 0, partitionsMax),
+  copied: list(z.object({ partition: partitionIdSchema, bytes: count }), 0, partitionsMax),
   /** True if the node has a full copy of the system group and can therefore vote in it. */
   followsSystemGroup: z.boolean(),
   /** Partitions for which the node has data but no replica. */
   leftovers: list(partitionIdSchema, 0, partitionsMax),
+  /** Present while a split is under way; see `SplitReport`. These facts can become false. */
+  split: z
+    .object({
+      id: epochSchema,
+      partitionCount: count,
+      families: count,
+      twins: list(
+        z.object({
+          partition: partitionIdSchema,
+          isComplete: z.boolean(),
+          lacksRoom: z.boolean(),
+          bytes: count,
+        }),
+        0,
+        partitionsMax,
+      ),
+      unswept: list(partitionIdSchema, 0, partitionsMax),
+    })
+    .optional(),
 });
 
 export type TopologyReport = z.infer<typeof reportSchema>;
@@ -43,14 +63,14 @@ const LAG_MAX = 256;
 export function reportOf(
   topology: Topology,
   replication: ReplicationDriver,
-  leftovers: readonly PartitionId[],
+  { leftovers, families }: { readonly leftovers: readonly PartitionId[]; readonly families: number },
 ): TopologyReport {
   const matched: TopologyReport["matched"][number][] = [];
   const opened: TopologyReport["opened"][number][] = [];
   const copied: TopologyReport["copied"][number][] = [];
   for (const { partition, consensus, catchUp } of replication.replicas()) {
     const { configuration, openIndex, openedEpoch, commitIndex } = consensus;
-    if (partition === replication.systemPartition || !isMoving(configuration)) continue;
+    if (partition === SYSTEM_PARTITION || !isMoving(configuration)) continue;
     const { epoch, learners } = configuration;
     const bytes = catchUp.transferredBytes;
     if (bytes > 0) copied.push({ partition, bytes });
@@ -69,7 +89,23 @@ export function reportOf(
     matched,
     opened,
     copied,
-    followsSystemGroup: replication.replicaOf(replication.systemPartition)?.consensus.canVote ?? false,
+    followsSystemGroup: replication.replicaOf(SYSTEM_PARTITION)?.consensus.canVote ?? false,
     leftovers,
+    ...(topology.split && {
+      split: { id: topology.split.id, families, ...splitProgressOf(topology, replication) },
+    }),
   };
+}
+
+function splitProgressOf(topology: Topology, replication: ReplicationDriver) {
+  const twins = openParentsOf(topology).flatMap((partition) => {
+    const replica = replication.replicaOf(partition);
+    const progress = replica?.range.begin === topology.split!.id ? replica.twin.progress : undefined;
+    return progress === undefined ? [] : { partition, ...progress };
+  });
+  const unswept = partitionsOf(topology, replication.self).filter((partition) => {
+    const replica = replication.replicaOf(partition);
+    return replica?.isAtRecordedDepth !== true || replica.range.sweep !== "done";
+  });
+  return { partitionCount: topology.partitionCount, twins, unswept };
 }

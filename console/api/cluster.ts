@@ -35,17 +35,20 @@ export function usePoints<Name extends "history" | "heat">(
   const { admin } = useClients();
   const client = useQueryClient();
   const queryKey = ["points", name, options];
-  type Points = { readonly points: readonly { readonly atMs: number }[] };
+  type Points = { readonly partitionsPerRow?: number; readonly points: readonly { readonly atMs: number }[] };
   return useQuery({
     queryKey,
     queryFn: async ({ signal }) => {
-      const known = client.getQueryData<Points>(queryKey)?.points ?? [];
+      const before = client.getQueryData<Points>(queryKey);
+      const known = before?.points ?? [];
       const added: Points = await admin.call<"history" | "heat">(
         name,
         { ...options, afterMs: known.at(-1)?.atMs },
         signal,
       );
-      return { ...added, points: appendPoints(known, added.points) };
+      // A split can change what the rows of the heat map mean.
+      const kept = added.partitionsPerRow === before?.partitionsPerRow ? known : [];
+      return { ...added, points: appendPoints(kept, added.points) };
     },
     placeholderData: keepPreviousData,
     refetchInterval: pollEvery(SLOW.refetchInterval),

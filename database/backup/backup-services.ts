@@ -98,7 +98,7 @@ export function createBackupServices(dependencies: BackupDependencies, parts: Da
     time,
     stores,
     tuning: { ...DEFAULT_TUNING, ...dependencies.tuning },
-    changes: new PartitionChanges(parts.partitions, dependencies.changeRows, dependencies.pageBytes),
+    changes: new PartitionChanges(parts.partitions.anyDepth, dependencies.changeRows, dependencies.pageBytes),
     catalog: new CatalogWriter({ group, tables, account, secrets, clusterVersion }),
     archives: new Archives(group, tables, lastRecovery, now),
   };

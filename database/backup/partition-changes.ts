@@ -1,7 +1,12 @@
 /** What rounds and bases ask of partitions: their clocks, their change rows and their items. */
 import type { Epoch, PartitionId } from "../../core/ids.js";
 import { MEBIBYTE } from "../../replication/message-limits.js";
-import { REPEATABLE, type Consistency, type Partitions } from "../../replication/partitions.js";
+import {
+  REPEATABLE,
+  type Consistency,
+  type Partitions,
+  type PartitionRequests,
+} from "../../replication/partitions.js";
 import {
   decodeClockState,
   decodeMarkResult,
@@ -42,15 +47,20 @@ export interface Change extends Omit<StoredItem, "item"> {
 const SCAN_BYTES_MAX = 128 * 1024;
 
 export class PartitionChanges {
-  readonly #partitions: Partitions;
+  readonly #partitions: PartitionRequests;
   readonly #rows: ChangeRows;
   readonly #pageBytes: number;
 
   /** A page ends with the item or change that brings it to `pageBytes`. */
-  constructor(partitions: Partitions, rows: ChangeRows, pageBytes = MEBIBYTE) {
+  constructor(partitions: PartitionRequests, rows: ChangeRows, pageBytes = MEBIBYTE) {
     this.#partitions = partitions;
     this.#rows = rows;
     this.#pageBytes = pageBytes;
+  }
+
+  /** Returns an instance whose requests name the depths that `partitions` has (L9). */
+  at(partitions: Partitions): PartitionChanges {
+    return new PartitionChanges(partitions, this.#rows, this.#pageBytes);
   }
 
   /** Returns cluster time (B4) in Unix milliseconds, or 0 until this node has heard from most of the system group. */

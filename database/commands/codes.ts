@@ -19,6 +19,8 @@ export const WriteCode = uniqueCodes({
   reseal: 13,
   mark: 14,
   load: 15,
+  split: 16,
+  sweepHalf: 17,
 });
 export type WriteCode = (typeof WriteCode)[keyof typeof WriteCode];
 
@@ -35,6 +37,7 @@ export const ReadCode = uniqueCodes({
   clock: 10,
   changes: 11,
   items: 12,
+  otherHalf: 13,
 });
 export type ReadCode = (typeof ReadCode)[keyof typeof ReadCode];
 

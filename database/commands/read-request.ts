@@ -10,6 +10,7 @@
  *     derived     table id, index id: returns its backfill record (backfill-record.ts) and statistics
  *     delivery    item keys: waits until their global index rows have been delivered
  *     clock, changes, items   see change-commands.ts
+ *     otherHalf   see split-commands.ts
  *     inspect, record, claim  see transaction-read.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
@@ -21,6 +22,7 @@ import {
 } from "./change-commands.js";
 import { readClauses, writeClauses, type Clauses } from "./clauses.js";
 import { ReadCode } from "./codes.js";
+import { encodeOtherHalf, type OtherHalfRequest } from "./split-commands.js";
 import {
   encodeStreamRequest,
   readStreamRequest,
@@ -102,6 +104,7 @@ export type ReadRequest =
   | KeysRequest
   | DerivedReadRequest
   | DeliveryRequest
+  | OtherHalfRequest
   | ArchiveRead
   | TransactionRead
   | StreamPageRequest
@@ -166,6 +169,8 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
       for (const key of request.keys) writer.bytes(key);
       return writer.finish();
     }
+    case "otherHalf":
+      return encodeOtherHalf(request);
     case "clock":
     case "changes":
     case "items":
@@ -221,6 +226,8 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
       return { kind: "derived", tableId: reader.uint32(), derivedId: reader.varint() };
     case ReadCode.delivery:
       return { kind: "delivery", keys: Array.from({ length: reader.count() }, () => reader.bytes()) };
+    case ReadCode.otherHalf:
+      return { kind: "otherHalf", gte: reader.bytes() };
     case ReadCode.clock:
       return { kind: "clock" };
     case ReadCode.changes:

@@ -6,7 +6,7 @@
  *     code, 1, table id, stream id, time                         the first record at or after that time
  *          → point, trimmed to
  *
- * A point is 12 bytes. Heads and images are in their stored form (stream-record.ts). An empty image means there is
+ * Both end with the shard's depth, unless that is 0. A point is 12 bytes. Heads and images are in their stored form (stream-record.ts). An empty image means there is
  * none.
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
@@ -16,6 +16,8 @@ import { ReadCode } from "./codes.js";
 interface StreamRequest {
   readonly tableId: number;
   readonly streamId: number;
+  /** The shard has the records that the partition wrote at this depth (L12). Default 0. */
+  readonly depth?: number | undefined;
 }
 
 export interface StreamPageRequest extends StreamRequest {
@@ -62,11 +64,12 @@ const TIME_END = 2 ** 48 - 1;
 const NO_BYTES = new Uint8Array(0);
 
 export function encodeStreamRequest(request: StreamPageRequest | StreamTimeRequest): Uint8Array {
-  const { tableId, streamId } = request;
+  const { tableId, streamId, depth = 0 } = request;
   const writer = new ByteWriter(48).byte(ReadCode.stream).byte(request.kind === "streamPage" ? PAGE : TIME);
   writer.uint32(tableId).uint16(streamId);
-  if (request.kind === "streamTime") return writer.uint48(request.timeMs ?? TIME_END).finish();
-  return writer.raw(encodePoint(request.from)).varint(request.limit).varint(request.bytesMax).finish();
+  if (request.kind === "streamTime") writer.uint48(request.timeMs ?? TIME_END);
+  else writer.raw(encodePoint(request.from)).varint(request.limit).varint(request.bytesMax);
+  return (depth === 0 ? writer : writer.byte(depth)).finish();
 }
 
 /** Decodes the fields after the request code. */
@@ -76,7 +79,13 @@ export function readStreamRequest(reader: ByteReader): StreamPageRequest | Strea
   const streamId = (reader.byte() << 8) | reader.byte();
   if (!isPage) {
     const timeMs = reader.uint48();
-    return { kind: "streamTime", tableId, streamId, timeMs: timeMs === TIME_END ? undefined : timeMs };
+    return {
+      kind: "streamTime",
+      tableId,
+      streamId,
+      timeMs: timeMs === TIME_END ? undefined : timeMs,
+      ...readDepth(reader),
+    };
   }
   const from = readPoint(reader);
   return {
@@ -86,6 +95,7 @@ export function readStreamRequest(reader: ByteReader): StreamPageRequest | Strea
     from,
     limit: reader.varint(),
     bytesMax: reader.varint(),
+    ...readDepth(reader),
   };
 }
 
@@ -127,6 +137,10 @@ export function encodeStreamPlace({ point, trimmedTo }: StreamSeekResult): Uint8
 export function decodeStreamPlace(bytes: Uint8Array): StreamSeekResult {
   const reader = new ByteReader(bytes);
   return { point: readPoint(reader), trimmedTo: readPoint(reader) };
+}
+
+function readDepth(reader: ByteReader): Pick<StreamRequest, "depth"> {
+  return reader.atEnd ? {} : { depth: reader.byte() };
 }
 
 function readPoint(reader: ByteReader): StreamPoint {

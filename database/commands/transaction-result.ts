@@ -3,13 +3,13 @@
  *
  *     evaluated   0, whether all actions are allowed, index of the entry, clock, results of the actions
  *     committed   1, hash, attempt if there was one, places, second
- *     inProgress  2, attempt
+ *     inProgress  2, attempt, its decider if that is not the one that the command named
  *     refused     3, reasons
  *     fenced      5, fence
  *     all other results are a single byte
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
-import type { LogIndex } from "../../core/ids.js";
+import type { LogIndex, PartitionId } from "../../core/ids.js";
 import {
   decodeFence,
   encodeFence,
@@ -40,8 +40,8 @@ export type TransactionResult =
     }
   /** This transaction was committed. */
   | ({ readonly kind: "committed" } & Pick<CommittedRecord, "hash" | "attempt" | "places" | "second">)
-  /** Another attempt with the same token is in progress. */
-  | { readonly kind: "inProgress"; readonly attempt: Attempt }
+  /** Another attempt with the same token is in progress. It can have another decider only after a split (L5). */
+  | { readonly kind: "inProgress"; readonly attempt: Attempt; readonly decider?: PartitionId }
   /** The operation was already refused, with these reasons (T12). */
   | { readonly kind: "refused"; readonly reasons: Uint8Array }
   /** The attempt will never be committed. */
@@ -81,7 +81,8 @@ export function encodeTransactionResult(result: TransactionResult): Uint8Array {
       if (result.attempt !== undefined) writeAttempt(writer, result.attempt);
       return writePlaces(writer, result.places).varint(result.second).finish();
     case "inProgress":
-      return writeAttempt(writer, result.attempt).finish();
+      writeAttempt(writer, result.attempt);
+      return (result.decider === undefined ? writer : writer.varint(result.decider)).finish();
     case "refused":
       return writer.raw(result.reasons).finish();
     case "fenced":
@@ -114,7 +115,7 @@ export function decodeTransactionResult(bytes: Uint8Array): TransactionResult {
         second: reader.varint(),
       };
     case "inProgress":
-      return { kind, attempt: readAttempt(reader) };
+      return { kind, attempt: readAttempt(reader), ...(!reader.atEnd && { decider: reader.varint() }) };
     case "refused":
       return { kind, reasons: bytes.subarray(reader.position) };
     case "fenced":

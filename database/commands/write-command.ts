@@ -11,6 +11,7 @@
  *     reseal               see reseal-command.ts
  *     mark                 see change-commands.ts
  *     load                 see load-command.ts
+ *     split, sweepHalf     see split-commands.ts
  *     transaction          see transaction-command.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
@@ -38,6 +39,14 @@ import {
 } from "./feed-command.js";
 import { decodeItemCommand, encodeItemCommand, type ItemWriteCommand } from "./item-command.js";
 import { encodeLoad, readLoad, type LoadCommand } from "./load-command.js";
+import {
+  encodeSplit,
+  encodeSweepHalf,
+  readSplit,
+  readSweepHalf,
+  type SplitCommand,
+  type SweepHalfCommand,
+} from "./split-commands.js";
 import { readTableIds, writeTableIds } from "./table-ids.js";
 import { encodeTransaction, readTransaction, type TransactionCommand } from "./transaction-command.js";
 
@@ -64,6 +73,8 @@ export type DatabaseCommand =
   | LoadCommand
   | ResealCommand
   | MarkCommand
+  | SplitCommand
+  | SweepHalfCommand
   | TransactionCommand;
 
 /** A command that is always logged and changes nothing, because no table has the id 0. */
@@ -100,6 +111,10 @@ export function encodeCommand(command: DatabaseCommand): Uint8Array {
       return encodeReseal(command);
     case "mark":
       return encodeMark(command);
+    case "split":
+      return encodeSplit(command);
+    case "sweepHalf":
+      return encodeSweepHalf(command);
     case "transaction":
       return encodeTransaction(command);
   }
@@ -138,6 +153,10 @@ export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
       return readReseal(reader);
     case WriteCode.mark:
       return readMark(reader);
+    case WriteCode.split:
+      return readSplit(reader);
+    case WriteCode.sweepHalf:
+      return readSweepHalf(reader);
     case WriteCode.transaction:
       return readTransaction(reader);
     default:

@@ -12,10 +12,12 @@ import { CoveyError, type ErrorCode } from "../../core/errors.js";
 import { forEachBounded } from "../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../core/ids.js";
 import type { LocalPartition } from "../../replication/local-partitions.js";
+import { followSplits } from "../../replication/partitions.js";
 import { encodeExpire } from "../commands/expire-command.js";
 import { decodeWriteResult } from "../commands/write-result.js";
 import { addressOfExpiryKey, rangeOfExpiries } from "../records/derived-key.js";
-import { type KeyRange } from "../records/record-key.js";
+import { type KeyRange, tokenOfItemKey } from "../records/record-key.js";
+import { ownRows } from "../replica/own-rows.js";
 import { partitionTask, type Attempt, type Job, type JobContext, type Task } from "./runner/job.js";
 
 /** Maximum commands in flight across all partitions. Each partition is always allowed at least one. */
@@ -131,7 +133,7 @@ export class Expirer implements Job {
     const read = this.#lastRead.then(async () => {
       const limit = Math.max(1, Math.floor(ITEM_CONCURRENCY / this.#activePartitions));
       try {
-        const rows = await replica.view.scan({ ...range, limit });
+        const rows = await ownRows(replica.view).scan({ ...range, limit });
         return { keys: rows.map(({ key }) => key), isLast: rows.length < limit };
       } catch (error) {
         replica.readFailed(error);
@@ -142,12 +144,16 @@ export class Expirer implements Job {
     return read;
   }
 
-  async #expire({ replica, derivedId }: Due, key: Uint8Array, attempt: Attempt): Promise<"done" | "refused"> {
+  async #expire({ derivedId }: Due, key: Uint8Array, attempt: Attempt): Promise<"done" | "refused"> {
     const { second, itemKey } = addressOfExpiryKey(key);
     const command = encodeExpire({ kind: "expire", key: itemKey, derivedId, second });
     const { partitions, clock } = this.#context;
     const deadlineMs = clock.monotonicMs() + COMMAND_TIMEOUT_MS;
-    const result = decodeWriteResult(await partitions.write(replica.partition, command, { deadlineMs }));
+    const result = decodeWriteResult(
+      await followSplits(partitions, (now) =>
+        now.write(now.map.of(tokenOfItemKey(itemKey)), command, { deadlineMs }),
+      ),
+    );
     if (result.kind === "written") this.#expiredItems++;
     if (result.kind !== "refused") return "done";
     if (!EXPECTED_REFUSALS.has(result.code))

@@ -29,6 +29,7 @@ import { KeyRotation, type KeyRotationOptions } from "./key-rotation.js";
 import type { Job, JobContext, Task } from "./runner/job.js";
 import { JobRunner } from "./runner/job-runner.js";
 import { TaskRunner, type JobStats } from "./runner/task-runner.js";
+import { SplitSweeper } from "./split-sweeper.js";
 import { StreamRemover } from "./stream-remover.js";
 import { StreamTrimmer } from "./stream-trimmer.js";
 import { TableChanges } from "./table-changes.js";
@@ -75,6 +76,7 @@ export class Jobs {
     this.#add(new StreamRemover(options));
     this.#add(new TransactionRecovery(options));
     this.#add(new TransactionSweeper(options));
+    this.#add(new SplitSweeper(options));
     this.#add(new ArchiveKeeper(options));
     this.#add(new ArchiveRounds(options));
     this.#add(new ArchiveGarbage(options));
@@ -127,7 +129,7 @@ export class Jobs {
       }
     }
     for (const { partition, position } of local.localPartitions())
-      await untilDelivered(partitions, partition, position, wait);
+      await untilDelivered(partitions.anyDepth, partition, position, wait);
   }
 
   /**

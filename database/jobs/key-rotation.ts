@@ -7,7 +7,7 @@ import { compareBytes } from "../../core/bytes.js";
 import { CoveyError, validationError } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
 import { RecordKind } from "../../core/record-kind.js";
-import { REPEATABLE } from "../../replication/partitions.js";
+import { REPEATABLE, followSplits, type Partitions } from "../../replication/partitions.js";
 import { decodeResealResult } from "../commands/reseal-command.js";
 import { encodeCommand } from "../commands/write-command.js";
 import { rangeOfKind } from "../records/record-key.js";
@@ -146,39 +146,45 @@ export class KeyRotation implements WrappedKeys {
     const { id: tableId, keyring } = this.#sealedTable(name);
     const step = { ...stateOf(keyring), resealed: 0, unreadable: 0 };
     const endMs = clock.monotonicMs() + durationMs;
+    await partitions.catchUp();
+    const { map } = partitions.current;
     // A 0.1.0 node can return a cursor that is past the last partition.
-    for (let next = from ?? { partition: partitions.map.of(0) }; partitions.map.has(next.partition);) {
-      const { partition } = next;
-      const keys = await this.#nextKeys(tableId, next);
+    if (from !== undefined && !map.has(from.partition)) return { ...step, next: undefined };
+    // After a split, the parent goes on from its cursor, and its child comes next and starts at the beginning.
+    const page = async (now: Partitions, cursor: ResealCursor): Promise<ResealCursor | undefined> => {
+      const { partition } = cursor;
+      const keys = await this.#nextKeys(now, tableId, cursor);
       if (keys.length === 0) {
-        const following = partitions.map.after(partition);
-        if (following === undefined) break;
-        next = { partition: following };
-      } else {
-        const command = encodeCommand({ kind: "reseal", tableId, keyId: step.keyId, keys });
-        const result = decodeResealResult(
-          await attempt.step(() => partitions.write(partition, command, REPEATABLE)),
-        );
-        step.resealed += result.resealed;
-        step.unreadable += result.unreadable;
-        next = { partition, after: keys[result.count - 1] };
+        const following = now.map.after(partition);
+        return following === undefined ? undefined : { partition: following };
       }
-      if (clock.monotonicMs() >= endMs) return { ...step, next };
-    }
-    return { ...step, next: undefined };
+      const command = encodeCommand({ kind: "reseal", tableId, keyId: step.keyId, keys });
+      const result = decodeResealResult(await attempt.step(() => now.write(partition, command, REPEATABLE)));
+      step.resealed += result.resealed;
+      step.unreadable += result.unreadable;
+      return { partition, after: keys[result.count - 1] };
+    };
+    let next: ResealCursor | undefined = from ?? { partition: map.of(0) };
+    do next = await followSplits(partitions, (now) => page(now, next!));
+    while (next !== undefined && clock.monotonicMs() < endMs);
+    return { ...step, next };
   }
 
   /**
    * Returns the next page of keys after the cursor. Only this table's keys are returned, even if the cursor points
    * outside the table.
    */
-  async #nextKeys(tableId: number, { partition, after }: ResealCursor): Promise<readonly Uint8Array[]> {
+  async #nextKeys(
+    partitions: Partitions,
+    tableId: number,
+    { partition, after }: ResealCursor,
+  ): Promise<readonly Uint8Array[]> {
     const isPast = (key: Uint8Array): boolean => after !== undefined && compareBytes(after, key) >= 0;
     for (const kind of RESEALED_KINDS) {
       const { gte, lt } = rangeOfKind(kind, tableId);
       if (isPast(lt)) continue;
       const range = { gte, lt, after: isPast(gte) ? after : undefined };
-      const keys = await readKeys(this.#options.partitions, partition, range, KEYS_PER_PAGE);
+      const keys = await readKeys(partitions, partition, range, KEYS_PER_PAGE);
       if (keys.length > 0) return keys;
     }
     return [];

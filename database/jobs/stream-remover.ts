@@ -1,4 +1,5 @@
 /** Removes a stream 24 hours after it was disabled: first its records in every partition, then its entry in the catalog. */
+import { forEachPartition } from "../../replication/partitions.js";
 import { encodeRetain, isRetainDone } from "../commands/retain-command.js";
 import { STREAM_END } from "../records/stream-record.js";
 import { STREAM_RETENTION_MS } from "../replica/retain-write.js";
@@ -45,10 +46,11 @@ export class StreamRemover implements Job<StreamTask> {
       newestMs: disabledAtMs,
       isWhole: true,
     });
-    for (const partition of partitions.map.all) {
-      // Stop if the partition says that it is too early to delete the records. The next poll tries again.
-      if (!isRetainDone(await partitions.write(partition, command, {}))) return;
-    }
+    const results = await forEachPartition(partitions, 1, (partition, now) =>
+      now.write(partition, command, {}),
+    );
+    // Stop if a partition says that it is too early to delete the records. The next poll tries again.
+    if (![...results.values()].every(isRetainDone)) return;
     await tables.change(table.name, ({ table: current }) => {
       const derived = derivedDataOf(current);
       const isThere = current.id === tableId && derived.streams.some(({ id }) => id === streamId);

@@ -61,7 +61,7 @@ export class StreamTrimmer implements Job {
         newestMs: newest.timeMs,
         isWhole: false,
       });
-      await partitions.write(partition, command, {}).catch(deferFailure);
+      await partitions.anyDepth.write(partition, command, {}).catch(deferFailure);
     }
   }
 

@@ -5,7 +5,8 @@
  * deleting one.
  */
 import { ByteReader } from "../../core/byte-writer.js";
-import type { Partitions } from "../../replication/partitions.js";
+import type { TokenRange } from "../../core/partition-map.js";
+import { type PartitionRouter, forEachPartition, type Partitions } from "../../replication/partitions.js";
 import { readTableIds } from "../commands/table-ids.js";
 import { encodeCommand } from "../commands/write-command.js";
 
@@ -16,42 +17,40 @@ interface Closing {
 }
 
 export class TableCloser {
-  readonly #partitions: Partitions;
-  /** The batch that is still accepting tables, keyed by partition. */
-  readonly #open = new Map<number, Closing>();
+  readonly #partitions: PartitionRouter;
+  /** The batch that is still accepting tables, keyed by partition and depth. */
+  readonly #open = new Map<string, Closing>();
   /** Promise of the most recent batch, keyed by partition. */
   readonly #last = new Map<number, Promise<unknown>>();
 
-  constructor(partitions: Partitions) {
+  constructor(partitions: PartitionRouter) {
     this.#partitions = partitions;
   }
 
   /**
-   * Closes a table in every partition, then resolves to the partitions that may still have its rows. Rejects if a write
-   * fails.
+   * Closes a table in every partition, then resolves to the tokens of the partitions that may still have its rows.
+   * Rejects if a write fails.
    */
-  async close(tableId: number): Promise<number[]> {
-    const partitions = this.#partitions.map.all;
-    const mayHaveRows = await Promise.all(
-      partitions.map(async (partition) => {
-        const closing = this.#open.get(partition) ?? this.#begin(partition);
-        closing.tableIds.push(tableId);
-        return (await closing.withRows).includes(tableId);
-      }),
-    );
-    return partitions.filter((_, i) => mayHaveRows[i]);
+  async close(tableId: number): Promise<TokenRange[]> {
+    const ranges = await forEachPartition(this.#partitions, Infinity, async (partition, now) => {
+      const name = `${partition} ${now.map.depthOf(partition)}`;
+      const closing = this.#open.get(name) ?? this.#begin(now, partition, name);
+      closing.tableIds.push(tableId);
+      return (await closing.withRows).includes(tableId) ? [now.map.rangeOf(partition)] : [];
+    });
+    return [...ranges.values()].flat();
   }
 
-  #begin(partition: number): Closing {
+  #begin(partitions: Partitions, partition: number, name: string): Closing {
     const tableIds: number[] = [];
     const write = async (): Promise<readonly number[]> => {
-      this.#open.delete(partition);
+      this.#open.delete(name);
       const command = encodeCommand({ kind: "close", tableIds });
-      return readTableIds(new ByteReader(await this.#partitions.write(partition, command, {})));
+      return readTableIds(new ByteReader(await partitions.write(partition, command, {})));
     };
     const withRows = (this.#last.get(partition) ?? Promise.resolve()).then(write, write);
     const closing = { tableIds, withRows };
-    this.#open.set(partition, closing);
+    this.#open.set(name, closing);
     this.#last.set(partition, withRows);
     return closing;
   }

@@ -7,9 +7,9 @@
  * rejects the old table before a new one serves requests under its name (F1). Before even that, the table's backups
  * are completed (B11).
  */
-import { forEachBounded } from "../../core/async/for-each-bounded.js";
-import type { PartitionId } from "../../core/ids.js";
 import { Semaphore } from "../../core/async/semaphore.js";
+import type { TokenRange } from "../../core/partition-map.js";
+import { forEachPartition } from "../../replication/partitions.js";
 import { rangesOfTable } from "../records/derived-key.js";
 import { rangeOfTableLock } from "../records/table-lock.js";
 import { sweepRanges } from "../tables/range-sweep.js";
@@ -68,14 +68,16 @@ export class TableSweeper implements Job<SweepTask> {
     if (withRows.length === 0) return;
     // The lock comes last, because it must outlast the items (F2).
     const ranges = [...rangesOfTable(table.id, table.hasDerivedData), rangeOfTableLock(table.id)];
-    await forEachBounded(withRows, PARTITION_CONCURRENCY, (partition) =>
-      this.#sweeps.take(() => sweepRanges(partitions, partition, ranges, attempt.step)),
-    );
+    await forEachPartition(partitions, PARTITION_CONCURRENCY, async (partition, now) => {
+      const { firstToken } = now.map.rangeOf(partition);
+      if (withRows.some((tokens) => tokens.firstToken <= firstToken && firstToken <= tokens.lastToken))
+        await this.#sweeps.take(() => sweepRanges(now, partition, ranges, attempt.step));
+    });
     await tables.forget(table);
   }
 
-  /** Closes the table and releases its name. Resolves to the partitions that may still have its rows. */
-  async #close(table: DeletedTable, attempt: Attempt): Promise<PartitionId[]> {
+  /** Closes the table and releases its name. Resolves to the tokens of the partitions that may still have its rows. */
+  async #close(table: DeletedTable, attempt: Attempt): Promise<TokenRange[]> {
     await finishLastBackups(this.#context, table.id, attempt);
     if (!this.#context.tables.awaitsSweep(table)) return [];
     const withRows = await this.#closer.close(table.id);

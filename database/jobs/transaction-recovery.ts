@@ -40,7 +40,7 @@ export class TransactionRecovery implements Job<PrepareTask> {
 
   constructor(options: TransactionRecoveryOptions) {
     this.#options = options;
-    this.#participants = new ParticipantClient(options.partitions);
+    this.#participants = new ParticipantClient(options.partitions.anyDepth);
   }
 
   find(): readonly PrepareTask[] {

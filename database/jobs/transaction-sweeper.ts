@@ -44,7 +44,7 @@ export class TransactionSweeper implements Job {
   constructor({ partitions, local, time }: Pick<JobContext, "partitions" | "local" | "time">) {
     this.#time = time;
     this.#local = local;
-    this.#participants = new ParticipantClient(partitions);
+    this.#participants = new ParticipantClient(partitions.anyDepth);
   }
 
   find(): readonly Task[] {

@@ -3,7 +3,7 @@ import type { Account } from "../../access/identities/account.js";
 import type { Permission } from "../../access/permission.js";
 import type { Clock } from "../../core/clock.js";
 import type { Epoch } from "../../core/ids.js";
-import type { Partitions } from "../../replication/partitions.js";
+import type { PartitionRouter } from "../../replication/partitions.js";
 import type { TimeSlice } from "../../replication/time-slice.js";
 import type { BackupServices } from "../backup/backup-services.js";
 import type { Capacity } from "../capacity/capacity.js";
@@ -43,7 +43,7 @@ export interface OperationPermission extends Permission {
 
 /** Services shared by all operations. */
 export interface Services {
-  readonly partitions: Partitions;
+  readonly partitions: PartitionRouter;
   readonly localReads: LocalReads;
   readonly tables: Tables;
   readonly statistics: TableStatistics;

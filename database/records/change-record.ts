@@ -12,13 +12,14 @@ import { asBuffer } from "../../core/bytes.js";
 import { encodePosition, POSITION_BYTES, type Position } from "../../core/position.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { Effect } from "../../replication/machine.js";
-import type { KeyRange } from "./record-key.js";
+import { type KeyRange, ITEM_TOKEN_AT } from "./record-key.js";
 
 const SECOND_BYTES = 5;
 const POSITION_AT = 1 + SECOND_BYTES;
 const NUMBER_AT = POSITION_AT + POSITION_BYTES;
 const PART_AT = NUMBER_AT + 2;
 const ITEM_KEY_AT = PART_AT + 1;
+export const CHANGE_TOKEN_AT = ITEM_KEY_AT + ITEM_TOKEN_AT;
 
 export const CLOCK_KEY: Uint8Array = Buffer.from([RecordKind.meta, ...Buffer.from("second", "latin1")]);
 

@@ -37,8 +37,9 @@ const ITEM_TAIL_AT = 5;
 const PRIMARY_KEY_AT = 9;
 const INDEX_AT = 5;
 /** Offset after the kind, table id, and index or stream id. */
-const TOKEN_AT = 7;
+export const GLOBAL_INDEX_TOKEN_AT = 7;
 const SECOND_AT = 7;
+export const EXPIRY_TOKEN_AT = SECOND_AT + 5;
 const POINT_AT = 7;
 const OUTBOX_ROW_AT = 1 + POSITION_BYTES;
 
@@ -104,7 +105,7 @@ export function addressOfGlobalIndexKey(key: Uint8Array, sortCount: number): Glo
 
 /** Returns a global index row's token, which determines its partition. */
 export function tokenOfGlobalIndexKey(key: Uint8Array): number {
-  return new KeyReader(key.subarray(TOKEN_AT)).uint32();
+  return new KeyReader(key.subarray(GLOBAL_INDEX_TOKEN_AT)).uint32();
 }
 
 /**

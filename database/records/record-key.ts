@@ -13,11 +13,13 @@
  */
 import { RecordKind } from "../../core/record-kind.js";
 import { KeyReader, KeyWriter } from "../../core/items/key-encoding.js";
-import { prefixEnd } from "../../core/bytes.js";
+import { prefixEnd, asBuffer } from "../../core/bytes.js";
 
 /** Reserved local index id for item collection sizes. Real indexes are numbered from 1. */
 const COLLECTION_INDEX = 0;
 const INDEX_AT = 5;
+export const ITEM_TOKEN_AT = 5;
+export const LOCAL_INDEX_TOKEN_AT = 6;
 const STATISTICS_NAME = Buffer.from("statistics/", "latin1");
 const LOAD_NAME = Buffer.from("load/", "latin1");
 
@@ -60,6 +62,15 @@ export function addressOfItemKey(key: Uint8Array): ItemAddress {
 /** Returns the table id of an item key without decoding the rest. */
 export function tableIdOfItemKey(key: Uint8Array): number {
   return ((key[1]! << 24) | (key[2]! << 16) | (key[3]! << 8) | key[4]!) >>> 0;
+}
+
+export function tokenOfItemKey(key: Uint8Array): number {
+  return asBuffer(key).readUInt32BE(ITEM_TOKEN_AT);
+}
+
+/** Returns 0 for an item or the size of a collection. */
+export function localIndexOfKey(key: Uint8Array): number {
+  return key[0] === RecordKind.localIndex ? key[INDEX_AT]! : 0;
 }
 
 /** Returns an item key's token, and the bytes after it, which identify the item within the token. */

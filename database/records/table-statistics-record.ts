@@ -139,6 +139,22 @@ export function changedTableRecord(
   return changed;
 }
 
+/**
+ * Returns the record without a row of `bytes` that has left the partition, or undefined if the record does not count it. After
+ * an unsafe recovery, an index may have rows that its record lacks.
+ */
+export function withoutRow(
+  record: Uint8Array | undefined,
+  indexId: number,
+  bytes: number,
+): Uint8Array | undefined {
+  if (record === undefined || isClosedTable(record)) return undefined;
+  const indexCount = Math.floor((record.length - statsAt(record)) / STATS_BYTES) - 1;
+  const stats = readTableStats(record, indexCount)[indexId];
+  if (stats === undefined || stats.count === 0 || stats.bytes < bytes) return undefined;
+  return changedTableRecord(record, indexCount, [{ indexId, count: -1, bytes: -bytes }]);
+}
+
 function statsAt(record: Uint8Array | undefined): number {
   return record?.[0] === ATTACHED ? LIST_AT + 2 * record[LIST_AT - 1]! : 1;
 }

@@ -3,7 +3,7 @@ import { CoveyError, isTransient } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
 import type { CachedPartitions } from "../../replication/local-partitions.js";
 import type { CachedView, PartitionView } from "../../replication/machine.js";
-import type { Partitions, ReadOptions } from "../../replication/partitions.js";
+import { type PartitionRouter, type ReadOptions, followSplits } from "../../replication/partitions.js";
 import type { TimeSlice } from "../../replication/time-slice.js";
 import { encodeReadRequest, type GetRequest, type PageRequest } from "../commands/read-request.js";
 import { decodePage, type FoundItem, type Page } from "../commands/read-result.js";
@@ -15,12 +15,12 @@ import { readCachedPage, readPage } from "./page-read.js";
 const READ_HERE = new Uint8Array(0);
 
 export class LocalReads {
-  readonly #partitions: Partitions;
+  readonly #partitions: PartitionRouter;
   readonly #local: CachedPartitions;
   readonly #tables: TableLookup;
   readonly #slice: TimeSlice;
 
-  constructor(partitions: Partitions, local: CachedPartitions, tables: TableLookup, slice: TimeSlice) {
+  constructor(partitions: PartitionRouter, local: CachedPartitions, tables: TableLookup, slice: TimeSlice) {
     this.#slice = slice;
     this.#partitions = partitions;
     this.#local = local;
@@ -56,17 +56,16 @@ export class LocalReads {
     );
   }
 
-  /** Reads a page from any eligible replica. Throws the same errors as `Partitions.read`. */
-  async page(partition: PartitionId, request: PageRequest, options: ReadOptions): Promise<Page> {
+  /** Reads a page of the rows with one token from any eligible replica. Throws the same errors as `PartitionRouter.read`. */
+  async page(token: number, request: PageRequest, options: ReadOptions): Promise<Page> {
     let page: Page | undefined;
     const readHere = async (view: PartitionView): Promise<Uint8Array> => {
       page = await readPage(request, view, this.#tables, this.#slice);
       return READ_HERE;
     };
-    const result = await this.#partitions.read(partition, encodeReadRequest(request), {
-      ...options,
-      readHere,
-    });
+    const result = await followSplits(this.#partitions, (now) =>
+      now.read(now.map.of(token), encodeReadRequest(request), { ...options, readHere }),
+    );
     return result === READ_HERE ? page! : decodePage(result);
   }
 

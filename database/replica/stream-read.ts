@@ -1,6 +1,8 @@
 /** Reads the records of a stream that a replica has applied (X14). */
 import { keyAfter } from "../../core/bytes.js";
-import type { PartitionView } from "../../replication/machine.js";
+import { CoveyError } from "../../core/errors.js";
+import { firstDepthOf } from "../../core/partition-map.js";
+import type { PartitionView, PartitionRange } from "../../replication/machine.js";
 import type { Position } from "../../core/position.js";
 import type {
   StreamPage,
@@ -18,6 +20,7 @@ import {
   pointAfter,
   STREAM_START,
   type StreamPoint,
+  STREAM_END,
 } from "../records/stream-record.js";
 import { readDerivedList, refuseClosedTable } from "../records/table-statistics-record.js";
 
@@ -31,13 +34,14 @@ const BATCH_ROWS_MAX = 2048;
 const INDEX_END = 2 ** 48;
 
 export async function readStreamPage(request: StreamPageRequest, view: PartitionView): Promise<StreamPage> {
-  const { tableId, streamId, from } = request;
+  const { tableId, streamId, depth } = request;
+  const from = within(request.from, boundsOfShard(view.range, depth));
   // To avoid missing records, read in this order: whether the stream is still being fed, the records, then the trim
   // point.
   const list = readDerivedList(await view.get(statisticsKey(tableId)));
   const isFed = list === undefined || list.numbers.includes(streamId);
   const page = new StreamPageBuilder(request);
-  const { lt } = rangeOfStream(tableId, streamId, from);
+  const { lt } = rangeOfStream(tableId, streamId, from, boundsOfShard(view.range, depth).end);
   let { gte } = rangeOfStream(tableId, streamId, from);
   let isAtEnd = false;
   while (!page.isFull && !isAtEnd) {
@@ -49,8 +53,40 @@ export async function readStreamPage(request: StreamPageRequest, view: Partition
   }
   const trimmedTo = await trimmedToOf(tableId, streamId, view);
   refuseClosedTable(await view.get(statisticsKey(tableId)));
-  const records = page.records.filter(({ point }) => comparePoints(point, trimmedTo) >= 0);
-  return { isFed, trimmedTo, isAtEnd: isAtEnd && !page.isFull, records };
+  // The partition may have been sealed during the scan.
+  const { end } = boundsOfShard(view.range, depth);
+  const records = page.records.filter(
+    ({ point }) => comparePoints(point, trimmedTo) >= 0 && comparePoints(point, end) < 0,
+  );
+  return {
+    isFed,
+    trimmedTo: within(trimmedTo, { start: STREAM_START, end }),
+    isAtEnd: isAtEnd && !page.isFull,
+    records,
+  };
+}
+
+interface ShardBounds {
+  readonly start: StreamPoint;
+  readonly end: StreamPoint;
+}
+
+/** Returns the seals between which a shard's records lie (L12). Throws CoveyError if this replica has not reached the first. */
+function boundsOfShard(range: PartitionRange, depth = 0): ShardBounds {
+  if (depth > range.depth) throw new CoveyError("ServiceUnavailable", "this replica has not split yet");
+  // A child has none of its parent's records.
+  const start =
+    depth > firstDepthOf(range.foundingCount, range.partition) ? range.seals[depth - 1] : undefined;
+  const end = range.seals[depth];
+  return {
+    start: start === undefined ? STREAM_START : { position: start, number: 0 },
+    end: end === undefined ? STREAM_END : { position: end, number: 0 },
+  };
+}
+
+function within(point: StreamPoint, { start, end }: ShardBounds): StreamPoint {
+  if (comparePoints(point, start) < 0) return start;
+  return comparePoints(point, end) > 0 ? end : point;
 }
 
 class StreamPageBuilder {
@@ -97,13 +133,14 @@ class StreamPageBuilder {
 }
 
 export async function readStreamPlace(
-  { tableId, streamId, timeMs }: StreamTimeRequest,
+  { tableId, streamId, timeMs, depth }: StreamTimeRequest,
   view: PartitionView,
 ): Promise<StreamSeekResult> {
   const { point } = await findRecordAt(view, tableId, streamId, timeMs ?? Infinity);
   const trimmedTo = await trimmedToOf(tableId, streamId, view);
   refuseClosedTable(await view.get(statisticsKey(tableId)));
-  return { point, trimmedTo };
+  const { start, end } = boundsOfShard(view.range, depth);
+  return { point: within(point, { start, end }), trimmedTo: within(trimmedTo, { start: STREAM_START, end }) };
 }
 
 export async function trimmedToOf(

@@ -4,6 +4,7 @@
  * docs/protocol.md.
  */
 import { bytesToMapKey } from "../../core/bytes.js";
+import type { PartitionId } from "../../core/ids.js";
 import { TransactionBudget } from "../../core/items/work-budget.js";
 import { reached } from "../../core/reached.js";
 import type { Effect, Evaluation, WriteContext } from "../../replication/machine.js";
@@ -113,8 +114,9 @@ export class TransactionWrite {
   prepare(command: PrepareCommand): Evaluation {
     const { hash, attempt, decider, isDecider, actions, operationId } = command;
     const record = this.#record;
+    // Only the decider stores the commit, but both halves keep it when the decider splits (L5).
+    if (record?.kind === "committed") return resultOnly(committedResult(record, hash));
     if (isDecider) {
-      if (record?.kind === "committed") return resultOnly(committedResult(record, hash));
       const refusal = this.#draft.get(refusalKey(operationId));
       reached("a prepare finds that its retry was refused", refusal !== undefined);
       if (refusal !== undefined)
@@ -122,12 +124,11 @@ export class TransactionWrite {
       const fence = this.#fenceOf(attempt);
       if (fence && isFenced(attempt, fence)) return resultOnly({ kind: "fenced", fence });
     }
-    // Detect another request using the same token. All attempts of a request use the same decider, and only the decider
-    // stores the commit, so a commit stored here or a different decider cannot be ours.
-    const isOther = record?.kind === "committed" || (record !== undefined && record.decider !== decider);
-    if (isOther) return resultOnly({ kind: "mismatch" });
-    if (record?.kind === "prepared" && !sameAttempt(record.attempt, attempt))
-      return resultOnly({ kind: "inProgress", attempt: record.attempt });
+    // Detect another request using the same token. The deciders of one request's attempts come from one founding partition.
+    const { foundingCount } = this.#context.range;
+    if (record !== undefined && record.decider % foundingCount !== decider % foundingCount)
+      return resultOnly({ kind: "mismatch" });
+    if (record !== undefined && !sameAttempt(record.attempt, attempt)) return inProgress(record, decider);
     const results = this.#evaluate(actions, "none", record?.kind === "prepared");
     if (results === undefined) return TOO_EARLY;
     reached("a prepare arrives twice", record?.kind === "prepared");
@@ -225,7 +226,7 @@ export class TransactionWrite {
     const record = this.#record;
     if (record?.kind === "committed") return resultOnly(record);
     if (record?.kind === "prepared" && !sameAttempt(record.attempt, attempt))
-      return resultOnly({ kind: "inProgress", attempt: record.attempt });
+      return inProgress(record, this.#context.range.partition);
     const timeMs = this.#context.agreedMs();
     if (timeMs === undefined) return TOO_EARLY;
     const effects: Effect[] = record === undefined ? [] : [...this.#dropped(record)];
@@ -358,6 +359,10 @@ function locksOf({ items }: PreparedRecord): readonly Uint8Array[] {
 
 function committedResult(record: CommittedRecord, hash: Uint8Array): TransactionResult {
   return Buffer.compare(record.hash, hash) === 0 ? record : { kind: "mismatch" };
+}
+
+function inProgress({ attempt, decider }: PreparedRecord, assumedDecider: PartitionId): Evaluation {
+  return resultOnly({ kind: "inProgress", attempt, ...(decider !== assumedDecider && { decider }) });
 }
 
 function isPositive(result: Uint8Array): boolean {

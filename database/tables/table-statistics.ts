@@ -7,7 +7,12 @@ import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import type { LocalPartitions } from "../../replication/local-partitions.js";
-import { forEachPartition, type Partitions } from "../../replication/partitions.js";
+import {
+  forEachPartition,
+  type PartitionRouter,
+  MovedError,
+  type Partitions,
+} from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
 import { decodeStats } from "../commands/read-result.js";
 import type { ItemStats } from "../records/table-statistics-record.js";
@@ -26,18 +31,18 @@ interface Sums {
 }
 
 export class TableStatistics {
-  readonly #partitions: Partitions;
+  readonly #partitions: PartitionRouter;
   readonly #local: LocalPartitions;
   readonly #clock: Clock;
   readonly #sums = new BoundedMap<number, Sums>(TABLES_MAX);
 
-  constructor(partitions: Partitions, local: LocalPartitions, clock: Clock) {
+  constructor(partitions: PartitionRouter, local: LocalPartitions, clock: Clock) {
     this.#local = local;
     this.#partitions = partitions;
     this.#clock = clock;
   }
 
-  /** Returns the stats keyed by index id, with 0 for the table. Partitions that cannot be read count as empty. */
+  /** Returns the stats keyed by index id, with 0 for the table. PartitionRouter that cannot be read count as empty. */
   async of(table: TableDefinition): Promise<ReadonlyMap<number, ItemStats>> {
     // The sums of a CREATING table are not cached, because they would still be shown once it is ACTIVE.
     if (table.isLoading === true || this.#hasAllPartitions()) return await this.#sum(table);
@@ -57,7 +62,9 @@ export class TableStatistics {
   }
 
   #hasAllPartitions(): boolean {
-    return this.#partitions.map.all.every((partition) => this.#local.localPartition(partition) !== undefined);
+    return this.#partitions.current.map.all.every(
+      (partition) => this.#local.localPartition(partition) !== undefined,
+    );
   }
 
   async #sum(table: TableDefinition): Promise<ReadonlyMap<number, ItemStats>> {
@@ -76,8 +83,8 @@ export class TableStatistics {
   /** Sends `request` to every partition. Its result has one entry for each of `numbers`. */
   async #sumShares(request: Uint8Array, numbers: readonly number[]): Promise<ReadonlyMap<number, ItemStats>> {
     const sums = numbers.map(() => ({ count: 0, bytes: 0 }));
-    await forEachPartition(this.#partitions, PARTITION_CONCURRENCY, async (partition) => {
-      const share = await this.#share(partition, request);
+    await forEachPartition(this.#partitions, PARTITION_CONCURRENCY, async (partition, now) => {
+      const share = await this.#share(now, partition, request);
       share.forEach(({ count, bytes }, i) => {
         sums[i]!.count += count;
         sums[i]!.bytes += bytes;
@@ -90,11 +97,15 @@ export class TableStatistics {
    * Reads one partition's stats, or returns an empty list if the read fails. The stats are only an estimate, and
    * DescribeTable must not fail because a partition is unreachable.
    */
-  async #share(partition: number, request: Uint8Array): Promise<readonly ItemStats[]> {
+  async #share(
+    partitions: Partitions,
+    partition: number,
+    request: Uint8Array,
+  ): Promise<readonly ItemStats[]> {
     try {
-      return decodeStats(await this.#partitions.read(partition, request, { consistency: "eventual" }));
+      return decodeStats(await partitions.read(partition, request, { consistency: "eventual" }));
     } catch (error) {
-      if (error instanceof CoveyError) return [];
+      if (error instanceof CoveyError && !(error instanceof MovedError)) return [];
       throw error;
     }
   }

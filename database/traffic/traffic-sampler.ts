@@ -6,7 +6,7 @@ import type { Clock } from "../../core/clock.js";
 import type { PartitionId } from "../../core/ids.js";
 import type { AttributeValue, Item } from "../../core/items/attribute-value.js";
 import type { Random } from "../../core/random.js";
-import type { Partitions } from "../../replication/partitions.js";
+import type { PartitionRouter } from "../../replication/partitions.js";
 import { schemaOf } from "../tables/query-range.js";
 import { isGlobalIndex, type TableDefinition, type TableIndex } from "../tables/table-definition.js";
 import { SpaceSaving } from "./space-saving.js";
@@ -56,7 +56,7 @@ class Window {
 export class TrafficSampler {
   /** The exact number of accesses since the node started, indexed by partition. */
   readonly accesses: number[] = [];
-  readonly #partitions: Pick<Partitions, "map">;
+  readonly #partitions: Pick<PartitionRouter, "current">;
   readonly #clock: Clock;
   readonly #random: Random;
   #current: Window;
@@ -65,9 +65,9 @@ export class TrafficSampler {
   #countdown = 1;
   #weight = 1;
 
-  constructor(partitions: Pick<Partitions, "map">, clock: Clock, random: Random) {
+  constructor(partitions: Pick<PartitionRouter, "current">, clock: Clock, random: Random) {
     this.#partitions = partitions;
-    for (const partition of partitions.map.all) this.accesses[partition] = 0;
+    for (const partition of partitions.current.map.all) this.accesses[partition] = 0;
     this.#clock = clock;
     this.#random = random;
     this.#current = new Window(clock.monotonicMs());
@@ -76,7 +76,7 @@ export class TrafficSampler {
 
   /** Counts an access to one item. `item` is the item or its key, and has been checked against the table. */
   countItem(access: Access, table: TableDefinition, token: number, item: Item): void {
-    const partition = this.#partitions.map.of(token);
+    const partition = this.#partitions.current.map.of(token);
     if (this.#isSampled(partition))
       this.#sample(access, table, undefined, partition, [item[table.key.partition.name]!]);
   }
@@ -88,7 +88,7 @@ export class TrafficSampler {
     token: number,
     key: readonly AttributeValue[],
   ): void {
-    const partition = this.#partitions.map.of(token);
+    const partition = this.#partitions.current.map.of(token);
     if (this.#isSampled(partition)) this.#sample("reads", table, index, partition, key);
   }
 
@@ -136,6 +136,7 @@ export class TrafficSampler {
   }
 
   #isSampled(partition: PartitionId): boolean {
+    while (this.accesses.length <= partition) this.accesses.push(0);
     this.accesses[partition]!++;
     return --this.#countdown === 0;
   }

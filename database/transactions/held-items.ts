@@ -4,17 +4,17 @@
  */
 import { CoveyError } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
-import type { Partitions } from "../../replication/partitions.js";
+import { type Partitions, followSplits, type PartitionRouter } from "../../replication/partitions.js";
 import type { Clauses } from "../commands/clauses.js";
 import { encodeReadRequest } from "../commands/read-request.js";
 import type { FoundItem } from "../commands/read-result.js";
 import { decodeSeenItems, type SeenItem } from "../commands/transaction-read.js";
+import { tokenOfItemKey } from "../records/record-key.js";
 import { sameAttempt, type Lock } from "../records/transaction-record.js";
 import type { CallOptions, ParticipantClient } from "./participant-client.js";
 
 /** A read of items in one partition. */
 export interface ItemsRead {
-  readonly partition: PartitionId;
   readonly keys: readonly Uint8Array[];
   readonly clauses: Clauses;
 }
@@ -31,10 +31,10 @@ const ROUNDS_MAX = 20;
 const TRANSACTION_ROUNDS_MAX = 4;
 
 export class ItemReader {
-  readonly #partitions: Partitions;
+  readonly #partitions: PartitionRouter;
   readonly #participants: ParticipantClient;
 
-  constructor(partitions: Partitions, participants: ParticipantClient) {
+  constructor(partitions: PartitionRouter, participants: ParticipantClient) {
     this.#partitions = partitions;
     this.#participants = participants;
   }
@@ -45,10 +45,12 @@ export class ItemReader {
    * CoveyError.
    */
   async read(
-    { partition, keys, clauses }: ItemsRead,
+    partitions: Partitions,
+    { keys, clauses }: ItemsRead,
     options: CallOptions,
     showsItems = true,
   ): Promise<(FoundItem | undefined)[]> {
+    const partition = partitions.map.of(tokenOfItemKey(keys[0]!));
     const found = new Array<FoundItem | undefined>(keys.length);
     /** Positions still to be read, mapped to the lock seen in the previous round. */
     let left = new Map<number, Lock | undefined>(keys.map((_, i) => [i, undefined]));
@@ -57,7 +59,8 @@ export class ItemReader {
         throw new CoveyError("ServiceUnavailable", "successive transactions keep an item locked");
       const positions = [...left.keys()].sort((a, b) => a - b);
       const seen = await this.#inspect(
-        { partition, clauses, keys: positions.map((i) => keys[i]!) },
+        partitions,
+        { clauses, keys: positions.map((i) => keys[i]!) },
         options,
         showsItems,
       );
@@ -80,15 +83,20 @@ export class ItemReader {
    * Reads a consistent snapshot of the items. Each read must have exactly one key, and results are in the order of
    * `reads`. If the items' DynamoDB sizes add up to more than `sizeMax`, only the sizes are fetched. Throws CoveyError.
    */
-  async readSnapshot(
+  readSnapshot(reads: readonly ItemsRead[], sizeMax: number, options: CallOptions): Promise<SnapshotResult> {
+    return followSplits(this.#partitions, (now) => this.#readSnapshot(now, reads, sizeMax, options));
+  }
+
+  async #readSnapshot(
+    partitions: Partitions,
     reads: readonly ItemsRead[],
     sizeMax: number,
     options: CallOptions,
   ): Promise<SnapshotResult> {
     for (let round = 1; ; round++) {
-      const first = await Promise.all(reads.map((read) => this.#inspect(read, options, false)));
+      const first = await Promise.all(reads.map((read) => this.#inspect(partitions, read, options, false)));
       const fits = first.flat().reduce((sum, { item }) => sum + (item?.size ?? 0), 0) <= sizeMax;
-      const second = await Promise.all(reads.map((read) => this.#inspect(read, options, fits)));
+      const second = await Promise.all(reads.map((read) => this.#inspect(partitions, read, options, fits)));
       const steady = first.map((items, i) => items.map((item, j) => isSame(item, second[i]![j]!)));
       if (steady.flat().every(Boolean))
         return { items: second.map((items) => items.map(({ item }) => item)) };
@@ -97,13 +105,17 @@ export class ItemReader {
   }
 
   async #inspect(
-    { partition, keys, clauses }: ItemsRead,
+    partitions: Partitions,
+    { keys, clauses }: ItemsRead,
     options: CallOptions,
     showsItems: boolean,
   ): Promise<readonly SeenItem[]> {
     const request = encodeReadRequest({ kind: "inspect", keys, clauses, showsItems });
     return decodeSeenItems(
-      await this.#partitions.read(partition, request, { ...options, consistency: "strong" }),
+      await partitions.read(partitions.map.of(tokenOfItemKey(keys[0]!)), request, {
+        ...options,
+        consistency: "strong",
+      }),
     );
   }
 

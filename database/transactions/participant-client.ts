@@ -3,7 +3,7 @@
  * the job that recovers abandoned transactions.
  */
 import type { LogIndex, PartitionId } from "../../core/ids.js";
-import type { Partitions, WriteOptions } from "../../replication/partitions.js";
+import type { PartitionRequests, WriteOptions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
 import { encodeTransaction, type TransactionCommand } from "../commands/transaction-command.js";
 import { decodeTransactionResult, type TransactionResult } from "../commands/transaction-result.js";
@@ -29,11 +29,14 @@ export type Settled =
   | ({ readonly kind: "committed"; readonly hash: Uint8Array } & Commit)
   | { readonly kind: "canceled" };
 
-/** All methods are safe to retry, and throw CoveyError if a partition does not reply in time. */
+/**
+ * All methods are safe to retry, and throw CoveyError if a partition does not reply in time. A prepare never outlives a seal
+ * (L8), and both halves keep decisions (L5). So whatever follows a prepare may be sent at any depth.
+ */
 export class ParticipantClient {
-  readonly #partitions: Partitions;
+  readonly #partitions: PartitionRequests;
 
-  constructor(partitions: Partitions) {
+  constructor(partitions: PartitionRequests) {
     this.#partitions = partitions;
   }
 

@@ -5,6 +5,12 @@
  */
 import { CoveyError, errorForRetriedWrite, unknownOutcome } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
+import {
+  followSplits,
+  MovedError,
+  type PartitionRouter,
+  type Partitions,
+} from "../../replication/partitions.js";
 import type { RequestContext } from "../database.js";
 import type { TransactionAction } from "../commands/transaction-command.js";
 import {
@@ -13,6 +19,7 @@ import {
   withoutItems,
   type TransactionResult,
 } from "../commands/transaction-result.js";
+import { tokenOfItemKey } from "../records/record-key.js";
 import {
   sameAttempt,
   type Attempt,
@@ -21,7 +28,7 @@ import {
   type PrepareLocation,
 } from "../records/transaction-record.js";
 import type { Attempts } from "./attempts.js";
-import type { CallOptions, ParticipantClient, Settled } from "./participant-client.js";
+import { type CallOptions, type Settled, ParticipantClient } from "./participant-client.js";
 
 export interface TransactionRequest {
   /** Distinguishes retries from new transactions, even across operation ids (T11). */
@@ -30,12 +37,7 @@ export interface TransactionRequest {
   readonly operationId: string;
   /** Hash of the whole request. */
   readonly hash: Uint8Array;
-  readonly actions: readonly PlacedAction[];
-}
-
-export interface PlacedAction {
-  readonly partition: PartitionId;
-  readonly action: TransactionAction;
+  readonly actions: readonly TransactionAction[];
 }
 
 export interface TransactionOutcome {
@@ -51,36 +53,54 @@ interface Part {
   readonly positions: readonly number[];
 }
 
+/** Where the actions go, as of one map. */
+interface Placement {
+  readonly parts: readonly Part[];
+  readonly decider: PartitionId;
+  /** Sends the steps that depend on the map. */
+  readonly placed: ParticipantClient;
+}
+
 type PrepareResult = TransactionResult | { readonly kind: "failed"; readonly error: CoveyError };
+
+type InProgress = Extract<TransactionResult, { kind: "inProgress" }>;
 
 const ROUNDS_MAX = 5;
 
 export class TransactionCoordinator {
+  readonly #partitions: PartitionRouter;
   readonly #participants: ParticipantClient;
   readonly #request: TransactionRequest;
   readonly #context: RequestContext;
   readonly #options: CallOptions;
   readonly #attempts: Attempts;
-  readonly #parts: readonly Part[];
-  readonly #decider: PartitionId;
+  #placement: Placement;
   readonly #ownAttempts: Attempt[] = [];
 
   constructor(
     request: TransactionRequest,
     context: RequestContext,
     coordinator: {
-      readonly participants: ParticipantClient;
+      readonly partitions: PartitionRouter;
       readonly attempts: Attempts;
     },
   ) {
-    this.#participants = coordinator.participants;
+    this.#partitions = coordinator.partitions;
+    this.#participants = new ParticipantClient(coordinator.partitions.anyDepth);
     this.#attempts = coordinator.attempts;
     this.#request = request;
     this.#context = context;
     const { deadlineMs, session, trace } = context;
     this.#options = { deadlineMs, session, trace };
-    this.#parts = partsOf(request.actions);
-    this.#decider = request.actions[0]!.partition;
+    this.#placement = placementOf(request.actions, coordinator.partitions.current);
+  }
+
+  get #parts(): readonly Part[] {
+    return this.#placement.parts;
+  }
+
+  get #decider(): PartitionId {
+    return this.#placement.decider;
   }
 
   /** Whether the transaction needs two-phase commit. Otherwise it is a single entry (T1). */
@@ -94,26 +114,27 @@ export class TransactionCoordinator {
    * committing (T13).
    */
   async run(claim?: Promise<void>): Promise<TransactionOutcome> {
-    if (this.#parts.length === 1) return await this.#runSinglePartition();
     for (let round = 0; round < ROUNDS_MAX; round++) {
-      const outcome = await this.#runTwoPhase(claim);
+      const outcome = await followSplits(this.#partitions, (now) => {
+        this.#placement = placementOf(this.#request.actions, now);
+        return this.isTwoPhase ? this.#runTwoPhase(claim) : this.#runSinglePartition();
+      });
       if (outcome !== undefined) return outcome;
     }
     if (this.#context.retry !== true) throw inProgress();
     throw unknownOutcome(this.#decider, "an earlier attempt of the transaction may still be in progress");
   }
 
-  /** Runs a single-partition transaction as one entry (T1). */
-  async #runSinglePartition(): Promise<TransactionOutcome> {
+  /** Runs a single-partition transaction as one entry (T1). Returns `undefined` if the caller should try again. */
+  async #runSinglePartition(): Promise<TransactionOutcome | undefined> {
     const { token, hash, actions } = this.#request;
     const command = { kind: "transaction", step: "transact", token, hash } as const;
-    const result = await this.#participants.send(
-      this.#decider,
-      { ...command, actions: actions.map(({ action }) => action) },
-      this.#context,
-    );
+    const result = await this.#placement.placed.send(this.#decider, { ...command, actions }, this.#context);
     switch (result.kind) {
       case "evaluated":
+        // After a split, an earlier attempt that is still on its way would take two phases, and not find this refusal (L5).
+        if (!result.isGranted && this.#context.retry === true && maySpanPartitions(actions))
+          return await this.#refuse([result], this.#attempts.next());
         return { isCommitted: result.isGranted, results: result.results };
       case "committed":
         return await this.#committedBefore(result);
@@ -139,7 +160,11 @@ export class TransactionCoordinator {
       const clock = Math.max(...results.map((result) => result.clock));
       const decided = await this.#decide(attempt, places, clock);
       if (decided !== undefined) {
-        await this.#finish(attempt, decided);
+        await this.#finish(
+          attempt,
+          decided,
+          this.#parts.filter(({ partition }) => partition !== this.#decider),
+        );
         return { isCommitted: true, results: this.#inOrder(results) };
       }
     }
@@ -163,7 +188,7 @@ export class TransactionCoordinator {
     const { token, hash, operationId } = this.#request;
     const decider = this.#decider;
     try {
-      return await this.#participants.send(
+      return await this.#placement.placed.send(
         partition,
         {
           kind: "transaction",
@@ -217,15 +242,18 @@ export class TransactionCoordinator {
     return result.kind === "committed" ? result : undefined;
   }
 
-  /** Waits until all other partitions have applied their parts (T7). */
-  async #finish(attempt: Attempt, { places, second }: Commit): Promise<void> {
+  /** Waits until the partitions have applied their parts (T7). Each of `parts` has at least the actions that were prepared there. */
+  async #finish(
+    attempt: Attempt,
+    { places, second }: Commit,
+    parts: readonly Omit<Part, "positions">[],
+  ): Promise<void> {
     const { token } = this.#request;
-    const others = places.filter(({ partition }) => partition !== this.#decider);
-    const finished = others.map((place) =>
+    const finished = parts.map(({ partition, actions }) =>
       this.#participants.finish(
-        { ...place, second },
+        { ...places.find((place) => place.partition === partition)!, second },
         { token, attempt },
-        this.#keysAt(place.partition),
+        actions.map(({ write }) => write.key),
         this.#options,
       ),
     );
@@ -240,11 +268,13 @@ export class TransactionCoordinator {
     if (fence !== undefined) this.#attempts.skipPast(fence);
     const before = results.find((result) => result.kind === "committed");
     if (before !== undefined) return await this.#committedBefore(before);
+    for (const result of results)
+      if (result.kind === "failed" && result.error instanceof MovedError) throw result.error;
     if (results.some(({ kind }) => kind === "mismatch")) throw mismatch();
     const refused = results.find((result) => result.kind === "refused");
     if (refused !== undefined) return { isCommitted: false, results: decodeReasons(refused.reasons) };
     const other = results.find((result) => result.kind === "inProgress");
-    if (other !== undefined) return await this.#settleOtherAttempt(other.attempt);
+    if (other !== undefined) return await this.#settleOtherAttempt(other);
     if (results.some((result) => result.kind === "evaluated" && !result.isGranted))
       return await this.#refuse(results, attempt);
     const failed = results.find((result) => result.kind === "failed");
@@ -268,14 +298,14 @@ export class TransactionCoordinator {
     if (this.#context.retry !== true && isHeard) return { isCommitted: false, results };
     const reasons = encodeReasons(withoutItems(results));
     const noted = await this.#orUnknown(
-      this.#participants.send(
+      this.#placement.placed.send(
         this.#decider,
         { kind: "transaction", step: "refuse", token, operationId, attempt, reasons },
         this.#options,
       ),
     );
     if (noted.kind === "committed") return await this.#committedBefore(noted);
-    if (noted.kind === "inProgress") return await this.#settleOtherAttempt(noted.attempt);
+    if (noted.kind === "inProgress") return await this.#settleOtherAttempt(noted);
     return { isCommitted: false, results };
   }
 
@@ -288,7 +318,9 @@ export class TransactionCoordinator {
     if (Buffer.compare(hash, this.#request.hash) !== 0) throw mismatch();
     // Send `finish` even if every partition is done, because the replies give eventual reads the log index to wait for
     // (R37).
-    if (attempt !== undefined) await this.#finish(attempt, commit);
+    // That attempt may have had another map, so its own places count (L5).
+    const parts = commit.places.map(({ partition }) => ({ partition, actions: this.#request.actions }));
+    if (attempt !== undefined) await this.#finish(attempt, commit, parts);
     return { isCommitted: true, results: undefined };
   }
 
@@ -297,12 +329,15 @@ export class TransactionCoordinator {
    * attempt is abandoned: either this request is a retry, or it made the attempt itself and could not drop it. An
    * abandoned attempt is canceled unless it has already committed.
    */
-  async #settleOtherAttempt(attempt: Attempt): Promise<TransactionOutcome | undefined> {
+  async #settleOtherAttempt({
+    attempt,
+    decider = this.#decider,
+  }: InProgress): Promise<TransactionOutcome | undefined> {
     const isAbandoned =
       this.#context.retry === true || this.#ownAttempts.some((own) => sameAttempt(own, attempt));
     if (!isAbandoned) throw inProgress();
     const other = { token: this.#request.token, attempt };
-    const settled = await this.#orUnknown(this.#participants.settle(this.#decider, other, this.#options));
+    const settled = await this.#orUnknown(this.#participants.settle(decider, other, this.#options));
     if (settled.kind === "committed") return await this.#committedBefore({ ...settled, attempt });
     await this.#orUnknown(
       Promise.all(
@@ -348,7 +383,7 @@ export class TransactionCoordinator {
     try {
       return await work;
     } catch (error) {
-      if (!(error instanceof CoveyError)) throw error;
+      if (!(error instanceof CoveyError) || error instanceof MovedError) throw error;
       throw unknownOutcome(this.#decider, `the transaction could not be completed in time: ${error.message}`);
     }
   }
@@ -356,15 +391,21 @@ export class TransactionCoordinator {
 
 const NO_RESULT = new Uint8Array(0);
 
-function partsOf(actions: readonly PlacedAction[]): readonly Part[] {
-  const parts = new Map<PartitionId, { actions: TransactionAction[]; positions: number[] }>();
-  for (const [position, { partition, action }] of actions.entries()) {
-    const part = parts.get(partition) ?? { actions: [], positions: [] };
-    parts.set(partition, part);
+function placementOf(actions: readonly TransactionAction[], partitions: Partitions): Placement {
+  const byPartition = new Map<PartitionId, { actions: TransactionAction[]; positions: number[] }>();
+  for (const [position, action] of actions.entries()) {
+    const partition = partitions.map.of(tokenOfItemKey(action.write.key));
+    const part = byPartition.get(partition) ?? { actions: [], positions: [] };
+    byPartition.set(partition, part);
     part.actions.push(action);
     part.positions.push(position);
   }
-  return Array.from(parts, ([partition, part]) => ({ partition, ...part }));
+  const parts = Array.from(byPartition, ([partition, part]) => ({ partition, ...part }));
+  return { parts, decider: parts[0]!.partition, placed: new ParticipantClient(partitions) };
+}
+
+function maySpanPartitions(actions: readonly TransactionAction[]): boolean {
+  return new Set(actions.map(({ write }) => tokenOfItemKey(write.key))).size > 1;
 }
 
 function isGranted(result: PrepareResult): result is Extract<TransactionResult, { kind: "evaluated" }> {

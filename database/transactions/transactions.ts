@@ -6,24 +6,29 @@ import { createHash } from "node:crypto";
 import type { PartitionId } from "../../core/ids.js";
 import { tokenOf } from "../../core/token.js";
 import { CoveyError, errorForRetriedWrite } from "../../core/errors.js";
-import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
+import {
+  REPEATABLE,
+  type PartitionRouter,
+  followSplits,
+  type Partitions,
+} from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
-import type { ClaimCommand } from "../commands/transaction-command.js";
+import type { ClaimCommand, TransactionAction } from "../commands/transaction-command.js";
 import type { RequestContext } from "../database.js";
-import { tableIdOfItemKey } from "../records/record-key.js";
+import { tableIdOfItemKey, tokenOfItemKey } from "../records/record-key.js";
 import { HASH_BYTES } from "../records/transaction-record.js";
 import { Attempts, type CoordinatorStart } from "./attempts.js";
 import { ItemReader } from "./held-items.js";
-import { ParticipantClient } from "./participant-client.js";
+import { ParticipantClient, type CallOptions } from "./participant-client.js";
 import {
   mismatch,
   TransactionCoordinator,
-  type PlacedAction,
   type TransactionOutcome,
+  type TransactionRequest,
 } from "./transaction-coordinator.js";
 
 export interface TransactionsOptions {
-  readonly partitions: Partitions;
+  readonly partitions: PartitionRouter;
   /** Identifies this node and its current run, so that attempt ids are not reused after a restart (T9). */
   readonly coordinator: CoordinatorStart;
   /** Returns a random UUID string. */
@@ -33,7 +38,6 @@ export interface TransactionsOptions {
 export class Transactions {
   readonly items: ItemReader;
   readonly #options: TransactionsOptions;
-  readonly #participants: ParticipantClient;
   readonly #background = new Set<Promise<unknown>>();
   readonly #attempts: Attempts;
 
@@ -41,8 +45,7 @@ export class Transactions {
     const { partitions, coordinator } = options;
     this.#options = options;
     this.#attempts = new Attempts(coordinator);
-    this.#participants = new ParticipantClient(partitions);
-    this.items = new ItemReader(partitions, this.#participants);
+    this.items = new ItemReader(partitions, new ParticipantClient(partitions.anyDepth));
   }
 
   /** Waits for the token claims that are still in flight. */
@@ -55,7 +58,7 @@ export class Transactions {
    * the same. Throws CoveyError.
    */
   async write(
-    actions: readonly PlacedAction[],
+    actions: readonly TransactionAction[],
     { clientToken, request }: { readonly clientToken: string | undefined; readonly request: unknown },
     context: RequestContext,
   ): Promise<TransactionOutcome> {
@@ -67,7 +70,7 @@ export class Transactions {
         ? `operation without a token of its client: ${operationId}`
         : scopedToken(clientToken, context);
     const hash = createHash("sha256").update(JSON.stringify(request)).digest().subarray(0, HASH_BYTES);
-    const tableIds = [...new Set(actions.map(({ action }) => tableIdOfItemKey(action.write.key)))];
+    const tableIds = [...new Set(actions.map(({ write }) => tableIdOfItemKey(write.key)))];
     // Include the hash and table ids, so that a stored refusal is not returned for a different request with the same
     // id, or for a new table with the same name (F4).
     const refusalId = `${operationId}/${hash.toString("base64")}/${tableIds.join()}`;
@@ -75,7 +78,7 @@ export class Transactions {
       { token, operationId: refusalId, hash, actions },
       context,
       {
-        participants: this.#participants,
+        partitions: this.#options.partitions,
         attempts: this.#attempts,
       },
     );
@@ -87,8 +90,7 @@ export class Transactions {
     }
     // A single-partition transaction cannot be rolled back, so check who owns the token first. Reading the claim is
     // faster than waiting for it to be written.
-    if (await this.#isClaimed({ token, hash, decider: actions[0]!.partition }, context))
-      return await transaction.run();
+    if (await this.#isClaimed({ token, hash, actions }, context)) return await transaction.run();
     const claim = this.#claim({ token, hash, tableIds }, context).catch((error: unknown) => {
       // Ignore a failed claim. The transaction is already in flight, so the client must get its outcome.
       if (!(error instanceof CoveyError)) throw error;
@@ -99,38 +101,48 @@ export class Transactions {
 
   /** Whether a transaction with this client token has committed (T11). Throws CoveyError. */
   async hasCommitted(
-    actions: readonly PlacedAction[],
+    actions: readonly TransactionAction[],
     clientToken: string | undefined,
     context: RequestContext,
   ): Promise<boolean> {
     if (clientToken === undefined) return false;
     const { deadlineMs, trace } = context;
     const token = scopedToken(clientToken, context);
-    const record = await this.#participants.readRecord(actions[0]!.partition, token, { deadlineMs, trace });
+    return await this.#isCommitted(token, actions, { deadlineMs, trace });
+  }
+
+  async #isCommitted(
+    token: string,
+    actions: readonly TransactionAction[],
+    options: CallOptions,
+  ): Promise<boolean> {
+    const record = await followSplits(this.#options.partitions, (now) =>
+      new ParticipantClient(now).readRecord(
+        now.map.of(tokenOfItemKey(actions[0]!.write.key)),
+        token,
+        options,
+      ),
+    );
     return record?.kind === "committed";
   }
 
   /** Returns true if the token is known to belong to this request. Throws if it belongs to another request (T13). */
   async #isClaimed(
-    {
-      token,
-      hash,
-      decider,
-    }: { readonly token: string; readonly hash: Uint8Array; readonly decider: PartitionId },
+    { token, hash, actions }: Omit<TransactionRequest, "operationId">,
     { deadlineMs, trace, retry }: RequestContext,
   ): Promise<boolean> {
     const request = encodeReadRequest({ kind: "claim", token });
     const options = { consistency: "strong", deadlineMs, trace } as const;
-    const known = await this.#options.partitions
-      .read(this.#partitionOf(token), request, options)
-      .catch((error: unknown) => {
-        throw retry === true && error instanceof CoveyError ? errorForRetriedWrite(error) : error;
-      });
+    const known = await followSplits(this.#options.partitions, (now) =>
+      now.read(keeperOf(token, now), request, options),
+    ).catch((error: unknown) => {
+      throw retry === true && error instanceof CoveyError ? errorForRetriedWrite(error) : error;
+    });
     if (known.length === 0) return false;
     if (Buffer.compare(known, hash) === 0) return true;
     // Another request owns the token, but this one may have committed anyway. If the decider has a commit record, that
     // takes precedence (T11).
-    if ((await this.#participants.readRecord(decider, token, options))?.kind === "committed") return true;
+    if (await this.#isCommitted(token, actions, options)) return true;
     throw mismatch();
   }
 
@@ -144,18 +156,21 @@ export class Transactions {
   ): Promise<void> {
     const command = { kind: "transaction", step: "claim", ...claim } as const;
     const options = { ...REPEATABLE, deadlineMs, trace };
-    const { kind } = await this.#participants.send(this.#partitionOf(claim.token), command, options);
+    const { kind } = await followSplits(this.#options.partitions, (now) =>
+      new ParticipantClient(now).send(keeperOf(claim.token, now), command, options),
+    );
     if (kind === "mismatch") throw mismatch();
-  }
-
-  #partitionOf(token: string): PartitionId {
-    return this.#options.partitions.map.of(tokenOf(Buffer.from(token)));
   }
 
   #inBackground(work: Promise<unknown>): void {
     this.#background.add(work);
     void work.finally(() => this.#background.delete(work)).catch(() => undefined);
   }
+}
+
+/** Returns the partition that keeps the token's claim (T13). */
+function keeperOf(token: string, { map }: Partitions): PartitionId {
+  return map.of(tokenOf(Buffer.from(token)));
 }
 
 function scopedToken(clientToken: string, { clientScope = "" }: RequestContext): string {

@@ -2,6 +2,7 @@
 import type { Identities } from "../../access/identities/identities.js";
 import { isKeySession, type Caller } from "../../access/principal.js";
 import type { Refused } from "../../cluster/changes/refusal.js";
+import { needsSplit } from "../../cluster/changes/split-plan.js";
 import type { ChangeOutcome } from "../../cluster/changes/topology-change.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import { CoveyError, validationError } from "../../core/errors.js";
@@ -18,6 +19,8 @@ import { LIVE, type ParsedInput, type RouteName, type RouteOutput } from "./api/
 
 const RESEAL_STEP_MS = 1_000;
 const STORE_WAIT_MS = 30_000;
+/** A warning names at most this many tables. */
+const NAMED_MAX = 5;
 
 /** A handler's return type. The metrics handler returns an encoded buffer, which concurrent scrapes can share. */
 type Result<Name extends RouteName> = Name extends "metrics" ? Buffer : RouteOutput<Name>;
@@ -116,8 +119,16 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     drain: ({ timeoutMs }) => services.drain.begin(timeoutMs),
     undrain: () => services.drain.end(),
     drainMember: (input) => monitor().drainMember(input),
-    // `covey dev` has one replica by design, and cannot add the nodes that the warnings would ask for.
-    topology: () => ({ ...topology().view(), ...(services.dev && { warnings: [] }) }),
+    topology: () => {
+      const view = topology().view();
+      const staying = view.members.filter(({ state }) => state !== "leaving");
+      return {
+        ...view,
+        needsSplit: view.split === undefined && needsSplit(staying.length, view.partitions.length),
+        // `covey dev` has one replica by design, and cannot add the nodes that the warnings would ask for.
+        ...(services.dev && { warnings: [] }),
+      };
+    },
     plan: async (change) => {
       const plan = await topology().plan(change);
       if (plan.kind === "refused") throw conflict(plan);
@@ -127,6 +138,16 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     commit: async ({ planId, basedOn, ...change }) =>
       epochOf(await topology().commit(change, planId === undefined ? { basedOn: basedOn! } : { planId })),
     cancel: async () => epochOf(await topology().cancel()),
+    planSplit: async () => {
+      const plan = await topology().planSplit(await monitor().freeBytes());
+      if (plan.kind === "refused") throw conflict(plan);
+      const { basedOn, from, to, bytes, diskBytes, durationMs } = plan;
+      const warnings = streamWarnings(monitor().tablesWithStreams());
+      return { basedOn, from, to, bytes, diskBytes, durationMs, warnings };
+    },
+    startSplit: async ({ basedOn }) =>
+      epochOf(await topology().startSplit(basedOn, await monitor().freeBytes())),
+    cancelSplit: async () => epochOf(await topology().cancelSplit()),
     finishUpgrade: async ({ version }) => epochOf(await topology().finishUpgrade(version)),
     planRecovery: async ({ lost }) => {
       const plan = await topology().planRecovery(lost);
@@ -177,6 +198,14 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
     reset: async () => ({ tablesDeleted: await dev().reset() }),
     advanceTime: async ({ milliseconds }) => ({ aheadMs: await dev().advanceTime(milliseconds) }),
   };
+}
+
+function streamWarnings(tables: readonly string[]): string[] {
+  if (tables.length === 0) return [];
+  const names = tables.slice(0, NAMED_MAX).join(", ") + (tables.length > NAMED_MAX ? ", …" : "");
+  return [
+    `Upgrade the readers of the streams of ${names} first. The StreamConsumer and the sinks of release 0.1.0 take a split for the end of the stream.`,
+  ];
 }
 
 function readinessOf(...problems: readonly string[]): RouteOutput<"readiness"> {

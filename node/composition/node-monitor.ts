@@ -1,5 +1,6 @@
 /** Builds the cluster monitor, and this node's responses to the polls of all monitors. */
 import { totalmem } from "node:os";
+import { SYSTEM_PARTITION } from "../../core/ids.js";
 import type { Member } from "../../gossip/wire/member.js";
 import { keptHints } from "../../replication/kept-hints.js";
 import type { Transport } from "../../replication/transport.js";
@@ -92,6 +93,7 @@ class OwnReport implements Own {
         cpuCores,
         memoryBytesMax: this.#memoryBytesMax,
         diskBytes: this.#disk.diskBytes,
+        diskBytesAvailable: this.#disk.diskBytesAvailable,
         diskProblem: this.#diskProblem(),
         clockStepMs: Math.round(services.database.time.stepMs),
         openFilesMax,
@@ -160,7 +162,7 @@ class OwnReport implements Own {
   #led() {
     const { replication } = this.#options.services;
     return [...replication.replicas()].filter(
-      ({ partition, consensus }) => consensus.isLeading && partition !== replication.systemPartition,
+      ({ partition, consensus }) => consensus.isLeading && partition !== SYSTEM_PARTITION,
     );
   }
 

@@ -1,5 +1,5 @@
 /** Reports the state of the node and its cluster to clients (for routing), operators (/status) and gossip. */
-import type { NodeId, PartitionId } from "../../core/ids.js";
+import { SYSTEM_PARTITION, type NodeId, type PartitionId } from "../../core/ids.js";
 import { isLive, type Member } from "../../gossip/wire/member.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import type { Topology } from "../../ring/topology.js";
@@ -32,6 +32,14 @@ export class NodeStatus implements ClusterView {
 
   get epoch(): number {
     return this.#options.topology()?.epoch ?? 0;
+  }
+
+  get partitionCount(): number {
+    return this.#options.topology()?.partitionCount ?? 0;
+  }
+
+  get foundingCount(): number {
+    return this.#options.topology()?.foundingCount ?? 0;
   }
 
   /** The not-ready reason, or "" if the node is ready. */
@@ -89,8 +97,10 @@ export class NodeStatus implements ClusterView {
   /** Returns the body of /status on the admin port. */
   report(): RouteOutput<"status"> {
     const replication = this.#options.replication();
+    // The admin API lists the system group after the last partition.
+    const systemNumber = this.#options.topology()?.partitionCount ?? 0;
     const partitions = [...(replication?.replicas() ?? [])].map((replica) => ({
-      partition: replica.partition,
+      partition: replica.partition === SYSTEM_PARTITION ? systemNumber : replica.partition,
       leader: replica.consensus.leader,
       leading: replica.consensus.isLeading,
       lastIndex: replica.consensus.lastIndex,

@@ -36,7 +36,7 @@ export async function createContext(
   directory: DataDirectory,
 ): Promise<{ readonly context: ProcessContext; readonly storeFilesMax: number }> {
   const limit = openFilesLimit();
-  const partitions = directory.cluster?.partitionCount ?? config.partitions;
+  const partitions = directory.families?.partitionCount ?? config.partitions;
   const { storeFilesMax, ...connections } = shareOpenFiles(limit, { ...config, partitions });
   logger.info({ limit, storeFilesMax, ...connections }, "open file limits set");
   // `covey dev` prints its own warning.

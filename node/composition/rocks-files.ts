@@ -4,6 +4,7 @@ import { systemFileSync } from "../../storage/directory/file-sync.js";
 import { openRocksStore } from "../../storage/rocks/open-rocks-store.js";
 import type { RocksStore } from "../../storage/rocks/rocks-store.js";
 import type { StoreStats } from "../../storage/rocks/store-stats.js";
+import type { Families } from "../../storage/store.js";
 import { LatencyHistogram } from "../metrics/latency-histogram.js";
 import type { StoreFiles } from "../runtime/platform.js";
 import type { ProcessContext } from "./process-context.js";
@@ -28,11 +29,11 @@ export class RocksFiles implements StoreFiles {
     return await this.#store?.stats();
   }
 
-  async open(partitionCount: number, onFailure: (cause: unknown) => void): Promise<RocksStore> {
+  async open(families: Families, onFailure: (cause: unknown) => void): Promise<RocksStore> {
     const { directory, config, clock } = this.#context;
     return (this.#store = await openRocksStore({
       directory: directory.storePath,
-      partitionCount,
+      ...families,
       clock,
       durability: config.durability,
       ballastBytes: config.ballastBytes,

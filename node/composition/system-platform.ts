@@ -13,6 +13,7 @@ import { smallFile } from "../../storage/directory/data-directory.js";
 import { ScratchFolder } from "../../storage/directory/scratch-folder.js";
 import { coreContention } from "../core-contention.js";
 import type { MemoryShare } from "../memory/memory-share.js";
+import { lackOfFiles, openFilesLimit } from "../open-files.js";
 import { PeerTransport } from "../peer/peer-transport.js";
 import type { Platform } from "../runtime/platform.js";
 import { LAZY_FORMATS } from "./lazy-formats.js";
@@ -57,6 +58,11 @@ export function systemPlatform(
       const { blocks, bsize } = await statfs(directory.path);
       return blocks * bsize;
     },
+    freeDiskBytes: async () => {
+      const { bavail, bsize } = await statfs(directory.path);
+      return bavail * bsize;
+    },
+    obstacleToGrowth: (partitions) => lackOfFiles(openFilesLimit(), partitions),
     openBackup: () => ({
       objects: objectStoreOf(config),
       compression: THREADED_COMPRESSION,

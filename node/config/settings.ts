@@ -5,8 +5,9 @@
 import { z } from "zod";
 import { DEFAULT_BACKGROUND_PERCENT } from "../../core/background.js";
 import { ACCOUNT_ID_PATTERN, DEFAULT_ARN_SCOPE, REGION_PATTERN, type ArnScope } from "../../core/ids.js";
+import { PARTITIONS_MAX } from "../../core/partition-map.js";
 import { INDEX_MODES } from "../../database/tables/indexes-tag.js";
-import { PARTITIONS_MAX, partitionsFor } from "../../ring/partition-count.js";
+import { partitionsFor } from "../../ring/partition-count.js";
 import { HOST_PATTERN } from "../known-hosts.js";
 import { isOrigin } from "../page-guard.js";
 import { backupSettings } from "./backup-settings.js";
@@ -126,9 +127,9 @@ const cluster = {
       kind: "integer",
       placeholder: "number",
       expected: "a power of two from 1 to 1024",
-      summary: "Number of partitions of a new cluster; cannot be changed later",
+      summary: "Number of partitions of a new cluster; only `covey split` changes it later",
       defaultText: "8 for one node, 64 for up to 8, 128 for up to 16, and so on, counting all `cores`",
-      cost: "More partitions spread load and recovery more evenly over many nodes, but cost memory and open files on each node, and each stream has one shard per partition. A cluster can grow to about a third as many nodes as it has partitions; see [Choose the number of partitions](operations.md#choose-the-number-of-partitions).",
+      cost: "More partitions spread load and recovery more evenly over many nodes, but cost memory and open files on each node, and each stream has one shard per partition. A cluster needs about three partitions per node, and can double their number while it runs, but never lower it; see [Choose the number of partitions](operations.md#choose-the-number-of-partitions).",
     },
   ),
   replicationFactor: optionalCount({

@@ -6,10 +6,12 @@ import type { Session } from "../../replication/partitions.js";
 type Written = covey.v1.Written.$Properties;
 
 export class CallSession implements Session {
+  readonly partitionCount: number | undefined;
   readonly #before: ReadonlyMap<PartitionId, LogIndex> | undefined;
   readonly #written = new Map<PartitionId, LogIndex>();
 
-  constructor(before: readonly Written[]) {
+  constructor(before: readonly Written[], partitionCount: number | undefined) {
+    this.partitionCount = partitionCount;
     if (before.length > 0) this.#before = new Map(before.map(({ partition, index }) => [partition!, index!]));
   }
 

@@ -4,6 +4,8 @@
  */
 import type { handleUnaryCall } from "@grpc/grpc-js";
 import { CoveyError } from "../../core/errors.js";
+import type { PartitionId } from "../../core/ids.js";
+import { PartitionMap, tokensOf } from "../../core/partition-map.js";
 import { covey } from "../../proto/generated/covey.js";
 import { clusterService } from "../../proto/services.js";
 import type { ClusterView, NodeView, TopologyView } from "./cluster-view.js";
@@ -25,7 +27,7 @@ export function createClusterService(cluster: ClusterView): GrpcService {
     callback,
   ) => {
     const view = cluster.topology();
-    if (view) callback(null, { topology: topologyMessage(view) });
+    if (view) callback(null, { topology: topologyMessage(view, cluster.foundingCount) });
     else
       callback(
         serviceError(new CoveyError("ServiceUnavailable", "this node does not belong to a cluster yet")),
@@ -41,16 +43,23 @@ export function createClusterService(cluster: ClusterView): GrpcService {
   };
 }
 
-function topologyMessage(topology: TopologyView): covey.v1.Topology.$Properties {
+function topologyMessage(topology: TopologyView, foundingCount: number): covey.v1.Topology.$Properties {
   return {
     clusterId: topology.clusterId,
     epoch: topology.epoch,
     nodes: topology.nodes.map(nodeMessage),
-    partitions: topology.partitions.map(({ replicas, leader }) => ({
-      replicaNodeIds: [...replicas],
-      leaderNodeId: leader ?? "",
-    })),
+    partitions: equalRanges(PartitionMap.of(foundingCount, topology.partitions.length)).map((number) => {
+      const { replicas, leader } = topology.partitions[number]!;
+      return { number, replicaNodeIds: [...replicas], leaderNodeId: leader ?? "" };
+    }),
   };
+}
+
+/** Cuts the tokens into ranges as small as the smallest partition, and returns the partition of each (L13). */
+function equalRanges(map: PartitionMap): PartitionId[] {
+  // Partition 0 splits first, so none is deeper.
+  const length = map.foundingCount * 2 ** map.depthOf(0);
+  return Array.from({ length }, (_, i) => map.of(tokensOf(length, i, 0).firstToken));
 }
 
 function nodeMessage(node: NodeView): covey.v1.Node.$Properties {

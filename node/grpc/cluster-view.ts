@@ -5,6 +5,9 @@ export interface ClusterView {
   readonly nodeId: NodeId;
   /** The current topology epoch, or 0 if there is no topology yet. */
   readonly epoch: Epoch;
+  /** The number of partitions now, and before the first split. Both are 0 if there is no topology yet. */
+  readonly partitionCount: number;
+  readonly foundingCount: number;
   /**
    * Returns the partition's leader, as far as this node knows. Must be cheap, because it runs for every routed call.
    */

@@ -7,6 +7,7 @@ import { backoffMs } from "../../core/async/backoff.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, type ErrorCode } from "../../core/errors.js";
 import {
+  endedShardIterator,
   partitionOfIterator,
   renewedShardIterator,
 } from "../../database/operations/streams/shard-iterator.js";
@@ -16,6 +17,7 @@ import type { MemoryShare } from "../memory/memory-share.js";
 import { authOf } from "./grpc-gate.js";
 import { ownerOf } from "../security/auth-context.js";
 import type { CallRunner } from "./call-runner.js";
+import { ShardQueue, type ListedShard, type ShardStart } from "./shard-queue.js";
 import { serviceError } from "./status.js";
 
 type Request = covey.v1.FollowStreamRequest.$Properties;
@@ -81,7 +83,7 @@ interface Idle {
 
 interface Description {
   readonly StreamDescription: {
-    readonly Shards: readonly { readonly ShardId: string }[];
+    readonly Shards: readonly ListedShard[];
     readonly LastEvaluatedShardId?: string;
   };
 }
@@ -145,11 +147,15 @@ class Follower {
     try {
       memory.take(requestBytes);
       takenBytes = requestBytes;
-      let shards = await this.#shards();
-      counted = shards.length;
-      this.#count(counted);
-      while (shards.length > 0 && !this.#isStopped) {
-        const closed = await this.#readSome(shards);
+      const queue = new ShardQueue(this.#call.request);
+      let shards: Shard[] = [];
+      while (!this.#isStopped) {
+        shards.push(...(await this.#begin(queue)));
+        this.#count(shards.length - counted);
+        counted = shards.length;
+        if (shards.length === 0) break;
+        const closed = await this.#readUntilClosed(shards);
+        for (const { shardId } of closed) queue.finish(shardId);
         shards = shards.filter((shard) => !closed.has(shard));
       }
       if (this.#isStopped) throw new CoveyError("ServiceUnavailable", "the node is stopping");
@@ -176,43 +182,53 @@ class Follower {
     else this.#shardCounts.set(this.#owner, count);
   }
 
-  async #shards(): Promise<Shard[]> {
-    const { streamArn, positions, shardIds } = this.#call.request;
-    const known = new Map(positions?.map(({ shardId, position }) => [shardId, position]));
-    const wanted = new Set(shardIds);
+  /** Starts the shards whose turn has come. */
+  async #begin(queue: ShardQueue): Promise<Shard[]> {
+    if (queue.needsListing) {
+      const listed = await this.#list();
+      // A shard may be too old to be listed, or newer than this node's topology. This fails unless it exists.
+      for (const shardId of queue.unlisted(listed)) await this.#iteratorOf(shardId, "TRIM_HORIZON");
+      queue.add(listed);
+    }
     const shards: Shard[] = [];
-    for (const shardId of await this.#shardIds(streamArn)) {
+    for (const start of queue.takeReady()) {
       if (this.#isStopped) break;
-      if (wanted.size > 0 && !wanted.has(shardId)) continue;
-      const iterator = await this.#startOf(shardId, known.get(shardId));
-      shards.push({ shardId, iterator, isBehind: true, pauses: 0, dueMs: 0 });
+      const iterator = await this.#startOf(start);
+      shards.push({ shardId: start.shardId, iterator, isBehind: true, pauses: 0, dueMs: 0 });
     }
     return shards;
   }
 
-  async #startOf(shardId: string, position: string | null | undefined): Promise<string> {
-    if (position) return renewedShardIterator(position, this.#options.clock.wallMs());
-    const { streamArn, fromLatest } = this.#call.request;
-    const { ShardIterator } = await this.#ask<{ readonly ShardIterator: string }>("GetShardIterator", {
-      StreamArn: streamArn,
-      ShardId: shardId,
-      ShardIteratorType: fromLatest ? "LATEST" : "TRIM_HORIZON",
-    });
+  async #startOf({ shardId, position, fromLatest }: ShardStart): Promise<string> {
+    if (position !== undefined) return renewedShardIterator(position, this.#options.clock.wallMs());
+    const iterator = await this.#iteratorOf(shardId, fromLatest ? "LATEST" : "TRIM_HORIZON");
     // Send the start position, so that the client can resume after a failure without missing records.
-    if (fromLatest) await this.#send({ shardId, position: ShardIterator });
-    return ShardIterator;
+    if (fromLatest) await this.#send({ shardId, position: iterator });
+    return iterator;
   }
 
-  async #shardIds(StreamArn: string | null | undefined): Promise<readonly string[]> {
-    const ids: string[] = [];
+  async #iteratorOf(ShardId: string, ShardIteratorType: "LATEST" | "TRIM_HORIZON"): Promise<string> {
+    const input = { StreamArn: this.#call.request.streamArn, ShardId, ShardIteratorType };
+    return (await this.#ask<{ readonly ShardIterator: string }>("GetShardIterator", input)).ShardIterator;
+  }
+
+  async #list(): Promise<readonly ListedShard[]> {
+    const shards: ListedShard[] = [];
     let ExclusiveStartShardId: string | undefined;
     do {
-      const input = { StreamArn, ExclusiveStartShardId };
+      const input = { StreamArn: this.#call.request.streamArn, ExclusiveStartShardId };
       const { StreamDescription } = await this.#ask<Description>("DescribeStream", input);
-      ids.push(...StreamDescription.Shards.map(({ ShardId }) => ShardId));
+      shards.push(...StreamDescription.Shards);
       ExclusiveStartShardId = StreamDescription.LastEvaluatedShardId;
     } while (ExclusiveStartShardId !== undefined);
-    return ids;
+    return shards;
+  }
+
+  /** Reads until some shards have ended, and returns them. Returns none if the call stops first. */
+  async #readUntilClosed(shards: readonly Shard[]): Promise<ReadonlySet<Shard>> {
+    let closed: ReadonlySet<Shard> = new Set();
+    while (closed.size === 0 && !this.#isStopped) closed = await this.#readSome(shards);
+    return closed;
   }
 
   /** Reads the most overdue shards, or waits until one is due. Returns the shards that have ended. */
@@ -273,7 +289,8 @@ class Follower {
         readonly NextShardIterator?: string;
       };
       const isClosed = NextShardIterator === undefined;
-      shard.iterator = NextShardIterator ?? shard.iterator;
+      // A client that resumes must not get a parent's last page again, after the records of its children.
+      shard.iterator = NextShardIterator ?? endedShardIterator(shard.iterator, clock.wallMs());
       const { shardId, iterator: position, isBehind } = shard;
       shard.isBehind = Records.length > 0;
       if (Records.length > 0 || isClosed) {

@@ -33,7 +33,7 @@ type Stream = ServerDuplexStream<Frame, Replies>;
 
 export interface PipelineOptions {
   readonly runner: CallRunner;
-  readonly cluster: Pick<ClusterView, "nodeId" | "epoch" | "leaderOf">;
+  readonly cluster: Pick<ClusterView, "nodeId" | "epoch" | "partitionCount" | "foundingCount" | "leaderOf">;
   readonly clock: Clock;
   /** The memory account that calls and replies are charged to. */
   readonly memory: MemoryAccount;
@@ -226,7 +226,7 @@ class PipelineStream {
     // The body is a view of its frame, which may be far larger than the calls that are charged for it (W10).
     if (call.body && callBytes < call.body.buffer.byteLength / 2) call.body = Buffer.from(call.body);
     this.#inFlight++;
-    const session = new CallSession(call.written ?? []);
+    const session = new CallSession(call.written ?? [], call.partitionCount ?? undefined);
     this.#options.runner
       .run({
         ...attemptOf(call),
@@ -270,9 +270,14 @@ class PipelineStream {
     this.#inFlight--;
     this.#memory.messages.release(heldBytesOf(call));
     const partition = call.leaderOfPartition;
-    if (typeof partition === "number") {
-      const leader = this.#options.cluster.leaderOf(partition);
-      if (leader !== undefined && leader !== this.#options.cluster.nodeId) reply.leaderNodeId = leader;
+    const { cluster } = this.#options;
+    // With another count, the client may mean another partition: 0.1.0 takes positions for numbers (L18).
+    if (
+      typeof partition === "number" &&
+      (call.partitionCount ?? cluster.foundingCount) === cluster.partitionCount
+    ) {
+      const leader = cluster.leaderOf(partition);
+      if (leader !== undefined && leader !== cluster.nodeId) reply.leaderNodeId = leader;
     }
     this.#reply(reply);
   }

@@ -1,4 +1,4 @@
-/** Metrics for the topology and partition moves. */
+/** Metrics for the topology and for moves and splits. */
 import type { Registry } from "prom-client";
 import type { OwnershipState } from "../../ring/topology.js";
 import type { MoveView } from "../../cluster/topology/move-progress.js";
@@ -40,6 +40,18 @@ export function registerTopologyMetrics(
     "Above 0 while this node's name, zone, machine, partitions or replicationFactor differs from what the cluster uses.",
     unappliedSettings,
   );
+  gauge(
+    "covey_topology_partitions",
+    "Partitions of the cluster, without the system group.",
+    () => driver.topology.partitionCount,
+  );
+  gauge("covey_topology_splitting", "1 while a split is under way, else 0.", () =>
+    driver.topology.split === undefined ? 0 : 1,
+  );
+  gauge("covey_topology_partitions_to_split", "Partitions that the current split has yet to divide.", () => {
+    const { split, partitionCount } = driver.topology;
+    return split?.isCanceled === false ? split.count - partitionCount : 0;
+  });
   gauge(
     "covey_topology_partitions_moved",
     "Partitions moved by the current or last plan.",

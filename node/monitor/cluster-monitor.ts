@@ -7,6 +7,7 @@ import { CoveyError } from "../../core/errors.js";
 import type { NodeId } from "../../core/ids.js";
 import type { Inspector } from "../../database/inspector.js";
 import type { ItemStats } from "../../database/records/table-statistics-record.js";
+import { derivedDataOf, enabledStream } from "../../database/tables/derived-data.js";
 import type { Member } from "../../gossip/wire/member.js";
 import { memberOf, type Topology } from "../../ring/topology.js";
 import type { ParsedInput, RouteOutput } from "../admin/api/routes.js";
@@ -44,7 +45,7 @@ export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "replies"> 
   readonly isStarting: () => boolean;
   readonly clockOffsets: () => ReadonlyMap<NodeId, number>;
   readonly own: {
-    reading(): Omit<Reading, "accesses" | "historyMs">;
+    reading(): Omit<Reading, "accesses" | "partitionsPerRow" | "historyMs">;
     usage(): PollReply<"usage">;
     leading(): PollReply<"leading">;
     /** Resolves within `STORE_CHECK_MS`. */
@@ -86,7 +87,12 @@ export class ClusterMonitor {
     this.#poll = new PeerPoll({
       ...options,
       replies: {
-        reading: () => ({ ...own.reading(), accesses: this.#ownAccesses(), historyMs: this.#historyMs }),
+        reading: () => ({
+          ...own.reading(),
+          accesses: this.#ownAccesses(),
+          partitionsPerRow: this.#partitionsPerRow,
+          historyMs: this.#historyMs,
+        }),
         usage: () => own.usage(),
         leading: () => own.leading(),
         backup: (storeId) => own.backup(storeId),
@@ -208,6 +214,7 @@ export class ClusterMonitor {
 
   async heat({ afterMs }: ParsedInput<"heat">): Promise<RouteOutput<"heat">> {
     await this.#briefly(this.#past());
+    this.#history.setPartitionsPerRow(this.#partitionsPerRow);
     const points = this.#history.heat.filter(({ atMs }) => atMs > afterMs);
     return { stepMs: STEP_MS, partitionsPerRow: this.#partitionsPerRow, points };
   }
@@ -262,8 +269,10 @@ export class ClusterMonitor {
 
   /** Rejects with CoveyError if the table does not exist or the key does not fit it. */
   async locate({ table, key }: ParsedInput<"locate">): Promise<RouteOutput<"locate">> {
+    const { partitions } = await this.partitions();
     const place = this.#options.inspector.locate(table, key);
-    const { leader } = (await this.partitions()).partitions[place.partition]!;
+    // The partition may have split since the poll.
+    const leader = partitions[place.partition]?.leader;
     const topology = this.#options.topology();
     const replicas = topology.partitions[place.partition]!.replicas.map((nodeId) => {
       const { name, zone } = memberOf(topology, nodeId)!;
@@ -301,17 +310,32 @@ export class ClusterMonitor {
     );
   }
 
+  /** Resolves to a lookup of each node's free disk space, which is unknown if the node has not replied. */
+  async freeBytes(): Promise<(nodeId: NodeId) => number | undefined> {
+    const { readings } = await this.#readings();
+    return (nodeId) => readings.get(nodeId)?.details.diskBytesAvailable;
+  }
+
+  /** Returns the names of the tables that have a stream, in order. */
+  tablesWithStreams(): string[] {
+    const tables = this.#options.inspector
+      .tables()
+      .filter((table) => enabledStream(derivedDataOf(table)) !== undefined);
+    return tables.map(({ name }) => name).sort();
+  }
+
   get #historyMs(): number {
     return Math.round(this.#options.clock.monotonicMs() - this.#sinceMs);
   }
 
+  /** A power of two, so that it changes only once in a split. */
   get #partitionsPerRow(): number {
-    return Math.ceil(this.#options.topology().partitionCount / HEAT_ROWS_MAX);
+    return 2 ** Math.ceil(Math.log2(Math.ceil(this.#options.topology().partitionCount / HEAT_ROWS_MAX)));
   }
 
   #ownAccesses(): number[] {
-    const rows: number[] = [];
     const perRow = this.#partitionsPerRow;
+    const rows = Array<number>(Math.ceil(this.#options.topology().partitionCount / perRow)).fill(0);
     this.#options.inspector.traffic.accesses.forEach((count, partition) => {
       const row = Math.floor(partition / perRow);
       rows[row] = (rows[row] ?? 0) + count;
@@ -338,6 +362,7 @@ export class ClusterMonitor {
     const { clock, topology } = this.#options;
     const atMs = clock.wallMs();
     const { readings } = await this.#readings();
+    this.#history.setPartitionsPerRow(this.#partitionsPerRow);
     this.#history.record(atMs, topology().members, readings);
   }
 

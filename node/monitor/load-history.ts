@@ -19,6 +19,13 @@ export class LoadHistory {
   readonly #recent = new Map<NodeId, readonly Reading[]>();
   /** Each node's reading at the last point that includes it. */
   readonly #recorded = new Map<NodeId, Reading>();
+  #partitionsPerRow: number | undefined;
+
+  /** The heat map starts over if a split has changed what its rows mean. */
+  setPartitionsPerRow(count: number): void {
+    if (count !== (this.#partitionsPerRow ?? count)) this.heat = [];
+    this.#partitionsPerRow = count;
+  }
 
   /** Takes a node's newest reading, and returns the interval of its current load. */
   current(nodeId: NodeId, after: Reading): Interval {
@@ -47,7 +54,10 @@ export class LoadHistory {
     const nodes =
       intervals.length > NODES_MAX ? [] : intervals.map((one) => ({ name: one.name, ...loadOf([one]) }));
     this.load = withPoint(this.load, { atMs, total: loadOf(intervals), nodes });
-    this.heat = withPoint(this.heat, { atMs, rows: heatOf(intervals) });
+    this.heat = withPoint(this.heat, {
+      atMs,
+      rows: heatOf(intervals.filter((one) => this.#hasSameRows(one))),
+    });
     for (const known of [this.#recent, this.#recorded])
       for (const nodeId of known.keys())
         if (!members.some((member) => member.nodeId === nodeId)) known.delete(nodeId);
@@ -58,6 +68,11 @@ export class LoadHistory {
     const firstMs = this.load[0]?.atMs ?? Infinity;
     this.load = [...load.filter(({ atMs }) => atMs < firstMs), ...this.load].slice(-POINTS_MAX);
     this.heat = [...heat.filter(({ atMs }) => atMs < firstMs), ...this.heat].slice(-POINTS_MAX);
+  }
+
+  #hasSameRows({ before, after }: Interval): boolean {
+    const own = this.#partitionsPerRow;
+    return [before, after].every((reading) => (reading?.partitionsPerRow ?? own) === own);
   }
 }
 

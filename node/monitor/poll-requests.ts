@@ -21,6 +21,8 @@ const reading = z.object({
   latencies: z.array(count),
   /** Reads and writes in each row of the heat map. */
   accesses: z.array(count),
+  /** Release 0.1.0 omits it, and cannot be in a cluster where it changes. */
+  partitionsPerRow: count.optional(),
   memoryBytes: count,
   diskBytesUsed: count,
   details: api.nodeDetails,

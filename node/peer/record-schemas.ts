@@ -160,6 +160,7 @@ export const RECORDS: {
     ageMs: io.unsigned(10, wholeMs(message.ageMs)),
     afterIndex: io.unsigned(11, message.afterIndex),
     trace: io.id(12, message.trace ?? "") || undefined,
+    depth: depthOf(io.unsigned32(13, message.depth ?? 0), io.boolean(14, message.depth === undefined)),
   })),
   forwardReply: record(7, (io, message) => ({
     kind: "forwardReply",
@@ -169,6 +170,7 @@ export const RECORDS: {
     error: io.optional(4, failure, message.error),
     leader: io.id(5, message.leader),
     index: io.unsigned(6, message.index),
+    isMoved: io.boolean(7, message.isMoved ?? false) || undefined,
   })),
   digest: record(8, (io, message) => ({
     kind: "digest",
@@ -374,4 +376,9 @@ function record<T>(number: number, fields: Schema<T>): RecordSchema<T> {
 /** Rounds a duration up to whole milliseconds, so that forwarding never understates a request's age. */
 function wholeMs(ms: number): number {
   return Math.max(0, Math.ceil(ms));
+}
+
+/** Release 0.1.0 sends neither field, and assumes depth 0. */
+function depthOf(depth: number, isAnyDepth: boolean): number | undefined {
+  return isAnyDepth ? undefined : depth;
 }

@@ -5,15 +5,15 @@ import type { NodeConfig } from "../config/settings.js";
 
 /** Returns a warning for each explicit setting that differs from the cluster's value. */
 export function ignoredSettings({ name, explicit }: NodeConfig, topology: Topology): string[] {
-  const { partitionCount, replicationFactor: factor, arnScope } = topology;
+  const { foundingCount, replicationFactor: factor, arnScope } = topology;
   const { replicationFactor = factor } = explicit;
-  const fixed = { partitions: partitionCount, ...arnScope };
+  const fixed = { partitions: foundingCount, ...arnScope };
   const warnings: string[] = [];
   for (const setting of ["partitions", "region", "accountId"] as const) {
     const given = explicit[setting];
     if (given !== undefined && given !== fixed[setting])
       warnings.push(
-        `${name} runs with ${setting} = ${given}, but the cluster has ${fixed[setting]}, which cannot be changed. Correct the setting.`,
+        `${name} runs with ${setting} = ${given}, but the cluster began with ${fixed[setting]}. Correct the setting.`,
       );
   }
   if (replicationFactor !== factor)

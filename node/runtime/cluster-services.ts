@@ -3,13 +3,20 @@
  * driver, and the database on top of them.
  */
 import { randomTableKey } from "../../access/sealing/table-keyring.js";
+import { roomForTwins } from "../../cluster/changes/split-plan.js";
 import { Background } from "../../core/background.js";
 import { CoveyError } from "../../core/errors.js";
-import { ANY_REGION, type NodeId, type OperationId, type PartitionId } from "../../core/ids.js";
+import {
+  ANY_REGION,
+  type NodeId,
+  type OperationId,
+  type PartitionId,
+  SYSTEM_PARTITION,
+} from "../../core/ids.js";
 import { tokenOf } from "../../core/token.js";
 import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 import type { BackupDependencies } from "../../database/backup/backup-services.js";
-import { BARRIER } from "../../database/commands/write-command.js";
+import { BARRIER, encodeCommand } from "../../database/commands/write-command.js";
 import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
 import { createMachine } from "../../database/machine.js";
 import { ChangeRows } from "../../database/replica/change-rows.js";
@@ -20,7 +27,7 @@ import { TableCatalog } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
 import { isLive } from "../../gossip/wire/member.js";
-import { REPEATABLE } from "../../replication/partitions.js";
+import { REPEATABLE, type PartitionRouter } from "../../replication/partitions.js";
 import { ReplicationDriver } from "../../replication/replication-driver.js";
 import type { RingView } from "../../replication/catch-up/stand-ins.js";
 import { SystemGroupFollower } from "../../replication/system-group/follower.js";
@@ -41,6 +48,8 @@ import { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import { Recovery } from "../../cluster/topology/recovery.js";
 import { TopologyDriver } from "../../cluster/topology/topology-driver.js";
 import { configurationsOf } from "../../cluster/topology/topology-applier.js";
+import { decodeSealTime } from "../../database/commands/split-commands.js";
+import { familyOf } from "../../storage/store.js";
 
 /**
  * Time allowed after startup for gossip to discover all members. After that, an undiscovered member is considered dead.
@@ -49,6 +58,9 @@ const DISCOVERY_MS = 10_000;
 
 /** How long a partition has to commit a barrier. Other join requests wait meanwhile. */
 const BARRIER_MS = 5_000;
+
+/** How long a node tries to hand its leadership over before it reopens its store. */
+const HANDOVER_MS = 1_000;
 
 /** The control topic on which a node says that it has clients (S25). Its messages are empty. */
 export const CLIENTS_TOPIC = "clients";
@@ -61,6 +73,9 @@ export interface ClusterServicesOptions extends RuntimeContext {
   readonly topology: Topology;
   /** Returns true if the store may have lost synced writes (R16). */
   readonly distrusted: () => boolean;
+  readonly growStore: (partitionCount: number) => Promise<void>;
+  /** Whether the node is draining or stopping. */
+  readonly isDraining: () => boolean;
   readonly meter: TableMeter;
   /** This node's advertised DynamoDB endpoint. */
   readonly endpoint: string;
@@ -270,17 +285,17 @@ export class ClusterServices {
     const membersBehind = (version: number): string[] =>
       this.topology.topology.members
         .filter(({ nodeId }) => nodeId !== directory.nodeId)
-        .filter(({ nodeId }) => replication.appliedBy(nodeId, replication.systemPartition) < version)
+        .filter(({ nodeId }) => replication.appliedBy(nodeId, SYSTEM_PARTITION) < version)
         .map(({ name }) => name);
     this.#database = createDatabase({
-      partitions: replication,
+      partitions: this.router,
       local: replication,
       tables: this.#tables,
       lastRecovery: () => lastRecoveryOf(this.topology.topology),
       isFirstReplica: (partition) => this.#firstReplicaOf(partition) === directory.nodeId,
       capacityPeers: {
         transport,
-        keeperOf: (tableId) => this.#firstReplicaOf(replication.map.ownerOf(tableId)),
+        keeperOf: (tableId) => this.#firstReplicaOf(replication.current.map.ownerOf(tableId)),
         nodeCount: () => this.topology.topology.members.length,
       },
       expiryLeadMs: () => this.expiryLeadMs,
@@ -310,10 +325,23 @@ export class ClusterServices {
     secretLoader?.protect(this.#database.backup.stores);
   }
 
+  /** The partitions as the database uses them. */
+  get router(): PartitionRouter {
+    const { replication, topology: driver } = this;
+    return {
+      get current() {
+        return replication.current;
+      },
+      anyDepth: replication,
+      catchUp: () => driver.untilSealsActive(),
+      sealedAtMs: (child) => driver.topology.sealTimes[child - driver.topology.foundingCount] ?? Infinity,
+    };
+  }
+
   /** Returns the node that keeps the count of an operation's refused attempts, unless that is this node or cannot be asked. */
   refusalKeeperOf(id: OperationId): NodeId | undefined {
     if (this.topology.topology.clusterVersion < CLUSTER_VERSION_0_2) return undefined;
-    const keeper = this.#firstReplicaOf(this.replication.map.of(tokenOf(Buffer.from(id))));
+    const keeper = this.#firstReplicaOf(this.replication.current.map.of(tokenOf(Buffer.from(id))));
     return keeper !== undefined && this.#options.transport.isLinked(keeper) ? keeper : undefined;
   }
 
@@ -330,7 +358,7 @@ export class ClusterServices {
       schedule: { intervalMs: config.backupIntervalMs, retentionMs: config.backupRetentionMs },
       restoreTestIntervalMs: config.restoreTestIntervalMs,
       disk: {
-        approximateBytes: (partition, range) => store.approximateBytes(partition, range),
+        approximateBytes: (partition, range) => store.approximateBytes(familyOf(store, partition), range),
         backlogBytesMax: async () =>
           Math.floor(((await platform.diskBytes()) * config.backupBacklogPercent) / 100),
       },
@@ -384,13 +412,16 @@ export class ClusterServices {
         finishBytesMax: platform.tuning?.finishBytesMax,
         outboxes: {
           fullness: (itemToken, rowToken) => this.database.jobs.feed.fullness(itemToken, rowToken),
-          delivery: (itemKeys) => this.database.jobs.feed.delivery(itemKeys),
+          delivery: (partition, itemKeys) => this.database.jobs.feed.delivery(partition, itemKeys),
+          drain: (partition) => this.database.jobs.feed.drain(partition),
         },
+        replicaOf: (partition) => this.replication.localPartition(partition),
         expiryLeadMs: () => this.expiryLeadMs,
         config: topology.arnScope,
       }),
       systemMachine: new SystemMachine(),
       configurations: configurationsOf(topology),
+      hasRoomForTwin: async (bytes) => (await platform.freeDiskBytes()) >= roomForTwins(bytes),
       neighbourhood: this.#neighbourhood(),
       isLeaving: (nodeId) => this.#isLeaving(nodeId),
       isFenced: (nodeId) => fencedNodes(this.topology.topology).has(nodeId),
@@ -468,6 +499,20 @@ export class ClusterServices {
           ...REPEATABLE,
           deadlineMs: clock.monotonicMs() + BARRIER_MS,
         }),
+      sendSplitStep: async (partition, step, deadlineMs) => {
+        const command = encodeCommand({ kind: "split", ...step });
+        return decodeSealTime(
+          await this.replication.write(partition, command, { ...REPEATABLE, deadlineMs }),
+        );
+      },
+      growStore: this.#options.growStore,
+      obstacleToGrowth: this.#options.platform.obstacleToGrowth,
+      whileResigned: async (work) => {
+        // Unlike a drain, this is not announced, because it is over before gossip could spread it.
+        if (!this.#options.isDraining()) await this.replication.resign(HANDOVER_MS);
+        await work();
+        if (!this.#options.isDraining()) this.replication.resume();
+      },
       lineageChanges: () => skipLostNumbers(this.systemGroup),
       runningAs: (nodeId) =>
         this.#options.gossip.members().find((one) => one.nodeId === nodeId && isLive(one)),

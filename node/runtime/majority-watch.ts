@@ -1,6 +1,6 @@
 /** Reports that this node cannot reach the majority of some groups: in its log, and to load balancers. */
 import type { Clock } from "../../core/clock.js";
-import type { NodeId, PartitionId } from "../../core/ids.js";
+import { type NodeId, type PartitionId, SYSTEM_PARTITION } from "../../core/ids.js";
 import type { Topology } from "../../ring/topology.js";
 import type { Logger } from "../logging.js";
 
@@ -61,7 +61,7 @@ export class MajorityWatch {
   #affected() {
     const { partitionCount } = this.#options.topology();
     const groups = this.#options.withoutMajority();
-    const systemGroup = groups.includes(partitionCount);
+    const systemGroup = groups.includes(SYSTEM_PARTITION);
     return { partitions: groups.length - Number(systemGroup), partitionCount, systemGroup };
   }
 

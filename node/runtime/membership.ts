@@ -106,10 +106,10 @@ export class Membership {
           .filter(({ status }) => status.clusterId === (directory.cluster?.clusterId ?? status.clusterId))
           .map(({ nodeId }) => nodeId),
       obstacle: () => this.#bootstrap?.joinBlocker ?? "",
-      isOwn: ({ clusterId, partitionCount }) => {
+      isOwn: ({ clusterId, foundingCount }) => {
         const { cluster } = directory;
         if (cluster === undefined) return true;
-        return cluster.clusterId === clusterId && cluster.partitionCount === partitionCount;
+        return cluster.clusterId === clusterId && cluster.partitionCount === foundingCount;
       },
       onRefused: (reason) => logger.warn({ reason }, "the cluster does not admit this node"),
       onJoined: (topology) => {

@@ -191,7 +191,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   async start(ports: Ports): Promise<void> {
     // Open the store before starting gossip, because opening it may raise the boot count.
     const { cluster } = this.#directory;
-    if (cluster !== undefined) await this.#openStore(cluster.partitionCount);
+    if (cluster !== undefined) await this.#openStore();
     await this.#startGossip(ports);
     await this.#startMembership();
   }
@@ -361,8 +361,8 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
     this.#memberIds = new Set(topology.members.map(({ nodeId }) => nodeId));
   }
 
-  async #openStore(partitionCount: number): Promise<CachedStore> {
-    const store = await this.nodeStore.open(partitionCount);
+  async #openStore(): Promise<CachedStore> {
+    const store = await this.nodeStore.open();
     this.#cleanups.push(async () => {
       await this.nodeStore.stop();
       await store.close();
@@ -383,7 +383,9 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
     );
     this.#gossip!.setClusterId(clusterId);
     this.#links.refresh();
-    const store = this.#store ?? (await this.#openStore(partitionCount));
+    await this.#directory.recordFamilies(partitionCount);
+    const store = this.#store ?? (await this.#openStore());
+    await this.nodeStore.grow(partitionCount);
     // Check the store against the peers again, because gossip may have found members or addresses that were not saved
     // on disk.
     await this.nodeStore.consult(this.#storePeers());
@@ -394,6 +396,8 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
       store,
       topology,
       distrusted: () => this.nodeStore.distrusted,
+      growStore: (count) => this.nodeStore.grow(count),
+      isDraining: () => this.drain.isDraining || this.#stopping,
       meter: this.#hooks.meter,
       endpoint: this.#gossip!.self.httpAddress,
       membersWithoutStore: this.#hooks.membersWithoutStore,

@@ -16,12 +16,13 @@ import { PeerStoreTracker, type StorePeer } from "../../cluster/peer-store-track
 import { votersOf } from "../../ring/configuration.js";
 import { CachedStore } from "../../storage/cache/cached-store.js";
 import type { CacheStats, RowCache } from "../../storage/cache/row-cache.js";
-import { StoreCorruptError, StoreOutdatedError } from "../../storage/errors.js";
+import { StoreCorruptError, StoreOutdatedError, StoreFailedError } from "../../storage/errors.js";
 import { DAMAGED_TAIL } from "../../storage/directory/node-identity.js";
 import { admitStore } from "../../storage/directory/store-admission.js";
 import type { Store } from "../../storage/store.js";
 import type { OpenedStore, Platform, RuntimeContext } from "./platform.js";
 import { readStoredTopology } from "../../cluster/topology/topology-record.js";
+import { GrowingStore } from "../../storage/growing-store.js";
 
 const CHECK_MS = 1_000;
 /** How long startup waits for reachable peers to report the last state they recorded for this store. */
@@ -37,7 +38,7 @@ export interface NodeStoreOptions extends Pick<RuntimeContext, "config" | "direc
 
 export class NodeStore {
   readonly #options: NodeStoreOptions;
-  #store: Store | undefined;
+  #store: GrowingStore | undefined;
   #cache: RowCache | undefined;
   #cancel: () => void = () => undefined;
   readonly #checkOnce = singleFlight(() => this.#check().catch(this.#options.onFailure));
@@ -86,9 +87,9 @@ export class NodeStore {
    * Opens the store. If it is corrupt or belongs to another node, replaces it with an empty one. Throws `StorageError`,
    * or in `covey dev` StartError if the store has lost data.
    */
-  async open(partitionCount: number): Promise<CachedStore> {
+  async open(): Promise<CachedStore> {
     const { directory, config, logger, platform } = this.#options;
-    let store = await this.#openReadable(partitionCount);
+    let store = await this.#openReadable();
     if (store.recoveredBelowSync && !directory.isLossAccepted)
       await directory.distrust("the store lacks writes that were synced");
     if (store.hasDamagedTail && !directory.isLossAccepted) await directory.noteDamagedTail();
@@ -96,7 +97,7 @@ export class NodeStore {
       await store.close();
       const aside = await platform.storeFiles.setForeignAside();
       logger.error({ path: aside }, "moved aside a store that belongs to another node");
-      store = await this.#open(partitionCount);
+      store = await this.#open();
       await admitStore(store, directory);
     }
     if (config.isDev === true && this.distrusted) {
@@ -107,8 +108,8 @@ export class NodeStore {
         `${directory.path} has lost data (${directory.distrusted}): delete it, or run "covey accept-loss --data ${directory.path}" to continue with what is left`,
       );
     }
-    this.#store = store;
-    const cached = new CachedStore(store, { budgetBytes: config.cacheBytes, layout: CACHED_KEYS });
+    this.#store = new GrowingStore(store, () => this.#reopen());
+    const cached = new CachedStore(this.#store, { budgetBytes: config.cacheBytes, layout: CACHED_KEYS });
     this.#cache = cached.cache;
     await this.#openMemory(cached);
     if (this.distrusted)
@@ -121,6 +122,21 @@ export class NodeStore {
         `${DAMAGED_TAIL} and may have held acknowledged writes; each replica votes again after all of its peers have replied. If one of them is gone for good, stop this node and run covey accept-loss`,
       );
     return cached;
+  }
+
+  /** Gives the open store families for so many partitions (L14). Rejects like `open`, and the process must then exit. */
+  async grow(partitionCount: number): Promise<void> {
+    await this.#options.directory.recordFamilies(partitionCount);
+    await this.#store!.grow(partitionCount);
+  }
+
+  async #reopen(): Promise<Store> {
+    const store = await this.#open();
+    if (!store.recoveredBelowSync && !store.hasDamagedTail) return store;
+    // The running replicas count on what the store had. The next start makes them ask their peers.
+    const reason = "the store lacked writes when it was reopened";
+    await this.#options.directory.distrust(reason);
+    throw new StoreFailedError(new Error(reason));
   }
 
   /**
@@ -152,10 +168,10 @@ export class NodeStore {
     await this.#memory!.consult(news, CONSULT_MS);
   }
 
-  async #openReadable(partitionCount: number): Promise<OpenedStore> {
+  async #openReadable(): Promise<OpenedStore> {
     const { directory, logger, platform } = this.#options;
     try {
-      return await this.#open(partitionCount);
+      return await this.#open();
     } catch (error) {
       if (!(error instanceof StoreCorruptError)) throw error;
       logger.error({ err: error }, "replacing corrupt store with an empty one");
@@ -163,7 +179,7 @@ export class NodeStore {
       // is still trusted.
       await directory.distrust(error.message);
       await platform.storeFiles.setCorruptAside();
-      return this.#open(partitionCount);
+      return this.#open();
     }
   }
 
@@ -225,9 +241,9 @@ export class NodeStore {
     return [...this.#replication!.replicas()].map(({ consensus }) => consensus);
   }
 
-  #open(partitionCount: number): Promise<OpenedStore> {
-    const { platform, onFailure } = this.#options;
-    return platform.storeFiles.open(partitionCount, (cause) => {
+  #open(): Promise<OpenedStore> {
+    const { platform, directory, onFailure } = this.#options;
+    return platform.storeFiles.open(directory.families!, (cause) => {
       this.#cache?.stop();
       onFailure(cause);
     });

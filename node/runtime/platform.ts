@@ -15,7 +15,7 @@ import type { ReplicationSettings } from "../../replication/settings.js";
 import type { Transport } from "../../replication/transport.js";
 import type { NodeIdentity, SmallFile } from "../../storage/directory/node-identity.js";
 import type { RocksStore } from "../../storage/rocks/rocks-store.js";
-import type { Store } from "../../storage/store.js";
+import type { Store, Families } from "../../storage/store.js";
 import type { NodeConfig } from "../config/settings.js";
 import type { Logger } from "../logging.js";
 import type { GoodbyeReason } from "../peer/hello.js";
@@ -55,6 +55,9 @@ export interface Platform<T extends PeerNetwork = PeerNetwork> {
   readonly diskWatch: { readonly stalled: boolean; readonly notReadyReason: string };
   /** Resolves to the size of the file system that holds the data directory. */
   readonly diskBytes: () => Promise<number>;
+  readonly freeDiskBytes: () => Promise<number>;
+  /** Says why the process could not start again with so many partitions, if it could not. */
+  readonly obstacleToGrowth: (partitionCount: number) => string | undefined;
   /** Called once, when the node has entered its cluster. */
   readonly openBackup: () => Pick<BackupDependencies, "objects" | "compression" | "formats" | "scratch">;
   readonly tuning?: Tuning;
@@ -79,7 +82,7 @@ export type OpenedStore = Store & Pick<RocksStore, "recoveredBelowSync" | "hasDa
 /** The place in the data directory that holds the store; see `storage/directory/corrupt-store.ts`. */
 export interface StoreFiles {
   /** Creates the store if there is none. Rejects with `StorageError`. `onFailure` is called if it fails later (R15). */
-  open(partitionCount: number, onFailure: (cause: unknown) => void): Promise<OpenedStore>;
+  open(families: Families, onFailure: (cause: unknown) => void): Promise<OpenedStore>;
   setCorruptAside(): Promise<void>;
   removeCorrupt(): Promise<void>;
   /** Resolves to the path at which the other node's store is kept. */

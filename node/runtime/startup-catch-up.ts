@@ -7,7 +7,7 @@
  * because the cluster secret check depends on it (K2).
  */
 import type { Clock } from "../../core/clock.js";
-import type { LogIndex, NodeId } from "../../core/ids.js";
+import { type LogIndex, type NodeId, SYSTEM_PARTITION } from "../../core/ids.js";
 import type { PartitionReplica } from "../../replication/partition/partition-replica.js";
 import { votersOf } from "../../ring/configuration.js";
 import { memberOf, type Topology } from "../../ring/topology.js";
@@ -48,14 +48,14 @@ export class StartupCatchUp {
   }
 
   #countBehind(): number {
-    const { self, clock, isLive, isLinked, replicas, topology, followedIndex } = this.#options;
+    const { self, clock, isLive, isLinked, replicas, followedIndex } = this.#options;
     const awaitsLinks = clock.monotonicMs() - this.#startedMs < LINKS_MS;
     const matters = (peer: NodeId): boolean => isLinked(peer) || (awaitsLinks && isLive(peer));
     let behind = 0;
     for (const { partition, consensus, catchUp } of replicas()) {
       const voters = votersOf(consensus.configuration);
       const isVoter = voters.includes(self);
-      const isSystem = partition === topology().partitionCount;
+      const isSystem = partition === SYSTEM_PARTITION;
       if (!isVoter && !isSystem) continue;
       const peers = voters.filter((peer) => peer !== self && matters(peer));
       const isUnread = isSystem && followedIndex() < consensus.commitIndex;

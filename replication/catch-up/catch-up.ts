@@ -7,6 +7,7 @@
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import { compareBytes } from "../../core/bytes.js";
+import { groupName } from "../../core/errors.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { nextInteger } from "../../core/random.js";
 import { reached } from "../../core/reached.js";
@@ -40,7 +41,8 @@ import {
 } from "../log/records.js";
 import type { OperationTable } from "../log/operation-table.js";
 import { readLocks } from "../log/locks.js";
-import { restoreOperations } from "../log/restore.js";
+import type { RangeRecord } from "../log/range-record.js";
+import { readRange, restoreOperations } from "../log/restore.js";
 import { checksumOf, TransferSource, type TransferredReplica } from "./transfer-source.js";
 import { isUrgent, transferStep } from "./urgency.js";
 
@@ -73,7 +75,7 @@ interface CatchingUpReplica extends TransferredReplica {
   readonly hasLostMemory: boolean;
   quarantine(cause: unknown): void;
   beginTransfer(): void;
-  finishTransfer(applied: Applied, locks: readonly Row[]): void;
+  finishTransfer(applied: Applied, locks: readonly Row[], range: RangeRecord): void;
 }
 
 type Commit = Pick<Digest["partitions"][number], "epoch" | "commitIndex" | "commitBallot">;
@@ -499,6 +501,7 @@ export class CatchUp {
         : background.pacer("transfer", this.#closing.signal);
     await restoreOperations(store, family, this.#replica.operations, pace);
     const locks = await readLocks(store, family);
+    const range = await readRange(store, family);
     await store.write(
       [
         { family, key: APPLIED_KEY, value: encodeApplied(applied) },
@@ -512,7 +515,7 @@ export class CatchUp {
     this.#transferWanted = false;
     this.#accepted = NOTHING;
     this.#behindSinceMs = undefined;
-    this.#replica.finishTransfer(applied, locks);
+    this.#replica.finishTransfer(applied, locks, range);
     this.#finishAsking();
   }
 
@@ -526,7 +529,7 @@ export class CatchUp {
     this.#finishAsking();
     if (isCorrupt(error) && ++this.#unreadableCopies >= UNREADABLE_COPIES_MAX)
       this.#context.fail(
-        new StoreCorruptError(`the store of partition ${this.#replica.consensus.partition}`, error),
+        new StoreCorruptError(`the store of ${groupName(this.#replica.consensus.partition)}`, error),
       );
     else this.#replica.readFailed(error);
   }

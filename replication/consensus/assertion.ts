@@ -1,3 +1,5 @@
+import { groupName } from "../../core/errors.js";
+
 /**
  * Signals a broken replication invariant, which only a bug in Covey can cause. Problems that a peer or a damaged disk
  * can cause are ignored, rejected or quarantined instead.
@@ -10,6 +12,8 @@ export class FailedAssertion extends Error {
 
   /** `rule` is the id of a rule in docs/protocol.md. */
   constructor(rule: `R${number}`, problem: string, partition?: number) {
-    super(`rule ${rule} is broken${partition === undefined ? "" : ` in partition ${partition}`}: ${problem}`);
+    super(
+      `rule ${rule} is broken${partition === undefined ? "" : ` in ${groupName(partition)}`}: ${problem}`,
+    );
   }
 }

@@ -6,7 +6,7 @@
  * partition.
  */
 import type { Clock } from "../../core/clock.js";
-import type { NodeId, PartitionId } from "../../core/ids.js";
+import { type NodeId, SYSTEM_PARTITION } from "../../core/ids.js";
 import type { Accept } from "../consensus/messages.js";
 import type { PeerMessage } from "../messages.js";
 import type { Transport } from "../transport.js";
@@ -16,8 +16,6 @@ export interface CommitNoticesOptions {
   readonly clock: Clock;
   /** Maximum delay of a notice. */
   readonly waitMs: number;
-  /** Notices for this partition are sent immediately, because nodes act on its entries as soon as they apply them. */
-  readonly systemPartition: PartitionId;
 }
 
 export class CommitNotices implements Transport {
@@ -31,8 +29,9 @@ export class CommitNotices implements Transport {
   }
 
   send(to: NodeId, message: PeerMessage): void {
-    const { transport, systemPartition } = this.#options;
-    const accept = message.kind === "accept" && message.partition !== systemPartition ? message : undefined;
+    const { transport } = this.#options;
+    // The system group's notices do not wait, because nodes act on its entries as soon as they apply them.
+    const accept = message.kind === "accept" && message.partition !== SYSTEM_PARTITION ? message : undefined;
     if (accept?.entries.length === 0) return this.#hold(to, accept);
     const held = this.#held.get(to);
     if (held !== undefined && held.length > 0) {

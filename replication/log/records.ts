@@ -29,6 +29,8 @@ export const APPLIED_KEY = Uint8Array.of(LOCAL, 2);
 /** Present while a transfer is being installed, to mark the replica's data as incomplete (R16). */
 export const INSTALLING_KEY = Uint8Array.of(LOCAL, 3);
 
+/** Present while the family holds a twin instead of a replica (L2). */
+export const TWIN_KEY = Uint8Array.of(LOCAL, 4);
 export const LOG_START = Uint8Array.of(LOG);
 export const LOG_END = Uint8Array.of(LOG + 1);
 export const HINTS_START = Uint8Array.of(HINT);
@@ -152,6 +154,31 @@ export function decodeApplied(value: Uint8Array | undefined): Applied {
   if (value === undefined) return { index: 0, ballot: BALLOT_NONE };
   const reader = unseal(value, 0, "applied index");
   return { index: reader.varint(), ballot: readBallot(reader) };
+}
+
+/** The state of a twin; see `partition/twin.ts`. */
+export interface TwinRecord {
+  /** The id of the split whose begin the twin belongs to (L3). */
+  readonly begin: number;
+  readonly isComplete: boolean;
+  /** The twin has the parent's operations up to this index (L4). */
+  readonly operationsTo: LogIndex;
+  /** The last entry whose effects the twin gets. Undefined until the seal. */
+  readonly sealedAt: Applied | undefined;
+}
+
+export function encodeTwin({ begin, isComplete, operationsTo, sealedAt }: TwinRecord): Buffer {
+  const writer = new ByteWriter(96).uint32(0).varint(begin).byte(Number(isComplete)).varint(operationsTo);
+  if (sealedAt !== undefined) writeBallot(writer.varint(sealedAt.index), sealedAt.ballot);
+  return seal(writer.finish(), 0);
+}
+
+/** Throws CorruptRecordError. */
+export function decodeTwin(value: Uint8Array): TwinRecord {
+  const reader = unseal(value, 0, "twin");
+  const [begin, isComplete, operationsTo] = [reader.varint(), reader.byte() === 1, reader.varint()];
+  const sealedAt = reader.atEnd ? undefined : { index: reader.varint(), ballot: readBallot(reader) };
+  return { begin, isComplete, operationsTo, sealedAt };
 }
 
 export function withVersion(index: LogIndex, value: Uint8Array): Buffer {

@@ -2,6 +2,7 @@
 import { BALLOT_NONE, compareBallots, type Ballot } from "../../core/ballot.js";
 import type { LogIndex } from "../../core/ids.js";
 import type { Family, Reader, Row } from "../../storage/store.js";
+import { operationOf } from "../consensus/entry.js";
 import { LogTail } from "../consensus/log-tail.js";
 import type { LogEntry } from "../messages.js";
 import { readLocks } from "./locks.js";
@@ -24,8 +25,12 @@ import {
   PROMISE_KEY,
   withoutVersion,
   type Applied,
+  logKey,
+  operationsKey,
 } from "./records.js";
 import type { ReplicationSettings } from "../settings.js";
+import { decodeRange, NEVER_SPLIT, RANGE_KEY, type RangeRecord } from "./range-record.js";
+import type { KnownOperation } from "./recent-operations.js";
 
 export interface Restored {
   readonly promised: Ballot;
@@ -34,6 +39,7 @@ export interface Restored {
   readonly operations: OperationTable;
   /** The partition's lock rows. */
   readonly locks: readonly Row[];
+  readonly range: RangeRecord;
   readonly firstIndex: LogIndex;
   readonly logBytes: number;
   /** False if a transfer was interrupted. The replica then has no vote until a transfer completes (R16). */
@@ -111,6 +117,7 @@ async function restoreAll(store: Reader, family: Family, settings: ReplicationSe
     tail: tail ?? new LogTail(appliedState.index, appliedState.ballot),
     operations,
     locks: await readLocks(store, family),
+    range: await readRange(store, family),
     firstIndex,
     logBytes,
     complete: installing === undefined,
@@ -156,6 +163,7 @@ async function restoreNothing(
     tail: new LogTail(known.index, known.ballot),
     operations: new OperationTable(operationBoundsOf(settings)),
     locks: [],
+    range: NEVER_SPLIT,
     firstIndex: known.index + 1,
     logBytes: 0,
     complete: false,
@@ -253,4 +261,43 @@ export async function restoreOperations(
       for (const operation of decodeOperations(withoutVersion(value))) operations.add(operation);
     }
   }
+}
+
+/**
+ * Yields the operations of the entries after `after` up to `upTo`, in order and in batches, from the records of trimmed
+ * operations and from the log. `snapshot` must not change, or a trim could hide some.
+ */
+export async function* operationsBetween(
+  snapshot: Reader,
+  family: Family,
+  after: LogIndex,
+  upTo: LogIndex,
+): AsyncGenerator<readonly KnownOperation[]> {
+  const before = { gte: OPERATIONS_START, lt: operationsKey(after + 2), reverse: true, limit: 1 };
+  const [first] = await snapshot.scan(family, before);
+  let last = after;
+  const records = { gte: first?.key ?? before.lt, lt: operationsKey(upTo + 1), limit: 4 };
+  for await (const rows of pagesOf(snapshot, family, records))
+    for (const { value } of rows) {
+      const wanted = decodeOperations(withoutVersion(value)).filter(
+        ({ index }) => index > last && index <= upTo,
+      );
+      last = wanted.at(-1)?.index ?? last;
+      yield wanted;
+    }
+  for await (const rows of pagesOf(snapshot, family, {
+    gte: logKey(last + 1),
+    lt: logKey(upTo + 1),
+    limit: 256,
+  }))
+    yield rows.flatMap(({ key, value }) => {
+      const { index, bytes } = decodeLogEntry(key, value);
+      const operation = operationOf(bytes);
+      return operation === undefined ? [] : { ...operation, index };
+    });
+}
+
+export async function readRange(store: Reader, family: Family): Promise<RangeRecord> {
+  const stored = await store.get(family, RANGE_KEY);
+  return decodeRange(stored && withoutVersion(stored));
 }

@@ -18,6 +18,14 @@ import type { NodeContext } from "../context/node-context.js";
 import { APPLIED_KEY, encodeApplied, versionOf, withoutVersion, withVersion } from "../log/records.js";
 import { isLockKey, Locks } from "../log/locks.js";
 import type { Turn } from "../context/turn.js";
+import {
+  decodeRange,
+  isRangeKey,
+  rangeOf,
+  type PartitionRange,
+  type RangeRecord,
+} from "../log/range-record.js";
+import type { Twin } from "./twin.js";
 
 /**
  * Called when the effects up to `index` are readable from the store. `effects` are those since the last call, in
@@ -33,6 +41,11 @@ export interface AppliedStateOptions {
   /** The initial applied index. */
   readonly index: LogIndex;
   readonly locks: Locks;
+  /** The initial range. */
+  readonly range: PartitionRange;
+  readonly twin: () => Pick<Twin, "follow" | "rangeChanged">;
+  /** Called when a change of the range has become readable. */
+  readonly onRange: (before: PartitionRange) => void;
   /** Called when applied effects become readable. The list of effects is empty if `listsEffects` is false. */
   readonly onVisible: OnApplied;
   readonly listsEffects: boolean;
@@ -50,6 +63,8 @@ export interface AppliedStateOptions {
 export class AppliedState {
   readonly view: PartitionView;
   readonly cachedView: CachedView;
+  /** The range at the applied index, which may not be visible yet. */
+  range: PartitionRange;
   readonly #options: AppliedStateOptions;
   #appliedIndex: LogIndex;
   /** Invariant: all effects up to this index are readable from the store. */
@@ -63,7 +78,8 @@ export class AppliedState {
 
   constructor(options: AppliedStateOptions) {
     this.#options = options;
-    this.view = partitionView(options.context.store, options.family, options.locks);
+    this.range = options.range;
+    this.view = partitionView(options.context.store, options.family, () => this.range, options.locks);
     this.cachedView = cachedView(options.context.store.cache, options.family, options.locks);
     this.#appliedIndex = options.index;
     this.#visibleIndex = options.index;
@@ -131,6 +147,8 @@ export class AppliedState {
   /** Adds the effects of `entries`, which must not be empty, to the turn's writes. */
   apply(entries: readonly LogEntry[], commitIndex: LogIndex, turn: Turn): void {
     const { family, locks, listsEffects } = this.#options;
+    const twin = this.#options.twin();
+    const rangeBefore = this.range;
     let next = this.#appliedIndex + 1;
     const effects: Effect[] = [];
     const locked: Effect[] = [];
@@ -146,20 +164,24 @@ export class AppliedState {
         if (listsEffects) effects.push({ key, value });
         if (key[0] === RecordKind.outbox && value !== undefined) outbox.push({ key, value });
         if (isLockKey(key)) locked.push({ key, value });
-        turn.applied.push({
-          family,
-          key,
-          value: value === undefined ? undefined : withVersion(entry.index, value),
-          end,
-        });
+        const stored = value === undefined ? undefined : withVersion(entry.index, value);
+        const mutation = { family, key, value: stored, end };
+        turn.applied.push(mutation);
+        twin.follow(mutation, turn.applied);
+        if (!isRangeKey(key)) continue;
+        const before = this.range;
+        this.range = rangeOf(before, decodeRange(value));
+        twin.rangeChanged(before, entry, turn.applied);
       }
     }
     const last = entries.at(-1)!;
     this.#appliedIndex = last.index;
     turn.applied.push({ family, key: APPLIED_KEY, value: encodeApplied(last) });
+    const isNewRange = this.range !== rangeBefore;
     turn.afterVisible.push(() => {
       for (const { key, value } of locked) locks.changed(key, value);
       this.#becameVisible(last.index, effects, outbox);
+      if (isNewRange) this.#options.onRange(rangeBefore);
     });
   }
 
@@ -190,7 +212,8 @@ export class AppliedState {
   }
 
   /** Called after a transfer has replaced the whole state. */
-  replaced(index: LogIndex, locks: readonly Row[]): void {
+  replaced(index: LogIndex, locks: readonly Row[], range: RangeRecord): void {
+    this.range = rangeOf(this.range, range);
     this.#generation++;
     this.#isAbandoned = false;
     this.#appliedIndex = index;
@@ -212,8 +235,16 @@ export class AppliedState {
 }
 
 /** Returns the applied state as the layer above sees it. Only `getVersions` includes the rows' versions. */
-export function partitionView(store: Reader, family: Family, locks = new Locks()): PartitionView {
+export function partitionView(
+  store: Reader,
+  family: Family,
+  range: () => PartitionRange,
+  locks = new Locks(),
+): PartitionView {
   return {
+    get range() {
+      return range();
+    },
     get: async (key) => bareValue(await store.get(family, key)),
     getMany: async (keys) => (await store.getMany(family, keys)).map(bareValue),
     getVersions: async (keys) =>
@@ -222,7 +253,7 @@ export function partitionView(store: Reader, family: Family, locks = new Locks()
       ),
     lockOf: (itemKey) => locks.of(itemKey),
     locks: () => locks.values(),
-    scan: async (range) => (await store.scan(family, range)).map(bareRow),
+    scan: async (keys) => (await store.scan(family, keys)).map(bareRow),
   };
 }
 

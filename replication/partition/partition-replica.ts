@@ -17,17 +17,20 @@ import type { ReplicaMessage } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import { OperationTable } from "../log/operation-table.js";
 import type { Configuration } from "../../ring/configuration.js";
+import { SnapshotLostError } from "../../storage/errors.js";
 import type { QuorumReadPart } from "../consensus/quorum-read.js";
 import { isCorrupt, withoutVersion, type Applied } from "../log/records.js";
 import { isLockKey, Locks } from "../log/locks.js";
 import { Positions } from "./positions.js";
-import type { PendingRequest, Request, Settle } from "./request.js";
+import { type PendingRequest, type Request, type Settle, isMoved } from "./request.js";
 import { Replica } from "../consensus/replica.js";
 import type { DiskRequest } from "../consensus/replica-output.js";
 import type { Restored } from "../log/restore.js";
 import { ScrubSource } from "../scrub/scrub-source.js";
 import { StrongReads } from "./strong-reads.js";
 import type { Turn } from "../context/turn.js";
+import type { PartitionRange, RangeRecord } from "../log/range-record.js";
+import { Twin, type StoredTwin, type TwinHost } from "./twin.js";
 import { VoteRecovery } from "./vote-recovery.js";
 import { WritePipeline } from "./write-pipeline.js";
 
@@ -39,6 +42,7 @@ export class PartitionReplica {
   readonly catchUp: CatchUp;
   readonly log: LogRetention;
   readonly scrub: ScrubSource;
+  readonly twin: Twin;
   readonly #context: NodeContext;
   readonly #positions: Positions;
   readonly #applied: AppliedState;
@@ -63,6 +67,9 @@ export class PartitionReplica {
     readonly configuration: Configuration;
     readonly machine: PartitionMachine;
     readonly restored: Restored;
+    readonly range: PartitionRange;
+    readonly host: TwinHost;
+    readonly twin: StoredTwin | undefined;
     readonly onApplied?: OnApplied;
   }) {
     const { context, partition, family, restored } = options;
@@ -79,6 +86,9 @@ export class PartitionReplica {
       locks: this.#locks,
       machine: options.machine,
       index: restored.applied.index,
+      range: options.range,
+      twin: () => this.twin,
+      onRange: (before) => this.#rangeChanged(before, options.host),
       listsEffects: options.onApplied !== undefined,
       onVisible: (index, effects) => this.#becameVisible(index, effects),
       onOutbox: (added) => context.onOutbox(partition, added),
@@ -120,8 +130,8 @@ export class PartitionReplica {
       },
     });
     this.#leadership = new Leadership(context, this.consensus);
-    const serve = ({ request, settle }: PendingRequest): void =>
-      this.#applied.serve(request.command, settle, request.readHere);
+    this.twin = new Twin({ context, host: options.host, parent: this, stored: options.twin });
+    const serve = (read: PendingRequest): void => this.#read(read);
     this.#reads = new StrongReads({ replica: this.consensus, visibleIndex: this.visibleIndex, serve });
     this.#currentReads = new CurrentReads({
       ...context,
@@ -142,6 +152,7 @@ export class PartitionReplica {
         loadOperation: (index, operationId) => this.log.findOperation(this, index, operationId),
         agreedMs: () => this.agreedMs(),
         locks: this.#locks,
+        range: () => this.range,
         reads: this.#reads,
         continueTrace: context.continueTrace,
         wake: () => context.wake(this),
@@ -165,6 +176,16 @@ export class PartitionReplica {
   /** All effects up to this index are readable from the store. */
   get visibleIndex(): LogIndex {
     return this.#applied.visibleIndex;
+  }
+
+  /** The partition's tokens at the applied index. */
+  get range(): PartitionRange {
+    return this.#applied.range;
+  }
+
+  /** Whether the log has applied exactly the seals that the topology lists. */
+  get isAtRecordedDepth(): boolean {
+    return this.range.depth === (this.consensus.configuration.depth ?? 0);
   }
 
   /** `view` reflects everything up to this position. */
@@ -231,11 +252,22 @@ export class PartitionReplica {
     if (isRead || !this.consensus.isOpen) this.#context.wake(this);
   }
 
+  /** Serves a read from the applied state, if that is at the depth that the sender assumed (L9). */
+  #read({ request: { command, readHere, depth }, settle }: PendingRequest): void {
+    if (depth === undefined) return this.#applied.serve(command, settle, readHere);
+    if (depth > this.range.depth) return settle({ kind: "elsewhere", hint: undefined });
+    // Check afterwards, because the rows may be sealed and swept while they are being read.
+    const check: Settle = (result) =>
+      settle(isMoved(depth, this.range, this.consensus.configuration) ? { kind: "moved" } : result);
+    this.#applied.serve(command, check, readHere);
+  }
+
   /**
    * Returns the cached rows if an eventual read that must reflect `afterIndex` could be served here without waiting.
    */
   cachedView(afterIndex: LogIndex): CachedView | undefined {
-    const mayServe = this.#leadership.mayLead && this.#currentReads.isCurrent(afterIndex);
+    const mayServe =
+      this.isAtRecordedDepth && this.#leadership.mayLead && this.#currentReads.isCurrent(afterIndex);
     return mayServe ? this.#applied.cachedView : undefined;
   }
 
@@ -244,11 +276,15 @@ export class PartitionReplica {
    * complete the read.
    */
   readPart(command: Uint8Array, settle: (part: QuorumReadPart | undefined) => void): void {
-    if (!this.#leadership.mayLead || this.#closed) return settle(undefined);
+    if (!this.#leadership.mayLead || this.#closed || !this.isAtRecordedDepth) return settle(undefined);
     // Capture both indexes before the read. Its result may also reflect entries applied later.
     const [appliedIndex, { lastIndex }] = [this.visibleIndex, this.consensus];
     this.#applied.serve(command, (attempt) =>
-      settle(attempt.kind === "done" ? { appliedIndex, lastIndex, result: attempt.result } : undefined),
+      settle(
+        attempt.kind === "done" && this.isAtRecordedDepth
+          ? { appliedIndex, lastIndex, result: attempt.result }
+          : undefined,
+      ),
     );
   }
 
@@ -322,7 +358,8 @@ export class PartitionReplica {
     this.giveUpRequests();
     this.#applied.dropHeldBack();
     this.#applied.abandon();
-    await Promise.all([this.catchUp.close(), this.scrub.close(), this.log.close()]);
+    this.twin.drop();
+    await Promise.all([this.twin.stop(), this.catchUp.close(), this.scrub.close(), this.log.close()]);
   }
 
   /**
@@ -354,6 +391,7 @@ export class PartitionReplica {
     this.catchUp.maintain(nowMs);
     if (this.consensus.mustFollow) this.consensus.mayStopFollowing(this.catchUp.areAllVotersEmpty);
     this.scrub.maintain(nowMs);
+    this.twin.advance();
     this.operations.expire(nowMs);
     if (this.#leadership.isIneligible) {
       // Reads that are waiting for entries to be applied should retry on another replica.
@@ -429,6 +467,14 @@ export class PartitionReplica {
     if (this.isWaitingForBallot) this.#context.wake(this);
   }
 
+  #rangeChanged(before: PartitionRange, host: TwinHost): void {
+    this.twin.advance();
+    host.openWaitingChildren();
+    const isSwept =
+      this.range.sweep === "done" && (before.sweep !== "done" || before.depth < this.range.depth);
+    if (isSwept && !this.#closed) this.#context.store.compact(this.family).catch(this.readFailed.bind(this));
+  }
+
   #serveFromDisk(request: DiskRequest): void {
     this.log.read(request.fromIndex).then(({ entries, trimmed }) => {
       const reply = this.consensus.fetchedFrom(request, entries, trimmed);
@@ -450,14 +496,17 @@ export class PartitionReplica {
   changed(rows: readonly Row[]): void {
     for (const { key, value } of rows)
       if (isLockKey(key)) this.#locks.changed(key, value.length === 0 ? undefined : withoutVersion(value));
+    // The twin may have the rows as they were before.
+    this.twin.drop();
     this.#onApplied?.(this.visibleIndex, undefined);
   }
 
   /**
    * Handles a failed read of this partition's data. Corruption quarantines the replica, and any other error stops the
-   * node.
+   * node, unless only a snapshot was lost.
    */
   readFailed(error: unknown): void {
+    if (error instanceof SnapshotLostError) return;
     if (isCorrupt(error)) this.quarantine(error);
     else this.#context.fail(error);
   }
@@ -485,6 +534,7 @@ export class PartitionReplica {
   }
 
   #loseVote(): void {
+    this.twin.drop();
     this.#currentReads.sendElsewhere();
     this.#applied.dropHeldBack();
     this.consensus.forget();
@@ -500,13 +550,13 @@ export class PartitionReplica {
     this.#loseVote();
   }
 
-  /** Called once a transfer is complete and on disk. `locks` are the snapshot's lock rows. */
-  finishTransfer({ index, ballot }: Applied, locks: readonly Row[]): void {
+  /** Called once a transfer is complete and on disk. `locks` and `range` are the snapshot's. */
+  finishTransfer({ index, ballot }: Applied, locks: readonly Row[], range: RangeRecord): void {
     this.#transferring = false;
     this.#isQuarantined = false;
     this.consensus.installed(index, ballot);
     this.log.reset(index + 1);
-    this.#applied.replaced(index, locks);
+    this.#applied.replaced(index, locks, range);
     this.#context.wake(this);
   }
 

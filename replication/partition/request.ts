@@ -5,6 +5,8 @@
 import type { RequestTrace } from "../../core/request-trace.js";
 import type { CoveyError } from "../../core/errors.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
+import type { Configuration } from "../../ring/configuration.js";
+import type { PartitionRange } from "../log/range-record.js";
 import type { ViewRead } from "../machine.js";
 import type { PartitionRequest } from "../messages.js";
 import type { Session } from "../partitions.js";
@@ -32,6 +34,8 @@ export type AttemptResult =
   | { readonly kind: "refused"; readonly error: CoveyError }
   /** Nothing was proposed, so the request can be retried on another replica, preferably `hint`. */
   | { readonly kind: "elsewhere"; readonly hint: NodeId | undefined }
+  /** The partition has split since the depth that the request names. No attempt at that depth has had or will have an effect (L9). */
+  | { readonly kind: "moved" }
   /** This attempt or an earlier one may or may not take effect (R10, R11). A retry must use the same operation id. */
   | { readonly kind: "unknown"; readonly why: string };
 
@@ -41,4 +45,9 @@ export type Settle = (result: AttemptResult) => void;
 export interface PendingRequest {
   readonly request: Request;
   readonly settle: Settle;
+}
+
+/** Whether a partition has split since `depth`. The topology counts too, because an unsafe recovery can lose a seal (L19). */
+export function isMoved(depth: number, range: PartitionRange, configuration: Configuration): boolean {
+  return depth < range.depth || depth < (configuration.depth ?? 0);
 }

@@ -6,7 +6,7 @@
 import { crc32 } from "node:zlib";
 import { bytesToMapKey } from "../../core/bytes.js";
 import type { Clock } from "../../core/clock.js";
-import { CoveyError, throttled, unknownOutcome } from "../../core/errors.js";
+import { CoveyError, throttled, unknownOutcome, groupName } from "../../core/errors.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
 import type { ContinueTrace } from "../../core/request-trace.js";
 import { MISS } from "../../storage/cache/row-cache.js";
@@ -23,8 +23,9 @@ import { recoveryEpochOf } from "./positions.js";
 import { EntryTraces } from "./entry-traces.js";
 import type { KnownOperation } from "../log/recent-operations.js";
 import { withoutVersion } from "../log/records.js";
-import type { AttemptResult, PendingRequest, Request, Settle } from "./request.js";
+import { type AttemptResult, type PendingRequest, type Request, type Settle, isMoved } from "./request.js";
 import type { Replica } from "../consensus/replica.js";
+import { decodeRange, RANGE_KEY, rangeOf, type PartitionRange } from "../log/range-record.js";
 import type { ReplicationSettings } from "../settings.js";
 import { TIME_SLICE_MS } from "../time-slice.js";
 import type { StrongReads } from "./strong-reads.js";
@@ -33,6 +34,8 @@ const LOST = "the leader lost its ballot";
 const FORGOTTEN = "it may be a retry of an operation that the partition no longer remembers";
 const REFUSED_FOR_NOW = "an earlier attempt may still arrive, and the partition refuses the write for now";
 
+const RANGE_NAME = bytesToMapKey(RANGE_KEY);
+const NO_RESULT = new Uint8Array(0);
 const noLock = (): undefined => undefined;
 
 /** A decoded write that is queued for evaluation. */
@@ -70,6 +73,8 @@ export interface WritePipelineOptions {
   readonly agreedMs: () => number | undefined;
   /** The locks in the applied state. */
   readonly locks: Locks;
+  /** The range in the applied state. */
+  readonly range: () => PartitionRange;
   /** Confirms negative results (R7). */
   readonly reads: Pick<StrongReads, "addResult">;
   readonly continueTrace?: ContinueTrace | undefined;
@@ -123,7 +128,7 @@ export class WritePipeline {
   submit(request: Request, settle: Settle): void {
     const { queueCountMax, queueBytesMax } = this.#options.settings;
     if (this.#count >= queueCountMax || this.#bytes >= queueBytesMax)
-      return settle({ kind: "refused", error: throttled(`writes to partition ${this.#options.partition}`) });
+      return settle({ kind: "refused", error: throttled(`writes to ${groupName(this.#options.partition)}`) });
     this.#count++;
     this.#bytes += request.command.length;
     const write: PendingRequest = {
@@ -273,7 +278,14 @@ export class WritePipeline {
     }
     // Skip a request that has timed out, because no one is waiting for the result.
     if (deadlineMs <= nowMs) return this.#settle(write, { kind: "elsewhere", hint: undefined });
-    let dependsOn = 0;
+    const newRange = this.#overlay.get(RANGE_NAME);
+    const applied = this.#options.range();
+    const range = newRange === undefined ? applied : rangeOf(applied, decodeRange(newRange.value));
+    let dependsOn = newRange?.index ?? 0;
+    const { depth } = write.request;
+    if (depth !== undefined && isMoved(depth, range, consensus.configuration))
+      return this.#refuseMoved(write, dependsOn);
+    if (depth !== undefined && depth > range.depth) return this.#retryLater(write);
     const values = mapKeys.map((mapKey, position) => {
       const pending = this.#overlay.get(mapKey);
       if (pending === undefined) return admitted.loaded[position];
@@ -292,14 +304,11 @@ export class WritePipeline {
     };
     let evaluation: Evaluation;
     try {
-      evaluation = command.evaluate({ values, position, agreedMs, lockOf: isFree ? noLock : lockOf });
+      evaluation = command.evaluate({ values, position, range, agreedMs, lockOf: isFree ? noLock : lockOf });
     } catch (error) {
       return this.#failWrite(write, error);
     }
-    if (evaluation.kind === "tooEarly") {
-      this.#early.push(write);
-      return true;
-    }
+    if (evaluation.kind === "tooEarly") return this.#retryLater(write);
     const { result } = evaluation;
     if (result.length > PAYLOAD_BYTES_MAX) return this.#refuseOversized(write, "result", result);
     const mayComeAgain = retry && operationId !== "";
@@ -329,6 +338,19 @@ export class WritePipeline {
     if (operationId !== "") operations.add({ operationId, index, commandHash, result });
     if (write.request.trace !== undefined) this.traces.proposed(index, write.request.trace);
     this.#proposed.add(index, { write, result });
+    return true;
+  }
+
+  #retryLater(write: PendingRequest): true {
+    this.#early.push(write);
+    return true;
+  }
+
+  /** Replies like a negative result, once the seal is committed and the ballot confirmed (L9, R7). */
+  #refuseMoved({ request, settle }: PendingRequest, sealIndex: LogIndex): true {
+    const moved: Settle = (result) => settle(result.kind === "done" ? { kind: "moved" } : result);
+    if (!this.#options.reads.addResult({ request, settle: moved }, NO_RESULT, sealIndex))
+      settle({ kind: "elsewhere", hint: undefined });
     return true;
   }
 

@@ -12,14 +12,16 @@ import {
   type CoveyError,
 } from "../../core/errors.js";
 import type { LogIndex, NodeId, PartitionId } from "../../core/ids.js";
+import type { PartitionMap } from "../../core/partition-map.js";
 import { nextBetween } from "../../core/random.js";
+import { reached } from "../../core/reached.js";
 import { majorityOf, votersOf, type Configuration } from "../../ring/configuration.js";
 import type { NodeContext, NodeParts } from "../context/node-context.js";
 import type { CachedView } from "../machine.js";
 import { OversizedError, PAYLOAD_BYTES_MAX } from "../message-limits.js";
 import type { PartitionReplica } from "../partition/partition-replica.js";
 import type { AttemptResult, Request } from "../partition/request.js";
-import type { ReadOptions, Session, WriteOptions } from "../partitions.js";
+import { type ReadOptions, type Session, type WriteOptions, MovedError } from "../partitions.js";
 import type { Arrivals } from "./arrivals.js";
 import type { Forwarding } from "./forwarding.js";
 import type { QuorumReads, WatchedRead } from "./quorum-reads.js";
@@ -27,9 +29,10 @@ import { anyReplicaOf, leaderOf } from "./routing.js";
 
 export interface ClientRequestsOptions
   extends Omit<NodeParts, "store">, Pick<NodeContext, "boot" | "onCommandBug"> {
-  readonly systemPartition: PartitionId;
   readonly arrivals: Arrivals;
   readonly configurationOf: (partition: PartitionId) => Configuration;
+  /** The newest map. */
+  readonly map: () => PartitionMap;
   /** This node's replica of a partition, if it holds one. */
   readonly replicaOf: (partition: PartitionId) => PartitionReplica | undefined;
   readonly forwarding: Forwarding;
@@ -48,7 +51,12 @@ export class ClientRequests {
   }
 
   /** See `Partitions`. */
-  write(partition: PartitionId, command: Uint8Array, options: WriteOptions): Promise<Uint8Array> {
+  write(
+    partition: PartitionId,
+    command: Uint8Array,
+    options: WriteOptions,
+    depth?: number,
+  ): Promise<Uint8Array> {
     const { requestTimeoutMs, arrivalMs, operationWindowMs } = this.options.settings;
     const { operationId, retry = false } = options;
     const deadlineMs = this.#deadline(options.deadlineMs);
@@ -66,14 +74,23 @@ export class ClientRequests {
       beganMs: arrivedMs - arrivalMs - (mayBeOld ? operationWindowMs : 0),
       deadlineMs,
       afterIndex: 0,
+      depth,
       session: options.session,
       trace: options.trace,
     });
   }
 
   /** See `Partitions`. */
-  read(partition: PartitionId, command: Uint8Array, options: ReadOptions): Promise<Uint8Array> {
-    const { consistency, session, trace } = options;
+  read(
+    partition: PartitionId,
+    command: Uint8Array,
+    options: ReadOptions,
+    depth?: number,
+  ): Promise<Uint8Array> {
+    const { session, trace } = options;
+    // The session may know of a split that came after the caller's map.
+    const isMoved = depth !== undefined && depth < this.options.map().depthOf(partition);
+    const consistency = isMoved || this.#isOutdated(session) ? "strong" : options.consistency;
     const deadlineMs = this.#deadline(options.deadlineMs);
     return this.#serve({
       partition,
@@ -85,6 +102,7 @@ export class ClientRequests {
       beganMs: deadlineMs,
       deadlineMs,
       afterIndex: consistency === "eventual" ? this.#writtenTo(partition, session) : 0,
+      depth,
       session,
       trace,
       readHere: options.readHere,
@@ -93,7 +111,8 @@ export class ClientRequests {
 
   /** See `CachedPartitions`. A traced read takes the ordinary path, which records its spans. */
   cachedView(partition: PartitionId, { consistency, session, trace }: ReadOptions): CachedView | undefined {
-    if (consistency === "strong" || trace !== undefined || this.#stopped) return undefined;
+    if (consistency === "strong" || trace !== undefined || this.#stopped || this.#isOutdated(session))
+      return undefined;
     return this.options.replicaOf(partition)?.cachedView(this.#writtenTo(partition, session));
   }
 
@@ -124,6 +143,13 @@ export class ClientRequests {
       return Promise.reject(request.retry ? errorForRetriedWrite(error) : error);
     }
     return new Promise((resolve, reject) => new ClientRequest(this, request, resolve, reject).attempt());
+  }
+
+  /** Whether the client assumed other partitions, and so may have sent the position of the wrong one (L18). */
+  #isOutdated(session: Session | undefined): boolean {
+    if (session === undefined) return false;
+    const { all, foundingCount } = this.options.map();
+    return (session.partitionCount ?? foundingCount) !== all.length;
   }
 
   /** Returns the highest index in the partition that was acknowledged by this node or to this session. */
@@ -161,6 +187,8 @@ class ClientRequest implements WatchedRead {
   /** Replicas that could not serve this eventual read. */
   readonly #avoid = new Set<NodeId>();
   #isWatched: boolean;
+  /** True once the partition has said that it has split. The request then only waits for a map that shows it. */
+  #isMoved = false;
 
   /** Exactly one of `resolve` and `reject` is called. */
   constructor(
@@ -186,6 +214,7 @@ class ClientRequest implements WatchedRead {
     const { arrivals, clock, forwarding } = this.#node.options;
     if (arrivals.suspensions !== this.#suspensions || this.request.deadlineMs <= clock.monotonicMs())
       return this.#fail(expired());
+    if (this.#isMoved) return this.#awaitMap();
     const target = this.#chooseTarget();
     this.target = target;
     this.#hinted = this.#hint !== undefined;
@@ -208,6 +237,9 @@ class ClientRequest implements WatchedRead {
         return this.complete(attempt.result);
       case "refused":
         return this.#fail(attempt.error);
+      case "moved":
+        this.#isMoved = true;
+        return this.#awaitMap();
       case "unknown":
         this.#mayHaveHappened = attempt.why;
         // Mark further attempts as retries. This attempt may still be queued somewhere, and must not take effect after
@@ -219,6 +251,14 @@ class ClientRequest implements WatchedRead {
         if (attempt.hint !== undefined && attempt.hint !== target) this.#hint = attempt.hint;
         return this.#later();
     }
+  }
+
+  #awaitMap(): void {
+    const { partition, depth } = this.request;
+    if (this.#node.options.map().depthOf(partition) <= depth!) return this.#later();
+    reached("a request runs again after a split");
+    this.isDone = true;
+    this.#reject(new MovedError(partition));
   }
 
   #later(): void {
@@ -275,14 +315,10 @@ class ClientRequest implements WatchedRead {
   }
 
   #unavailable(): CoveyError {
-    const { self, systemPartition, transport, configurationOf } = this.#node.options;
+    const { self, transport, configurationOf } = this.#node.options;
     const { partition } = this.request;
     const voters = votersOf(configurationOf(partition));
     const reachable = voters.filter((id) => id === self || transport.isLinked(id)).length;
-    return quorumUnavailable(partition, {
-      needed: majorityOf(voters.length),
-      reachable,
-      isSystemGroup: partition === systemPartition,
-    });
+    return quorumUnavailable(partition, { needed: majorityOf(voters.length), reachable });
   }
 }

@@ -102,6 +102,7 @@ export class Forwarding {
       hopsLeft: hops - 1,
       retry: request.retry,
       afterIndex: request.afterIndex,
+      depth: request.depth,
       trace: part?.text,
     });
   }
@@ -121,6 +122,7 @@ export class Forwarding {
       beganMs: arrivedMs - forward.ageMs,
       deadlineMs: arrivedMs + forward.timeoutMs,
       afterIndex: forward.afterIndex,
+      depth: forward.depth,
       session: undefined,
       trace: forward.trace ? continueTrace?.(forward.trace) : undefined,
     };
@@ -208,7 +210,8 @@ function withSpanEnd(part: TracePart | undefined, settle: Settle): Settle {
   };
 }
 
-function resultOf({ error, result, index, leader }: ForwardReply): AttemptResult {
+function resultOf({ error, result, index, leader, isMoved }: ForwardReply): AttemptResult {
+  if (isMoved === true) return { kind: "moved" };
   if (error === undefined) return { kind: "done", result: result ?? new Uint8Array(), index };
   const { code, message, outcome, retryable } = error;
   if (!retryable) return { kind: "refused", error: new CoveyError(code, message, { outcome }) };
@@ -228,6 +231,8 @@ export function replyOf(
   }
   const reply = { kind: "forwardReply", requestId, partition, leader, index: 0 } as const;
   switch (attempt.kind) {
+    case "moved":
+      return { ...reply, isMoved: true };
     case "refused": {
       const { code, message, outcome } = attempt.error;
       return { ...reply, error: { code, message, outcome, retryable: false } };

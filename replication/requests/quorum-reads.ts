@@ -141,8 +141,10 @@ export class QuorumReads {
   #ask(read: WatchedRead): number {
     if (this.#asked.size >= READS_MAX) return 0;
     const { self, transport } = this.#context;
-    const { partition, command } = read.request;
+    const { partition, command, depth } = read.request;
     const configuration = this.#configurationOf(partition);
+    // Voters reply only at the depth of this configuration (L9).
+    if (depth !== undefined && depth !== (configuration.depth ?? 0)) return 0;
     const { epoch } = configuration;
     const requestId = ++this.#lastId;
     this.counters.begun++;

@@ -4,7 +4,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, unknownOutcome } from "../../core/errors.js";
-import type { LogIndex, NodeId } from "../../core/ids.js";
+import { type LogIndex, type NodeId, SYSTEM_PARTITION } from "../../core/ids.js";
 import type { Effect, PartitionView } from "../machine.js";
 import type { WriteOptions } from "../partitions.js";
 import type { ReplicationDriver } from "../replication-driver.js";
@@ -52,7 +52,7 @@ export class SystemGroupFollower implements SystemGroup {
 
   /** Loads all records from the local replica. */
   async start(): Promise<void> {
-    this.applied(this.#replication.replicaOf(this.#replication.systemPartition)!.visibleIndex, undefined);
+    this.applied(this.#replication.replicaOf(SYSTEM_PARTITION)!.visibleIndex, undefined);
     await this.#work;
     await this.#reach(this.#consistentAt);
   }
@@ -83,7 +83,7 @@ export class SystemGroupFollower implements SystemGroup {
     changes: readonly SystemChange[],
     options: WriteOptions = {},
   ): Promise<number | undefined> {
-    const partition = this.#replication.systemPartition;
+    const partition = SYSTEM_PARTITION;
     const version = decodeOutcome(await this.#replication.write(partition, encodeChanges(changes), options));
     if (version === undefined || (await this.#reach(version))) return version;
     // The write is committed but not yet visible here. Report an unknown outcome, not a refusal (R10).
@@ -91,7 +91,7 @@ export class SystemGroupFollower implements SystemGroup {
   }
 
   async refresh(): Promise<void> {
-    const partition = this.#replication.systemPartition;
+    const partition = SYSTEM_PARTITION;
     const result = await this.#replication.read(partition, new Uint8Array(), { consistency: "strong" });
     const version = decodeOutcome(result) ?? 0;
     if (!(await this.#reach(version))) throw new CoveyError("ServiceUnavailable", notApplied(version));
@@ -123,7 +123,7 @@ export class SystemGroupFollower implements SystemGroup {
 
   async #follow(index: LogIndex, effects: readonly Effect[] | undefined): Promise<void> {
     if (effects === undefined || this.#hasMissedChanges) {
-      const replica = this.#replication.replicaOf(this.#replication.systemPartition)!;
+      const replica = this.#replication.replicaOf(SYSTEM_PARTITION)!;
       const all = await replica.readIntact((view) => this.#reload(view));
       this.#hasMissedChanges = all === undefined;
       // A transfer interrupted the read. This method is called again when the transfer finishes.
@@ -163,7 +163,7 @@ export class SystemGroupFollower implements SystemGroup {
   /** Returns the reachable peers that lack `version`, except those that still lack a version that they missed. */
   #peersToAwait(version: LogIndex): NodeId[] {
     return [...this.#options.peers()].filter((peer) => {
-      const applied = this.#replication.appliedBy(peer, this.#replication.systemPartition);
+      const applied = this.#replication.appliedBy(peer, SYSTEM_PARTITION);
       return applied < version && applied >= (this.#missed.get(peer) ?? 0);
     });
   }

@@ -6,7 +6,6 @@ import type { Family, Mutation, Range, Row, Snapshot, Store, Sync } from "../sto
 import { MISS, RowCache, type RowCacheOptions } from "./row-cache.js";
 
 export class CachedStore implements Store {
-  readonly partitionCount: number;
   readonly nodeFamily: Family;
   readonly systemFamily: Family;
   /**
@@ -17,11 +16,14 @@ export class CachedStore implements Store {
   readonly #store: Store;
 
   constructor(store: Store, options: RowCacheOptions) {
-    this.partitionCount = store.partitionCount;
     this.nodeFamily = store.nodeFamily;
     this.systemFamily = store.systemFamily;
-    this.cache = new RowCache(store.partitionCount, options);
+    this.cache = new RowCache(store.nodeFamily, options);
     this.#store = store;
+  }
+
+  get partitionCount(): number {
+    return this.#store.partitionCount;
   }
 
   get writeCount(): number {
@@ -84,6 +86,10 @@ export class CachedStore implements Store {
 
   approximateBytes(family: Family, range: Pick<Range, "gte" | "lt">): Promise<number> {
     return this.#store.approximateBytes(family, range);
+  }
+
+  compact(family: Family): Promise<void> {
+    return this.#store.compact(family);
   }
 
   close(): Promise<void> {

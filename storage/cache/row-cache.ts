@@ -7,9 +7,10 @@
  * in the store and no later range deletion affects the entry.
  */
 import { compareBytes } from "../../core/bytes.js";
-import type { Family, Mutation, Range, Row } from "../store.js";
+import { type Family, type Mutation, type Range, type Row, OTHER_FAMILIES } from "../store.js";
 import { Arena, EntryKey, NO_ENTRY, type EntryAddress } from "./arena.js";
 import { isInOneCollection, sharedLength, type KeyLayout } from "../../core/items/key-layout.js";
+import { PARTITIONS_MAX } from "../../core/partition-map.js";
 import { KeyList, type Span } from "./key-list.js";
 
 /** Returned when the result is not cached and must be read from the store. */
@@ -48,7 +49,7 @@ export class RowCache {
   admits: (key: Uint8Array) => boolean = () => true;
   readonly #arena: Arena;
   readonly #layout: KeyLayout;
-  readonly #partitionCount: number;
+  readonly #nodeFamily: Family;
   /**
    * Mutation number of the last range deletion, indexed by record kind and then family. Undefined for kinds that are
    * not cached.
@@ -64,13 +65,13 @@ export class RowCache {
   /** Notes (see `noteOf`) to store when the current `lend` call returns. Undefined outside `lend`. */
   #deferredNotes: Row[] | undefined;
 
-  constructor(partitionCount: number, { budgetBytes, layout }: RowCacheOptions) {
+  constructor(nodeFamily: Family, { budgetBytes, layout }: RowCacheOptions) {
     this.#arena = new Arena(budgetBytes);
     this.#layout = layout;
-    this.#partitionCount = partitionCount;
+    this.#nodeFamily = nodeFamily;
     this.#isOn = budgetBytes > 0;
     this.#clearedAt = Array.from({ length: 256 }, (_, kind) =>
-      layout.kinds.includes(kind) ? new Float64Array(partitionCount) : undefined,
+      layout.kinds.includes(kind) ? new Float64Array(PARTITIONS_MAX + OTHER_FAMILIES) : undefined,
     );
   }
 
@@ -233,7 +234,7 @@ export class RowCache {
    * kind that the range overlaps (M3).
    */
   #clear(family: Family, gte: Uint8Array, lt: Uint8Array): void {
-    if (family >= this.#partitionCount) return;
+    if (!this.#isPartition(family)) return;
     for (const kind of this.#layout.kinds) {
       if (kind >= (gte[0] ?? 0) && kind <= (lt[0] ?? 0))
         this.#clearedAt[kind]![family] = ++this.#lastMutation;
@@ -241,7 +242,11 @@ export class RowCache {
   }
 
   #isFollowed(family: Family, key: Uint8Array): boolean {
-    return this.#isOn && this.#clearedAt[key[0]!] !== undefined && family < this.#partitionCount;
+    return this.#isOn && this.#clearedAt[key[0]!] !== undefined && this.#isPartition(family);
+  }
+
+  #isPartition(family: Family): boolean {
+    return family < this.#nodeFamily || family >= this.#nodeFamily + OTHER_FAMILIES;
   }
 
   #isWanted(family: Family, key: Uint8Array): boolean {

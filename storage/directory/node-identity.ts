@@ -22,7 +22,7 @@ import {
   WrongModeError,
 } from "../errors.js";
 import type { GenerationRecord } from "./store-admission.js";
-import type { Durability } from "../store.js";
+import type { Durability, Families } from "../store.js";
 
 /** Marks a directory of a released Covey. It stays the same: what the directory holds depends on the cluster version (S28). */
 export const DATA_FORMAT = 11;
@@ -56,8 +56,10 @@ const identitySchema = versionSchema.extend({
    * directory is restored (R38).
    */
   bootCount: z.int().min(1),
-  /** Absent until the node joins a cluster. */
+  /** Absent until the node joins a cluster. The count is the one that the cluster was founded with. */
   cluster: z.object({ clusterId: z.string().min(1), partitionCount: z.int().min(1) }).optional(),
+  /** The number of partitions that the store has families for. Absent until the first split (L14). */
+  splitCount: z.int().min(2).optional(),
   /** Fingerprints of the node's most recent cluster secrets (K3). */
   secretFingerprints: z.array(z.string()).readonly().optional(),
   /** The last recorded store generation, or 0 if the store has never been opened. */
@@ -199,6 +201,14 @@ export class NodeIdentity implements GenerationRecord {
     return this.#identity.cluster;
   }
 
+  /** The families to open the store with. Undefined until the node belongs to a cluster. */
+  get families(): Families | undefined {
+    const { cluster, splitCount = 0 } = this.#identity;
+    const foundingCount = cluster?.partitionCount;
+    if (foundingCount === undefined) return undefined;
+    return { foundingCount, partitionCount: Math.max(foundingCount, splitCount) };
+  }
+
   /** Undefined until the node belongs to a cluster. */
   get version(): StoredVersion | undefined {
     return this.#identity.version;
@@ -234,10 +244,10 @@ export class NodeIdentity implements GenerationRecord {
    */
   async joinCluster(cluster: {
     readonly clusterId: ClusterId;
-    readonly partitionCount: number;
+    readonly foundingCount: number;
     readonly clusterVersion: number;
   }): Promise<void> {
-    const { clusterId, partitionCount, clusterVersion } = cluster;
+    const { clusterId, foundingCount: partitionCount, clusterVersion } = cluster;
     const known = this.#identity.cluster;
     if (known !== undefined && (known.clusterId !== clusterId || known.partitionCount !== partitionCount)) {
       throw new Error(
@@ -247,6 +257,12 @@ export class NodeIdentity implements GenerationRecord {
     // The version comes first, so that a directory with a cluster always has one.
     await this.recordVersion(clusterVersion);
     if (known === undefined) await this.#change({ cluster: { clusterId, partitionCount } });
+  }
+
+  /** Durably raises `families`. Call it first, because a store cannot be opened with fewer than it has (L14). */
+  async recordFamilies(partitionCount: number): Promise<void> {
+    if (partitionCount > this.families!.partitionCount)
+      await this.#change(({ splitCount = 0 }) => ({ splitCount: Math.max(splitCount, partitionCount) }));
   }
 
   /** Durably records the cluster's version, unless a newer one is recorded. Throws `UnsupportedVersionError`. */

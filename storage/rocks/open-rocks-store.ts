@@ -26,15 +26,13 @@ import { syncDirectory, systemFileSync, type FileSync } from "../directory/file-
 import { JournalFile } from "../journal/journal-file.js";
 import { removeOldInfoLogs } from "./info-log.js";
 import { RocksStore } from "./rocks-store.js";
-import type { Durability } from "../store.js";
+import type { Durability, Families } from "../store.js";
 import { SyncWatermark } from "./sync-watermark.js";
 import { WalSync } from "./wal-sync.js";
 
-export interface RocksStoreOptions {
+export interface RocksStoreOptions extends Families {
   /** The store's directory, created if missing. It holds the database, journal, ballast and watermark. */
   readonly directory: string;
-  /** Must be the same every time a directory is opened. */
-  readonly partitionCount: number;
   readonly clock: Clock;
   /** Determines when a `group` write resolves. Default `fsync`. */
   readonly durability?: Durability;
@@ -91,7 +89,7 @@ const TABLE_OPTIONS = {
 };
 
 /**
- * Opens or creates the store in `directory`.
+ * Opens or creates the store in `directory`. `partitionCount` may grow from one open to the next, but not `foundingCount`.
  *
  * Throws `DirectoryInUseError`, `DirectoryNotWritableError`, `StoreCorruptError` (including when the previous run found
  * corruption), `StoreForeignError` if it has more partitions than requested, or `StoreFailedError` for any other
@@ -109,7 +107,8 @@ export async function openRocksStore(options: RocksStoreOptions): Promise<RocksS
   }
   const mark = await corruptionMark(directory);
   if (mark !== undefined) throw new StoreCorruptError(directory, mark);
-  const families = familyNames(options.partitionCount).map(
+  const { partitionCount, foundingCount = partitionCount } = options;
+  const families = familyNames(partitionCount, foundingCount).map(
     (name) => new RocksDB.ColumnFamily(name, TABLE_OPTIONS),
   );
   const db = new RocksDB(database, {
@@ -129,7 +128,8 @@ export async function openRocksStore(options: RocksStoreOptions): Promise<RocksS
     await wal.start();
     return await RocksStore.start({
       db,
-      families: [...families, db.defaultColumnFamily],
+      families: families.toSpliced(foundingCount + 2, 0, db.defaultColumnFamily),
+      foundingCount,
       database,
       wal,
       journalFile: new JournalFile(directory, fileSync),
@@ -147,8 +147,9 @@ export async function openRocksStore(options: RocksStoreOptions): Promise<RocksS
   }
 }
 
-function familyNames(partitionCount: number): string[] {
-  return [...Array.from({ length: partitionCount }, (_, partition) => `p${partition}`), "node", "system"];
+function familyNames(partitionCount: number, foundingCount: number): string[] {
+  const partitions = Array.from({ length: partitionCount }, (_, partition) => `p${partition}`);
+  return partitions.toSpliced(foundingCount, 0, "node", "system");
 }
 
 /** Prepares for the next start by deleting the ballast or marking the store as corrupt, then reports the failure. */

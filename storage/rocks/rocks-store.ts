@@ -36,6 +36,7 @@ import {
   type Snapshot,
   type Store,
   type Sync,
+  OTHER_FAMILIES,
 } from "../store.js";
 import { Upkeep } from "./upkeep.js";
 import { WalBound } from "./wal-bound.js";
@@ -52,8 +53,9 @@ const IDLE_UPKEEPS = 10;
 
 export interface RocksStoreParts {
   readonly db: RocksDB;
-  /** The column families in `Family` order, followed by RocksDB's `default` family. */
+  /** The column families in `Family` order, including RocksDB's `default` family. */
   readonly families: readonly RocksDB.ColumnFamily[];
+  readonly foundingCount: number;
   /** The database directory, which contains the log files. */
   readonly database: string;
   /** Must already be started. */
@@ -92,7 +94,7 @@ export class RocksStore implements Store {
   readonly #commit: GroupCommit;
   readonly #walBound: WalBound;
   readonly #upkeep: Upkeep;
-  /** RocksDB's `default` family, numbered after all the families of `Store`. */
+  /** RocksDB's `default` family, numbered after `systemFamily`. */
   readonly #ownFamily: Family;
   /** Random tag that distinguishes this run's journal records from those of earlier runs. */
   readonly #salt = randomBytes(SALT_BYTES);
@@ -104,17 +106,17 @@ export class RocksStore implements Store {
   /** The written and synced sequence numbers at the last upkeep, and the number of idle upkeeps since then. */
   #lastUpkeep: readonly [written: number, synced: number] = [-1, -1];
   #idleUpkeeps = 0;
-  /** Stats reads in flight, which `close` waits for. */
+  /** Stats reads and compactions in flight, which `close` waits for. */
   readonly #readings = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
 
   private constructor(parts: RocksStoreParts, view: RocksView, recovery: JournalRecovery) {
     const { db, families, clock, journalFile, watermark } = parts;
     this.#parts = parts;
-    this.partitionCount = families.length - 3;
-    this.nodeFamily = this.partitionCount;
-    this.systemFamily = this.partitionCount + 1;
-    this.#ownFamily = this.partitionCount + 2;
+    this.partitionCount = families.length - OTHER_FAMILIES;
+    this.nodeFamily = parts.foundingCount;
+    this.systemFamily = parts.foundingCount + 1;
+    this.#ownFamily = parts.foundingCount + 2;
     this.#writer = new NativeWriter(db.session(), families);
     this.#view = view;
     const { bytes, memory } = journalFile;
@@ -156,7 +158,7 @@ export class RocksStore implements Store {
     });
     let store: RocksStore | undefined;
     try {
-      const recovery = await recover(view, parts.families.length - 1, parts.journalFile);
+      const recovery = await recover(view, parts.foundingCount + 2, parts.journalFile);
       store = new RocksStore(parts, view, recovery);
       if (recovery.mutations.length > 0) {
         await store.#apply(recovery.mutations, recovery.position);
@@ -231,6 +233,16 @@ export class RocksStore implements Store {
     return this.#withSession(family, async (session) =>
       Number(await session.approximateSize(gte, lt, { includeMemtables: true })),
     );
+  }
+
+  compact(family: Family): Promise<void> {
+    const refusal = this.#commit.refusal;
+    if (refusal !== undefined) return Promise.reject(refusal);
+    const compacted = this.#commit.behind
+      .flush()
+      .then(() => this.#withSession(family, (session) => session.compactRange()));
+    this.#readings.add(compacted);
+    return compacted.finally(() => this.#readings.delete(compacted));
   }
 
   /** Returns RocksDB's stats, or undefined if the store has failed or is closed. */

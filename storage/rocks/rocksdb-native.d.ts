@@ -75,6 +75,8 @@ declare module "rocksdb-native" {
     ): RocksDB.Iterator;
     /** Flushes the session's column family from memory to a table file. */
     flush(): Promise<void>;
+    /** Compacts all of the session's column family. */
+    compactRange(): Promise<void>;
     approximateSize(
       start: Uint8Array,
       end: Uint8Array,

@@ -14,6 +14,7 @@ export interface Applier {
 export class LogAgreement {
   /** Keyed by partition. The entry with index i is stored at position i - 1. */
   readonly #logs = new Map<number, { readonly bytes: Uint8Array; readonly by: string }[]>();
+  readonly #inherited = new Map<number, number>();
   readonly #commitIndexes = new WeakMap<object, number>();
 
   /** Records that a replica applied `bytes` (ballot and entry) at `index`. Throws InvariantViolation. */
@@ -67,6 +68,27 @@ export class LogAgreement {
   /** Records that an unsafe recovery discarded the entries after `index`. */
   lost(partition: number, index: number): void {
     this.#logs.get(partition)?.splice(index);
+    this.#inherited.set(partition, Math.min(index, this.inherited(partition)));
+  }
+
+  /**
+   * Records that a replica of `child` begins with its parent's log up to `index`. Throws InvariantViolation if another began
+   * elsewhere (L10).
+   */
+  forked(by: Applier, parent: number, child: number, index: number): void {
+    const known = this.inherited(child);
+    if (known > 0 && known !== index)
+      throw new InvariantViolation(
+        "L10",
+        `partition ${child} begins at ${known}, but at ${index} on ${nameOf(by)}`,
+      );
+    if (known === 0) this.#logs.set(child, this.#logs.get(parent)!.slice(0, index));
+    this.#inherited.set(child, index);
+  }
+
+  /** Returns the number of entries that a partition has from its parent. */
+  inherited(partition: number): number {
+    return this.#inherited.get(partition) ?? 0;
   }
 
   /** Returns a partition's applied entries in order from index 1, as they were passed to `applied`. */

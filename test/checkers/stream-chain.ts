@@ -30,6 +30,8 @@ const RECOVERY_EPOCH_DIGITS = 11;
 interface Shard {
   /** Number of records seen before the last unsafe recovery. These records may have been lost. */
   recoveredAt: number;
+  /** True after an unsafe recovery, even if no record was seen before it. */
+  hasLoss: boolean;
   /** Sorted by sequence number, which is also the order in which they were first seen. */
   readonly records: SeenRecord[];
   readonly bySequenceNumber: Map<string, SeenRecord>;
@@ -83,6 +85,7 @@ export class StreamChain {
   recovered(shardId: string): void {
     const shard = this.#shardOf(shardId);
     shard.recoveredAt = shard.records.length;
+    shard.hasLoss = true;
   }
 
   /**
@@ -95,19 +98,25 @@ export class StreamChain {
   }): void {
     const images = new Map<string, Set<string>>();
     const isRecovered = new Set([...this.#shards.values()].flatMap(({ divergedKeys }) => [...divergedKeys]));
+    const latest = new Map<string, SeenRecord>();
     const last = new Map<string, string | undefined>();
-    for (const [shardId, { recoveredAt, records }] of this.#shards) {
-      const latest = new Map<string, SeenRecord>();
+    // Parents sort before their children, which continue their items' chains (L12).
+    for (const shardId of [...this.#shards.keys()].sort()) {
+      const { hasLoss, records } = this.#shards.get(shardId)!;
+      const own = new Set<string>();
       for (const record of records) {
-        checkLink(shardId, latest.get(record.key), record);
+        // An unsafe recovery may have lost the end of a parent, but not what the child began with.
+        if (own.has(record.key) || !isRecovered.has(record.key))
+          checkLink(shardId, latest.get(record.key), record);
+        own.add(record.key);
         latest.set(record.key, record);
-        if (recoveredAt > 0) isRecovered.add(record.key);
+        last.set(record.key, record.after);
+        if (hasLoss) isRecovered.add(record.key);
         if (record.after === undefined) continue;
         const seen = images.get(record.key);
         if (seen === undefined) images.set(record.key, new Set([record.after]));
         else seen.add(record.after);
       }
-      for (const [key, { after }] of latest) last.set(key, after);
     }
     for (const key of new Set([...last.keys(), ...end.items.keys()])) {
       const item = end.items.get(key);
@@ -152,7 +161,13 @@ export class StreamChain {
     if (shard === undefined)
       this.#shards.set(
         shardId,
-        (shard = { recoveredAt: 0, records: [], bySequenceNumber: new Map(), divergedKeys: new Set() }),
+        (shard = {
+          recoveredAt: 0,
+          hasLoss: false,
+          records: [],
+          bySequenceNumber: new Map(),
+          divergedKeys: new Set(),
+        }),
       );
     return shard;
   }
@@ -161,6 +176,8 @@ export class StreamChain {
 function checkLink(shardId: string, previous: SeenRecord | undefined, record: SeenRecord): void {
   const { sequenceNumber, key, before, after } = record;
   if (before === after) throw violation(shardId, `shows ${sequenceNumber}, which changes nothing in ${key}`);
+  if (previous !== undefined && previous.sequenceNumber >= sequenceNumber)
+    throw violation(shardId, `shows ${sequenceNumber} for ${key}, after ${previous.sequenceNumber}`);
   const isOtherRecoveryEpoch =
     recoveryEpochOf(previous?.sequenceNumber ?? "") !== recoveryEpochOf(sequenceNumber);
   if (previous === undefined ? before === undefined : before === previous.after || isOtherRecoveryEpoch)

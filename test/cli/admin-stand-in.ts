@@ -1,6 +1,8 @@
 /** Fakes the admin endpoints that CLI commands read. Each node has its own topology, which may be stale. */
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
+import type { CommandContext } from "../../cli/command-context.js";
+import { SystemClock } from "../../core/system.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 
 interface StandInMember {
@@ -15,23 +17,42 @@ export interface StandInTopology {
   readonly isMoving?: boolean;
   /** The last entry of the node's log, which is also committed. */
   readonly logIndex?: number;
+  readonly partitionCount?: number;
+  /** Replaces fields of `/topology`. */
+  readonly view?: Partial<RouteOutput<"topology">>;
 }
 
 const NOT_MEMBER = {
   error: { code: "ServiceUnavailable", message: "this node does not belong to a cluster yet" },
 };
 
+const POLL_MS = 10;
+
+/** Returns a context for a command whose pauses are short. */
+export function hurriedContext(print: (text: string) => void, isConfirmed = true): CommandContext {
+  const clock = new SystemClock();
+  clock.after = (_ms, callback) => {
+    const timer = setTimeout(callback, POLL_MS);
+    return () => clearTimeout(timer);
+  };
+  return { clock, adminAddress: "", httpAddress: "", print, confirm: () => Promise.resolve(isConfirmed) };
+}
+
 export class AdminStandIn {
   readonly #servers = new Map<string, Server>();
   readonly #topologies = new Map<string, StandInTopology>();
+  /** Answers further requests, by path. A result with an `error` gets status 409. */
+  readonly routes = new Map<string, () => object>();
 
   /** Sets a node's topology, and starts the node if it does not exist yet. */
   async set(name: string, topology: StandInTopology): Promise<void> {
     this.#topologies.set(name, topology);
     if (this.#servers.has(name)) return;
     const server = createServer((request, response) => {
-      const page = this.#page(name, request.url!);
-      response.writeHead(page === NOT_MEMBER ? 503 : 200, { "content-type": "application/json" });
+      const page = this.routes.get(request.url!)?.() ?? this.#page(name, request.url!);
+      response.writeHead(page === NOT_MEMBER ? 503 : "error" in page ? 409 : 200, {
+        "content-type": "application/json",
+      });
       response.end(JSON.stringify(page));
     });
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -50,7 +71,14 @@ export class AdminStandIn {
   }
 
   #page(name: string, path: string): RouteOutput<"status" | "load" | "topology"> | typeof NOT_MEMBER {
-    const { epoch, members, isMoving = false, logIndex = 0 } = this.#topologies.get(name)!;
+    const {
+      epoch,
+      members,
+      isMoving = false,
+      logIndex = 0,
+      partitionCount = 1,
+      view,
+    } = this.#topologies.get(name)!;
     const waitingFor = epoch === 0 ? "waiting for others" : "";
     if (path === "/status") {
       const known = Array.from(this.#servers.keys(), (name) => ({
@@ -106,13 +134,12 @@ export class AdminStandIn {
       waiting: [],
       lostMajority: { systemGroup: false, partitions: [] },
       warnings: [],
-      partitions: [
-        {
-          epoch,
-          phase: isMoving ? "joint" : "stable",
-          replicas: members.slice(0, 3).map(({ name }) => name),
-        },
-      ],
+      partitions: Array.from({ length: partitionCount }, () => ({
+        epoch,
+        phase: isMoving ? "joint" : "stable",
+        replicas: members.slice(0, 3).map(({ name }) => name),
+      })),
+      ...view,
     };
   }
 }

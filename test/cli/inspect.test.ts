@@ -146,3 +146,13 @@ it("covey top fits the screen, lists unhealthy nodes first and prints no control
   expect(lines[12]).toMatch(/^chat +1,235 +0 +10% +1 +id=\\u001b\[2J\\n$/);
   expect(lines[13]).toContain("hidden: needs dynamodb:Scan");
 });
+
+it("covey doctor suggests a split if there are too few partitions, and the health summary mentions one that runs", () => {
+  const findings = findingsOf(cluster(), { ...TOPOLOGY, needsSplit: true }, backupStatus());
+  expect(findings.find(({ message }) => message.includes('"covey split"'))?.level).toBe("warning");
+  const split = { count: 16, isCanceled: false, waitingFor: "" };
+  expect(healthOf(cluster(), { ...TOPOLOGY, split })).toEqual({
+    level: "healthy",
+    sentence: "All 3 nodes are up and all data is available; the partitions are being split into 16.",
+  });
+});

@@ -4,11 +4,7 @@
  */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { changeMembers } from "../../cli/cluster/member-change.js";
-import type { CommandContext } from "../../cli/command-context.js";
-import { SystemClock } from "../../core/system.js";
-import { AdminStandIn, type StandInTopology } from "./admin-stand-in.js";
-
-const POLL_MS = 10;
+import { AdminStandIn, hurriedContext, type StandInTopology } from "./admin-stand-in.js";
 
 let node: AdminStandIn;
 let output: string;
@@ -25,18 +21,7 @@ function topology(epoch: number, state: "active" | "leaving" | "gone", isMoving 
 }
 
 function decommission(): Promise<void> {
-  const clock = new SystemClock();
-  clock.after = (_ms, callback) => {
-    const timer = setTimeout(callback, POLL_MS);
-    return () => clearTimeout(timer);
-  };
-  const context: CommandContext = {
-    clock,
-    adminAddress: "",
-    httpAddress: "",
-    print: (text) => void (output += text),
-    confirm: () => Promise.resolve(true),
-  };
+  const context = hurriedContext((text) => void (output += text));
   const options = { admin: node.address("node-1"), timeout: 60_000 };
   return changeMembers({ change: "decommission", node: "node-4" }, options, context);
 }
@@ -54,4 +39,22 @@ it("a decommission command returns when somebody cancels the decommission", asyn
   await expect.poll(() => output).toContain("node-4 is already leaving");
   await node.set("node-1", topology(8, "active"));
   await expect(ended).rejects.toThrow("the decommission of node-4 was canceled");
+});
+
+it("the plan of a rebalance suggests a split if there are too few partitions", async () => {
+  await node.set("node-1", { ...topology(7, "active"), view: { needsSplit: true } });
+  const plan = {
+    planId: "p",
+    basedOn: 7,
+    changes: [],
+    summary: [],
+    warnings: [],
+    partitions: 0,
+    bytes: 0,
+    moves: [],
+  };
+  node.routes.set("/topology/plan", () => plan);
+  const context = hurriedContext((text) => void (output += text));
+  await changeMembers({ change: "rebalance" }, { admin: node.address("node-1"), timeout: 0 }, context);
+  expect(output).toMatch(/^WARNING: .* Run "covey split"\.$/m);
 });

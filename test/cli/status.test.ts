@@ -13,6 +13,7 @@ function linesOf(more: Partial<Overview>): string[] {
     members: [],
     progress: { partitionsDone: 0, partitionsLeft: 100, bytesDone: 0, bytesLeft: 0, moves: [] },
     waiting: [],
+    split: undefined,
     lostMajority: { systemGroup: false, partitions: [] },
     warnings: [],
     ...more,
@@ -45,4 +46,9 @@ it("covey status shows the actual number of replicas, not only the desired one",
   expect(linesOf({ replicas: { min: 1, max: 3 } })[0]).toMatch(
     /with 1 to 3 replicas \(replication factor 3\)$/,
   );
+});
+
+it("covey status shows how far a split is, and what it waits for", () => {
+  const split = { count: 256, isCanceled: false, waitingFor: "b to reply" };
+  expect(linesOf({ split })).toContain("splitting: 128 of 256 partitions, waiting for b to reply");
 });

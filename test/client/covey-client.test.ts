@@ -34,7 +34,7 @@ const DESCRIPTION = {
 };
 
 function partitionOf(chatId: string): number {
-  return PartitionMap.even(PARTITIONS).of(tokenOf(encodeKeyValue("S", chatId)));
+  return PartitionMap.of(PARTITIONS).of(tokenOf(encodeKeyValue("S", chatId)));
 }
 
 describe("CoveyClient", () => {
@@ -124,6 +124,39 @@ describe("CoveyClient", () => {
     for (const { database } of nodes) database.executions.length = 0;
     for (let i = 0; i < 6; i++) await client.getItem({ tableName: "chat", key });
     expect(executions("GetItem").map((e) => e.length)).toEqual([2, 2, 2]);
+  });
+
+  it("reads its own write to a partition that has just split off (L18)", async () => {
+    const client = connect();
+    const parent = partitionOf("x");
+    const token = tokenOf(encodeKeyValue("S", "x"));
+    const holder = PartitionMap.of(PARTITIONS, 4 * PARTITIONS).of(token);
+    expect(holder).not.toBe(parent);
+    const write = async (partition: number, index: number) => {
+      respondToAll(({ context }) => (context.session!.wrote(partition, index), {}));
+      await client.putItem(chat("x"));
+    };
+    /** Returns the partition count that a read names, and its positions in the parent and the child. */
+    const read = async () => {
+      let told: unknown;
+      respondToAll(({ context: { session } }) => {
+        told = [session!.partitionCount, session!.writtenTo(parent), session!.writtenTo(holder)];
+        return {};
+      });
+      await client.getItem({ tableName: "chat", key: { chat_id: "x", message_id: 1 } });
+      return told;
+    };
+    await write(parent, 5);
+    expect(await read()).toEqual([PARTITIONS, 5, 0]);
+    await write(holder, 7);
+    expect(await read()).toEqual([0, 5, 0]);
+    // Replies still name the old epoch, so only the unknown partition makes the client ask.
+    for (const { cluster } of nodes) {
+      const view = cluster.topologyView!;
+      cluster.foundedWith = PARTITIONS;
+      cluster.topologyView = { ...view, epoch: 2, partitions: Array(4).fill(view.partitions).flat() };
+    }
+    await expect.poll(read, { timeout: 5_000 }).toEqual([4 * PARTITIONS, 0, 7]);
   });
 
   it("converts items to attribute values and back", async () => {

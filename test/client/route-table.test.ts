@@ -14,8 +14,8 @@ function topology(change: Partial<Topology> = {}, dead: readonly string[] = []):
       alive: !dead.includes(nodeId),
     })),
     partitions: [
-      { replicas: ["a", "b", "c"], leader: "b" },
-      { replicas: ["b", "c", "d"], leader: undefined },
+      { number: 0, replicas: ["a", "b", "c"], leader: "b" },
+      { number: 1, replicas: ["b", "c", "d"], leader: undefined },
     ],
     ...change,
   };
@@ -43,6 +43,19 @@ describe("the route table", () => {
     const table = tableOf(topology());
     expect([0, 2 ** 31 - 1, 2 ** 31, 2 ** 32 - 1].map((token) => table.partitionOf(token))).toEqual([
       0, 0, 1, 1,
+    ]);
+  });
+
+  it("names partitions by their numbers, not their positions, while the cluster splits", () => {
+    const partitions = [0, 2, 1, 1].map((number) => ({ number, replicas: ["d"], leader: "abc"[number] }));
+    const table = tableOf(topology({ partitions }));
+    expect(table.partitionCount).toBe(3);
+    expect([0, 1, 2, 3].map((quarter) => table.partitionOf(quarter * 2 ** 30))).toEqual([0, 2, 1, 1]);
+    table.learnLeader(1, "d");
+    expect([0, 1, 2].map((number) => table.choose(leader(number), idle, NONE)!.nodeId)).toEqual([
+      "a",
+      "d",
+      "c",
     ]);
   });
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PartitionMap } from "../../core/partition-map.js";
-import { forEachPartition } from "../../replication/partitions.js";
+import { PartitionMap, parentOf } from "../../core/partition-map.js";
+import { forEachPartition, type Partitions, MovedError } from "../../replication/partitions.js";
 
 const LAST_TOKEN = 2 ** 32 - 1;
 const token = fc.integer({ min: 0, max: LAST_TOKEN });
@@ -10,7 +10,7 @@ describe("a partition map with equal hash ranges", () => {
   it("picks the partition by the highest bits of the key's hash, as stored data and older clients expect", () => {
     fc.assert(
       fc.property(token, fc.nat(10), (token, bits) => {
-        const map = PartitionMap.even(2 ** bits);
+        const map = PartitionMap.of(2 ** bits);
         const partition = Number(BigInt(token) >> BigInt(32 - bits));
         const size = 2 ** (32 - bits);
         expect(map.of(token)).toBe(partition);
@@ -23,7 +23,44 @@ describe("a partition map with equal hash ranges", () => {
   });
 
   it("assigns a numeric id, such as a table id, to the same partition as release 0.1.0 does", () => {
-    expect([0, 7, 8, 1_700_000_000_003].map((id) => PartitionMap.even(8).ownerOf(id))).toEqual([0, 7, 0, 3]);
+    expect([0, 7, 8, 1_700_000_000_003].map((id) => PartitionMap.of(8).ownerOf(id))).toEqual([0, 7, 0, 3]);
+  });
+});
+
+describe("a partition map after splits", () => {
+  const counts = fc
+    .nat(4)
+    .chain((bits) => fc.tuple(fc.constant(2 ** bits), fc.integer({ min: 2 ** bits, max: 100 })));
+
+  it("gives the upper half of one partition to the next child, and changes no other partition", () => {
+    fc.assert(
+      fc.property(counts, ([foundingCount, child]) => {
+        const [before, after] = [
+          PartitionMap.of(foundingCount, child),
+          PartitionMap.of(foundingCount, child + 1),
+        ];
+        const parent = parentOf(foundingCount, child);
+        const { firstToken, lastToken } = before.rangeOf(parent);
+        const middle = (firstToken + lastToken + 1) / 2;
+        expect(after.rangeOf(parent)).toEqual({ firstToken, lastToken: middle - 1 });
+        expect(after.rangeOf(child)).toEqual({ firstToken: middle, lastToken });
+        expect([after.depthOf(parent), after.depthOf(child)]).toEqual(
+          Array(2).fill(before.depthOf(parent) + 1),
+        );
+        const others = before.all.filter((partition) => partition !== parent);
+        expect(others.map((one) => after.rangeOf(one))).toEqual(others.map((one) => before.rangeOf(one)));
+      }),
+    );
+  });
+
+  it("runs work for both halves of a partition that splits before its work is done", async () => {
+    const router = { current: { map: PartitionMap.of(2) } as Partitions };
+    const ranges = await forEachPartition(router, 1, async (partition, { map }) => {
+      if (map.all.length > 2) return map.rangeOf(partition).firstToken / 2 ** 30;
+      router.current = { map: PartitionMap.of(2, 3) } as Partitions;
+      throw new MovedError(partition);
+    });
+    expect([...ranges].flat()).toEqual([0, 0, 2, 1, 1, 2]);
   });
 });
 
@@ -47,7 +84,11 @@ describe("a partition map with unequal hash ranges and non-consecutive partition
     expect(map.covering({ firstToken: 9, lastToken: 11 })).toEqual([9, 2, 40]);
     expect(map.covering({ firstToken: 12, lastToken: 13 })).toEqual([40]);
     expect(map.all.map((partition) => map.after(partition))).toEqual([2, 40, 0, undefined]);
-    const doubled = await forEachPartition({ map }, 2, async (partition) => 2 * partition);
+    const doubled = await forEachPartition(
+      { current: { map } as Partitions },
+      2,
+      async (partition) => 2 * partition,
+    );
     expect([...doubled].flat()).toEqual([9, 18, 2, 4, 40, 80, 0, 0]);
   });
 

@@ -178,13 +178,12 @@ describe("reading many large items", () => {
     expect(await check.itemsWithWrongRow(keys)).toHaveLength(14);
     const pause = (): Promise<void> => Promise.resolve();
     await new Backfill({
-      partitions,
       tableId: table.id,
       derivedId: index.id,
       isWanted: () => true,
       step: (work) => work(),
       pause,
-    }).run(0);
+    }).run(0, partitions);
     await expectIndexCounts(node, [14]);
     expect(await check.itemsWithWrongRow(keys)).toEqual([]);
   });

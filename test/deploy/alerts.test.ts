@@ -90,6 +90,10 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
     given: { [`covey_topology_epoch{${node}}`]: "7+1x60" },
     ...one(`covey_topology_epoch{${other}}`, always(6), "6+1x60"),
   },
+  CoveySplitStalled: {
+    given: { [`covey_topology_splitting{${node}}`]: always(1) },
+    ...one(`covey_topology_partitions{${node}}`, always(70), "64+1x60"),
+  },
   // In a large cluster, many nodes report the same suspicion.
   CoveyNodesSuspected: {
     given: Object.fromEntries(

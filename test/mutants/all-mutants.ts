@@ -7,6 +7,7 @@ import knownSeeds from "./known-seeds.json" with { type: "json" };
 import { LOG_MUTANTS } from "./log-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { REQUEST_MUTANTS } from "./request-mutants.js";
+import { SPLIT_MUTANTS } from "./split-mutants.js";
 import { STORE_MUTANTS } from "./store-mutants.js";
 import { SYNCHRONOUS_INDEX_MUTANTS } from "./synchronous-index-mutants.js";
 import { TOPOLOGY_MUTANTS } from "./topology-mutants.js";
@@ -28,4 +29,5 @@ export const ALL_MUTANTS: readonly Mutant[] = [
   ...CATALOG_MUTANTS,
   ...CAPACITY_MUTANTS,
   ...BACKUP_MUTANTS,
+  ...SPLIT_MUTANTS,
 ].map((mutant) => ({ ...mutant, seed: KNOWN_SEEDS[mutant.name] }));

@@ -35,11 +35,7 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
   mutant(
     "X10",
     "an index is active before all of its rows have arrived",
-    patch(
-      SCHEMA_CHANGER,
-      "      await this.#everywhere((partition) => backfill.untilDelivered(partition, done.get(partition)!));\n",
-      "    void done;\n",
-    ),
+    patch(SCHEMA_CHANGER, "backfill.untilDelivered(partitions.anyDepth, ...one)", "Promise.resolve()"),
   ),
   mutant(
     "X11",
@@ -126,7 +122,7 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
   mutant(
     "X4",
     "rows that were just applied overtake those that are being read",
-    patch(SOURCE, "this.#isReading ? undefined : this.feeder", "this.feeder"),
+    patch(SOURCE, "after = this.#isReading ? undefined : this.feeder", "after = this.feeder"),
   ),
   mutant(
     "X6",

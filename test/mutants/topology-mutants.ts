@@ -55,8 +55,8 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     "fencing by the epoch of the whole document only",
     patch(
       APPLIER,
-      "return [...topology.partitions.map(configurationOf), systemConfigurationOf(topology)];",
-      "return [...topology.partitions.map((partition) => ({ ...configurationOf(partition), epoch: topology.epoch })), systemConfigurationOf(topology)];",
+      "return { ...configurationOf(one), ...(depth",
+      "return { ...configurationOf(one), epoch: topology.epoch, ...(depth",
     ),
   ),
   byMove(

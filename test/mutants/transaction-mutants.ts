@@ -24,8 +24,14 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
   mutant(
     "T2",
     "a retry has another decider",
-    patch(WRITER, "request.actions[0]!.partition", "request.actions.at(context.retry ? -1 : 0)!.partition"),
-    patch(REPLICA, 'if (isOther) return resultOnly({ kind: "mismatch" });'),
+    patch(WRITER, "decider: parts[0]!.partition", "decider: parts.at(isRetry ? -1 : 0)!.partition"),
+    patch(
+      WRITER,
+      "partitions: Partitions): Placement",
+      "partitions: Partitions, isRetry = false): Placement",
+    ),
+    patch(WRITER, "(this.#request.actions, now)", "(this.#request.actions, now, this.#context.retry)"),
+    patch(REPLICA, "record.decider % foundingCount !== decider % foundingCount", "false"),
   ),
   mutant(
     "T3",
@@ -61,8 +67,8 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     "success is returned before all parts have finished",
     patch(
       WRITER,
-      "await this.#finish(attempt, decided);",
-      "this.#finish(attempt, decided).catch(() => undefined);",
+      "await this.#finish(\n          attempt,",
+      "((...args) => void this.#finish(...args).catch(() => undefined))(\n          attempt,",
     ),
   ),
   mutant(
@@ -95,10 +101,9 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     "a retry is executed again",
     patch(
       REPLICA,
-      'if (record?.kind === "committed") return resultOnly(committedResult(record, hash));\n      const refusal',
-      "const refusal",
+      "const record = this.#record;\n    // Only the decider",
+      'const record = this.#record?.kind === "committed" ? undefined : this.#record;\n    // Only the decider',
     ),
-    patch(REPLICA, "if (isOther)", "if (false)"),
   ),
   mutant(
     "T12",
@@ -118,8 +123,12 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
   mutant(
     "T15",
     "a transactional read reads once",
-    patch(READER, "this.#inspect(read, options, false)", "this.#inspect(read, options, true)"),
-    patch(READER, "reads.map((read) => this.#inspect(read, options, fits))", "first"),
+    patch(
+      READER,
+      "this.#inspect(partitions, read, options, false)",
+      "this.#inspect(partitions, read, options, true)",
+    ),
+    patch(READER, "reads.map((read) => this.#inspect(partitions, read, options, fits))", "first"),
   ),
   mutant("T16", "an absent item has no version", patch(ITEM_READ, "readLastDeletion(records[i])", "0")),
   mutant(

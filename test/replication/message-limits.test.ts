@@ -206,6 +206,8 @@ test("the largest allowed topology fits in one message, and so does a progress r
     epoch: big,
     clusterVersion: big,
     partitionCount: partitions,
+    foundingCount: partitions,
+    sealTimes: [],
     replicationFactor,
     members: nodes.map((id) => ({
       nodeId: id,

@@ -3,6 +3,7 @@
  * Method: stall one node's disk while a transfer to it starts or its replica is closed.
  */
 import { beforeEach, expect, test } from "vitest";
+import { SYSTEM_PARTITION } from "../../core/ids.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../replication/consensus/replica-settings.js";
 import { SystemGroupFollower } from "../../replication/system-group/follower.js";
 import { ReplicaCluster } from "../simulator/log/replica-cluster.js";
@@ -11,7 +12,6 @@ import { decodeRead, encodeCommand, encodeRead, RegisterMachine } from "../simul
 import { World } from "../simulator/world/world.js";
 import { replaceRow, rowsOf } from "./scrub/flip-bit.js";
 
-const SYSTEM = 1;
 /** With these settings, even a short outage requires a transfer, at one row per chunk. */
 const SETTINGS = {
   scrubIntervalMs: 0,
@@ -93,7 +93,7 @@ const untilCleared = (partition: number) =>
   until(() => n1.driver.replicaOf(partition)!.catchUp.transferredBytes > 0);
 
 function moveTo({ driver }: ReplicaNode, voters: readonly string[]): Promise<void> {
-  const configurations = [{ epoch: 4, voters: [voters], learners: [] }, cluster.configurations[SYSTEM]!];
+  const configurations = [{ epoch: 4, voters: [voters], learners: [] }, cluster.configurations.at(-1)!];
   return world.within(8_000, driver.reconfigure(configurations));
 }
 
@@ -138,7 +138,7 @@ test.each(["during", "after"])(
   "the copy of the system group has all records of its version when a stall ends %s a transfer",
   async (when) => {
     const group = groups.get(n1)!;
-    const replica = n1.driver.replicaOf(SYSTEM)!;
+    const replica = n1.driver.replicaOf(SYSTEM_PARTITION)!;
     const resume = stall("scans");
     // After a repair, the copy reads all records again. Only that read stalls.
     replica.changed([]);
@@ -152,7 +152,7 @@ test.each(["during", "after"])(
         if (version! <= group.version && group.get(key) === undefined) missing.push(key);
     });
     replica.quarantine(new Error("for a test"));
-    await untilCleared(SYSTEM);
+    await untilCleared(SYSTEM_PARTITION);
     if (when === "after") await until(() => replica.consensus.canVote);
     resume();
     await until(() => replica.consensus.canVote && group.version === versions.y);

@@ -1,38 +1,49 @@
 /** Checks during a run that all nodes apply the same entry at each index (I12). */
 import type { Applier, LogAgreement } from "../checkers/log-agreement.js";
 import { compareBytes } from "../../core/bytes.js";
-import type { LogIndex } from "../../core/ids.js";
-import { APPLIED_KEY, decodeApplied, logKey } from "../../replication/log/records.js";
-import type { Family, Mutation } from "../../storage/store.js";
+import { type LogIndex, SYSTEM_PARTITION } from "../../core/ids.js";
+import { APPLIED_KEY, decodeApplied, logKey, TWIN_KEY } from "../../replication/log/records.js";
+import { type Family, type Mutation, OTHER_FAMILIES } from "../../storage/store.js";
 import type { SimulatedDisk } from "./world/disk.js";
+
+/** Enough for the largest simulated cluster. */
+const FAMILIES_MAX = 32;
+
+type OnCopy<Node> = (node: Node, disk: SimulatedDisk, partition: number) => void;
 
 export class AppliedWatch<Node extends Applier> {
   readonly #agreement: LogAgreement;
-  readonly #families: readonly Family[];
-  readonly #onTransfer: (node: Node, disk: SimulatedDisk, family: Family) => void;
+  readonly #onTransfer: OnCopy<Node>;
+  readonly #onFork: OnCopy<Node>;
   /** The applied index on disk, per node and family. Undefined while a transfer is replacing the family. */
   readonly #applied = new Map<Node, Map<Family, LogIndex | undefined>>();
 
-  /** `onTransfer` is called when a node has received a complete transfer. */
+  /** `onTransfer` is called when a node has received a complete transfer, and `onFork` when a twin has become a replica. */
   constructor(options: {
     readonly agreement: LogAgreement;
-    readonly families: readonly Family[];
-    readonly onTransfer: (node: Node, disk: SimulatedDisk, family: Family) => void;
+    readonly onTransfer: OnCopy<Node>;
+    readonly onFork: OnCopy<Node>;
   }) {
     this.#agreement = options.agreement;
-    this.#families = options.families;
     this.#onTransfer = options.onTransfer;
+    this.#onFork = options.onFork;
   }
 
   /** Reads the applied indexes from the node's disk when it starts. */
   started(node: Node, disk: SimulatedDisk): void {
-    this.#applied.set(node, new Map(this.#families.map((family) => [family, appliedOn(disk, family) ?? 0])));
+    const families = [...Array(FAMILIES_MAX).keys()].filter((family) => family !== disk.nodeFamily);
+    this.#applied.set(node, new Map(families.map((family) => [family, appliedOn(disk, family) ?? 0])));
   }
 
   /** Checks the entries that a disk write applied. Throws InvariantViolation. */
   written(node: Node, disk: SimulatedDisk, mutations: readonly Mutation[]): void {
+    const last = mutations.at(-1);
+    if (last?.key === TWIN_KEY && last.value === undefined) {
+      this.#applied.get(node)!.set(last.family, appliedOn(disk, last.family));
+      return this.#onFork(node, disk, partitionIn(disk, last.family));
+    }
     for (const { family, key, end } of mutations) {
-      if (!this.#families.includes(family)) continue;
+      if (family === disk.nodeFamily) continue;
       if (compareBytes(key, APPLIED_KEY) === 0) this.#compare(node, disk, family);
       else if (end !== undefined && compareBytes(key, APPLIED_KEY) < 0 && compareBytes(end, APPLIED_KEY) > 0)
         this.#applied.get(node)?.set(family, undefined);
@@ -45,10 +56,12 @@ export class AppliedWatch<Node extends Applier> {
     const index = appliedOn(disk, family);
     applied.set(family, index);
     if (index === undefined) return;
-    if (before === undefined) return this.#onTransfer(node, disk, family);
+    const partition = partitionIn(disk, family);
+    if (before === undefined) return this.#onTransfer(node, disk, partition);
     const range = { gte: logKey(before + 1), lt: logKey(index + 1), limit: Infinity };
     const rows = disk.rowsWritten(family, range);
-    for (const [i, { value }] of rows.entries()) this.#agreement.applied(node, family, before + 1 + i, value);
+    for (const [i, { value }] of rows.entries())
+      this.#agreement.applied(node, partition, before + 1 + i, value);
     if (rows.length < index - before)
       throw new Error(
         `${node.nodeId} applied up to ${index} and holds ${rows.length} entries after ${before}`,
@@ -67,4 +80,9 @@ export function appliedOn(
   const range = { gte: APPLIED_KEY, lt: Uint8Array.of(...APPLIED_KEY, 0), limit: 1 };
   const [row] = ignoresFlips ? disk.rowsWritten(family, range) : disk.rowsNow(family, range);
   return row === undefined ? undefined : decodeApplied(row.value).index;
+}
+
+function partitionIn({ nodeFamily }: SimulatedDisk, family: Family): number {
+  if (family === nodeFamily + 1) return SYSTEM_PARTITION;
+  return family < nodeFamily ? family : family - OTHER_FAMILIES;
 }

@@ -1,5 +1,6 @@
 /** A cluster of whole simulated nodes. They find each other by gossip, and bootstrap or join as real ones do. */
 import { ClusterSecret } from "../../access/secret/cluster-secret.js";
+import { SYSTEM_PARTITION } from "../../core/ids.js";
 import { nextInteger, type Random } from "../../core/random.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { StartError } from "../../core/start-error.js";
@@ -8,7 +9,8 @@ import { settings, withDerivedSettings, type NodeConfig } from "../../node/confi
 import type { ClusterServices } from "../../node/runtime/cluster-services.js";
 import type { Tuning } from "../../node/runtime/platform.js";
 import { LOG_END, LOG_START, OPERATIONS_END, PROMISE_KEY } from "../../replication/log/records.js";
-import type { Partitions } from "../../replication/partitions.js";
+import type { PartitionReplica } from "../../replication/partition/partition-replica.js";
+import type { PartitionRequests } from "../../replication/partitions.js";
 import { memberOf, type Topology } from "../../ring/topology.js";
 import { InvariantViolation } from "../checkers/violation.js";
 import { cacheBytesOf } from "../support/cache-budgets.js";
@@ -59,7 +61,7 @@ export interface ClusterOptions extends ProcessOptions {
 }
 
 /** Wraps the way from one node's database to the partitions, to inject faults. */
-export type Disturbance = (partitions: Partitions, clock: SimulatedClock) => Partitions;
+export type Disturbance = (partitions: PartitionRequests, clock: SimulatedClock) => PartitionRequests;
 
 export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions> implements NodeEnvironment {
   readonly gossipNetwork: SimulatedGossipNetwork;
@@ -94,21 +96,27 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
     return this.#newest!;
   }
 
+  override get partitionCount(): number {
+    return this.#newest?.partitionCount ?? this.options.partitionCount;
+  }
+
   /** The nodes that are not gone for good. */
   get present(): SimulatedNode[] {
     return this.nodes.filter(({ isGone }) => !isGone);
   }
 
-  /** True if nothing moves, and every node is a ready member with the newest topology. */
+  /** True if nothing moves or splits, and every node is a ready member with the newest topology. */
   get isSettled(): boolean {
-    const { epoch, members, partitions } = this.newest;
+    const { epoch, members, partitions, split } = this.newest;
     const { present } = this;
     return (
+      split === undefined &&
       partitions.every(({ phase, target }) => phase === "stable" && target === undefined) &&
       members.every(({ state }) => state !== "leaving") &&
       present.length === members.length &&
       present.every((node) => node.isUp && node.topology.epoch === epoch && this.isMember(node)) &&
-      present.every(({ identity }) => !identity!.hasUnrecordedLoss)
+      present.every(({ identity }) => !identity!.hasUnrecordedLoss) &&
+      present.every(({ driver }) => [...driver.replicas()].every(isSwept))
     );
   }
 
@@ -199,7 +207,8 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
         const flags = `${consensus.canVote ? "" : "(no vote) "}${consensus.isLeading ? "*" : ""}`;
         return `${partition}@${consensus.configuration.epoch} ${flags}${consensus.lastIndex}/${consensus.commitIndex}/${visibleIndex}`;
       });
-      const waiting = JSON.stringify(node.services.topology.moves.waiting);
+      const { moves, splits } = node.services.topology;
+      const waiting = `${JSON.stringify(moves.waiting)}, a split for "${splits.waitingFor}"`;
       return `${node.nodeId} at epoch ${node.topology.epoch}: ${replicas.join(", ")}; moves wait for ${waiting}`;
     });
     return [...lines, JSON.stringify(this.#newest)].join("\n");
@@ -272,16 +281,19 @@ export class SimulatedCluster extends ProcessGroup<SimulatedNode, ClusterOptions
 
   /** Puts the disturbances between the database and the data partitions. */
   #disturb(clock: SimulatedClock, { replication }: ClusterServices): void {
-    const { map } = replication;
-    const direct: Partitions = {
-      map,
-      read: replication.read.bind(replication),
-      write: replication.write.bind(replication),
+    const [read, write] = [replication.read.bind(replication), replication.write.bind(replication)];
+    // The depth travels in the options, so that a late copy names the same one.
+    const depthIn = (options: object) => (options as { depth?: number }).depth;
+    const direct: PartitionRequests = {
+      read: (partition, command, options) => read(partition, command, options, depthIn(options)),
+      write: (partition, command, options) => write(partition, command, options, depthIn(options)),
     };
     const disturbed = [...this.disturbances].reduce((inner, around) => around(inner, clock), direct);
-    const wayTo = (partition: number): Partitions => (map.has(partition) ? disturbed : direct);
-    replication.read = (partition, ...rest) => wayTo(partition).read(partition, ...rest);
-    replication.write = (partition, ...rest) => wayTo(partition).write(partition, ...rest);
+    const wayTo = (partition: number) => (partition === SYSTEM_PARTITION ? direct : disturbed);
+    replication.read = (partition, command, options, depth) =>
+      wayTo(partition).read(partition, command, { ...options, ...{ depth } });
+    replication.write = (partition, command, options, depth) =>
+      wayTo(partition).write(partition, command, { ...options, ...{ depth } });
   }
 
   #delayCatalog(clock: SimulatedClock, services: ClusterServices): void {
@@ -304,4 +316,8 @@ export async function startCluster(options: ClusterOptions, seed = 1): Promise<S
   await cluster.start();
   await cluster.world.run(cluster.world.nowMs + 1_000);
   return cluster;
+}
+
+function isSwept({ isAtRecordedDepth, range }: PartitionReplica): boolean {
+  return isAtRecordedDepth && range.sweep === "done";
 }

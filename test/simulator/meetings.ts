@@ -23,12 +23,23 @@ export function markMeetings({ cluster, watch }: Run): void {
   cluster.onTopology.add((node, after) => {
     if (after.epoch <= before.epoch || !node.isUp) return;
     const moved = [...after.partitions.keys()].filter(
-      (i) => !sameNodes(after.partitions[i]!.replicas, before.partitions[i]!.replicas),
+      (i) =>
+        !sameNodes(after.partitions[i]!.replicas, (before.partitions[i] ?? after.partitions[i]!).replicas),
     );
     const { backups, restores, imports, exports } = node.database.backup;
     if (lastRecoveryOf(after) > lastRecoveryOf(before)) {
       reached("an unsafe recovery during a backfill", isBackfilling(node));
       reached("an unsafe recovery during a restore", restores.running().length > 0);
+      reached("an unsafe recovery during a split", before.split !== undefined);
+    } else if (after.partitionCount > before.partitionCount) {
+      reached("a seal during a backfill", isBackfilling(node));
+      reached("a seal during a backup", backups.unfinished().length > 0);
+      reached(
+        "a seal during a restore or an import",
+        restores.running().length + imports.running().length > 0,
+      );
+      reached("a seal during an export", exports.running().length > 0);
+      reached("a seal during the deletion of a table", node.tables.deleted().length > 0);
     } else if (moved.length > 0) {
       reached(
         "a decision after a move",

@@ -43,6 +43,7 @@ import { SimulatedTransport } from "./world/transport.js";
 
 const PORTS = { grpcPort: 7000, httpPort: 8000, adminPort: 9000 };
 const STORE_REPLY_MS = 2;
+const REOPEN_MS_MAX = 400;
 const DRAIN_POLL_MS = 20;
 const NEVER_ABORTED = new AbortController().signal;
 
@@ -101,6 +102,8 @@ export class SimulatedNode extends SimulatedProcess {
   /** These two take effect at the next start. */
   zone = "default";
   build: Build = THIS_BUILD;
+  /** If true, the disk has no room for a twin. */
+  lacksRoom = false;
   /** What covey.json said when the node last ran. Undefined if it has never run. */
   identity: NodeIdentity | undefined;
   readonly #cluster: NodeEnvironment;
@@ -409,9 +412,10 @@ export class SimulatedNode extends SimulatedProcess {
       gossipNetwork: cluster.gossipNetwork.seenBy(name, clock),
       askStore: (peer) => this.#askStore(clock, peer),
       storeFiles: {
-        open: async (_partitionCount, onFailure) => {
-          await clock.sleep(1);
-          const store = disk.open(clock, onFailure);
+        open: async (families, onFailure) => {
+          // A store that is reopened for a split keeps its callers waiting (L14).
+          await clock.sleep(this.isUp ? nextBetween(this.random, 1, REOPEN_MS_MAX) : 1);
+          const store = disk.open(clock, onFailure, families);
           const { hasGap = false, hasDamagedTail = false } = this.#journal ?? {};
           // The damage shows at every start until the store has been written again.
           disk.onNextWrite = () => (this.#journal = undefined);
@@ -424,6 +428,8 @@ export class SimulatedNode extends SimulatedProcess {
       bootstrapFile: this.#file("bootstrap.json", clock),
       diskWatch: { stalled: false, notReadyReason: "" },
       diskBytes: async () => cluster.diskBytes,
+      freeDiskBytes: async () => (this.lacksRoom ? 0 : Infinity),
+      obstacleToGrowth: () => undefined,
       openBackup: () => ({
         objects: cluster.objects.seenBy(clock),
         compression: INLINE_COMPRESSION,

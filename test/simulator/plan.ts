@@ -54,6 +54,8 @@ export interface Plan {
 export interface Choice {
   readonly workloads: readonly Needs[];
   readonly count?: readonly [number, number];
+  /** One of `workloads` that every seed runs, beside those that it picks. */
+  readonly always?: Needs;
   /** Replaces the share of some hazards. */
   readonly hazards?: Partial<Record<Hazard, number>>;
 }
@@ -108,7 +110,7 @@ export function isClockFault({ kind }: Fault): boolean {
 }
 
 /** The hazards come first, so that those which few workloads allow are not rare. */
-function drawWorkloads(random: Random, { workloads: all, count, hazards: shares }: Choice) {
+function drawWorkloads(random: Random, { workloads: all, count, always, hazards: shares }: Choice) {
   let hazards = (Object.keys(HAZARDS) as Hazard[]).filter(
     (name) => random.next() < (shares?.[name] ?? HAZARDS[name]),
   );
@@ -132,7 +134,7 @@ function drawWorkloads(random: Random, { workloads: all, count, hazards: shares 
     0,
     count[0] + nextInteger(random, count[1] - count[0] + 1),
   );
-  return { workloads: all.filter((needs) => chosen.includes(needs)), hazards };
+  return { workloads: all.filter((needs) => chosen.includes(needs) || needs === always), hazards };
 }
 
 /** Draws the faults of operators, dates and the object store. Each run has only some kinds of them. */

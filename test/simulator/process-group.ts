@@ -39,13 +39,18 @@ export abstract class ProcessGroup<
   /** The key ranges in which bits may flip. */
   abstract flipPlaces(partition: number): readonly FlipPlace[];
 
+  /** Only a split changes it. */
+  get partitionCount(): number {
+    return this.options.partitionCount;
+  }
+
   get nodesUp(): Node[] {
     return this.nodes.filter((node) => node.isUp);
   }
 
   get partitions(): PartitionReplicas<Node>[] {
     const { nodesUp } = this;
-    return Array.from({ length: this.options.partitionCount }, (_, partition) => ({
+    return Array.from({ length: this.partitionCount }, (_, partition) => ({
       partition,
       replicas: nodesUp.flatMap((node) => {
         const replica = node.driver.replicaOf(partition);

@@ -17,6 +17,7 @@ import { indexes } from "./workloads/indexes/indexes.js";
 import { keys } from "./workloads/keys.js";
 import { membership } from "./workloads/membership.js";
 import { registers } from "./workloads/registers.js";
+import { splits } from "./workloads/splits.js";
 import { synchronous } from "./workloads/synchronous.js";
 import { transactions } from "./workloads/transactions.js";
 import { upgrade } from "./workloads/upgrade.js";
@@ -25,6 +26,7 @@ import { upgrade } from "./workloads/upgrade.js";
 export const WORKLOADS = [
   membership,
   upgrade,
+  splits,
   registers,
   transactions,
   synchronous,
@@ -80,6 +82,10 @@ const TABLE = {
     hazards: { ...WITHOUT_STORE, damagedDisk: 0.1 },
   }),
   upgrade: aimed("an upgrade is finished while nodes crash, go back to the old build and join", upgrade),
+  splits: simulation("partitions split under one to three other workloads", WORKLOADS, {
+    count: [1, 3],
+    always: splits,
+  }),
   move: {
     summary: "every fault at every step of a move; consecutive seeds go through these cases",
     run: runMoveFault,

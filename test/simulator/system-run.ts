@@ -137,8 +137,8 @@ async function settle({ cluster, nemesis, world }: Run, clients: Promise<unknown
   await Promise.all([nudge(), wait()]);
 }
 
-function keyOf({ options }: SimulatedCluster, partition: number): object {
-  return { pk: { S: keyIn(partition, options.partitionCount) } };
+function keyOf(cluster: SimulatedCluster, partition: number): object {
+  return { pk: { S: keyIn(partition, cluster) } };
 }
 
 function probesOf(cluster: SimulatedCluster): Clients<SimulatedNode> {
@@ -170,7 +170,7 @@ async function checkNothingIsLeft({ cluster, watch, world }: Run): Promise<void>
       nodeId: node.nodeId,
       state: stateOn(node.disk, partition),
     }));
-    checkReplicaStates(partition, replay(log), states);
+    checkReplicaStates(partition, replay(log, watch.logs.inherited(partition)), states);
     // The hash covers every byte that was written, so it reveals any use of real time or randomness.
     world.trace(Buffer.concat(log).toString("latin1"));
   }

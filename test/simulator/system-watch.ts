@@ -7,12 +7,12 @@ import { TopologyWatch } from "./topology/topology-watch.js";
 import { Watch } from "./watch.js";
 import type { World } from "./world/world.js";
 
-/** The applied entries, indexed by partition. */
-type Logs = readonly (readonly Uint8Array[])[];
+/** The applied entries, indexed by partition. The first `inherited` of them are those of its parent. */
+type Logs = readonly { readonly entries: readonly Uint8Array[]; readonly inherited: number }[];
 
 /** Also keeps the logs as they were before an unsafe recovery. The periods between those are eras. */
 export class EraLogs extends LogAgreement {
-  readonly #partitionCount: number;
+  #partitionCount: number;
   readonly #past: Logs[] = [];
   #mayLose = new Set<number>();
 
@@ -27,13 +27,23 @@ export class EraLogs extends LogAgreement {
   }
 
   get eras(): readonly Logs[] {
-    return [...this.#past, Array.from({ length: this.#partitionCount }, (_, i) => this.entries(i))];
+    const logOf = (_: unknown, i: number) => ({ entries: this.entries(i), inherited: this.inherited(i) });
+    return [...this.#past, Array.from({ length: this.#partitionCount }, logOf)];
   }
 
   /** From now on, each of these partitions may replace the end of its log, once. */
   beginEra(mayLose: readonly number[]): void {
     this.#past.push(this.eras.at(-1)!);
     this.#mayLose = new Set(mayLose);
+  }
+
+  override forked(by: Applier, parent: number, child: number, index: number): void {
+    this.#partitionCount = Math.max(this.#partitionCount, child + 1);
+    // A seal that an unsafe recovery has lost is repeated at another place (L19).
+    const [seal, known] = [this.entries(parent)[index - 1]!, this.entries(child)[index - 1]];
+    const isSame = index === this.inherited(child) && Buffer.compare(seal, known!) === 0;
+    if (this.era > 0 && !isSame) this.lost(child, 0);
+    super.forked(by, parent, child, index);
   }
 
   override applied(by: Applier, partition: number, index: number, bytes: Uint8Array): void {
@@ -58,7 +68,7 @@ export class SystemWatch extends Watch {
     const agreement = new EraLogs(partitionCount);
     super({ world, agreement, partitionCount, ...hooks, corruptible: corruptible.map((i) => `n${i + 1}`) });
     this.logs = agreement;
-    this.topologies = new TopologyWatch(world, partitionCount);
+    this.topologies = new TopologyWatch(world);
   }
 
   /** The id of a node's second directory is its name and a number. */

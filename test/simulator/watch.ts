@@ -2,10 +2,11 @@
 import type { LogAgreement } from "../checkers/log-agreement.js";
 import { checkReplicaStates } from "../checkers/replica-states.js";
 import { InvariantViolation } from "../checkers/violation.js";
-import type { NodeId } from "../../core/ids.js";
+import { type NodeId, SYSTEM_PARTITION } from "../../core/ids.js";
+import { parentOf } from "../../core/partition-map.js";
 import type { Corruption } from "../../replication/context/integrity.js";
 import { hintOf, HINTS_START, INSTALLING_KEY } from "../../replication/log/records.js";
-import type { Mutation } from "../../storage/store.js";
+import { type Mutation, familyOf } from "../../storage/store.js";
 import { appliedOn, AppliedWatch } from "./applied-watch.js";
 import type { SimulatedDisk } from "./world/disk.js";
 import type { Observer, SimulatedProcess } from "./process.js";
@@ -43,15 +44,18 @@ export class Watch implements Observer {
     this.#corruptible = new Set(options.corruptible);
     this.#applied = new AppliedWatch({
       agreement: options.agreement,
-      // The last family belongs to the system group.
-      families: [...Array(options.partitionCount).keys(), options.partitionCount + 1],
-      onTransfer: (node, disk, family) => {
-        if (family >= options.partitionCount) return;
+      onFork: (node, disk, child) => {
+        const index = appliedOn(disk, familyOf(disk, child))!;
+        options.agreement.forked(node, parentOf(options.partitionCount, child), child, index);
+        this.#checkState(node, child);
+      },
+      onTransfer: (node, disk, partition) => {
+        if (partition === SYSTEM_PARTITION) return;
         this.transfers++;
-        this.onTransfer?.(node, family);
+        this.onTransfer?.(node, partition);
         // On a node with a healthy disk, undo any bit flips that the transfer copied before a scrub found them.
         // Otherwise the corrupt row could win the scrub's majority vote.
-        if (!this.#corruptible.has(node.name)) disk.unflip(family);
+        if (!this.#corruptible.has(node.name)) disk.unflip(familyOf(disk, partition));
       },
     });
   }
@@ -64,21 +68,22 @@ export class Watch implements Observer {
   ready(node: SimulatedProcess): void {
     this.guard(() => {
       for (const { partition, consensus } of node.driver.replicas()) {
-        if (!consensus.canVote || partition >= this.#partitionCount) continue;
-        // After an accepted loss, replicas run before their node is ready, and their memory is ahead of the disk (R42).
-        const appliedIndex = appliedOn(node.disk, partition, { ignoresFlips: true }) ?? 0;
-        const log = this.#agreement.entries(partition).slice(0, appliedIndex);
-        const { nodeId } = node;
-        // Check for an unfinished transfer separately. The state check below would miss a replica that such a transfer
-        // left empty.
-        if (node.disk.rowsWritten(partition, UNFINISHED_TRANSFER).length > 0)
-          throw new InvariantViolation(
-            "R16",
-            `${nodeId} votes in partition ${partition} after half a transfer`,
-          );
-        checkReplicaStates(partition, replay(log), [{ nodeId, state: stateWrittenOn(node.disk, partition) }]);
+        if (consensus.canVote && partition !== SYSTEM_PARTITION) this.#checkState(node, partition);
       }
     });
+  }
+
+  #checkState({ nodeId, disk }: SimulatedProcess, partition: number): void {
+    const family = familyOf(disk, partition);
+    // After an accepted loss, replicas run before their node is ready, and their memory is ahead of the disk (R42).
+    const appliedIndex = appliedOn(disk, family, { ignoresFlips: true }) ?? 0;
+    const log = this.#agreement.entries(partition).slice(0, appliedIndex);
+    // Check for an unfinished transfer separately. The state check below would miss a replica that such a transfer
+    // left empty.
+    if (disk.rowsWritten(family, UNFINISHED_TRANSFER).length > 0)
+      throw new InvariantViolation("R16", `${nodeId} votes in partition ${partition} after half a transfer`);
+    const expected = replay(log, this.#agreement.inherited(partition));
+    checkReplicaStates(partition, expected, [{ nodeId, state: stateWrittenOn(disk, partition) }]);
   }
 
   written(node: SimulatedProcess, disk: SimulatedDisk, mutations: readonly Mutation[]): void {

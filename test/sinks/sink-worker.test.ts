@@ -95,9 +95,7 @@ describe("the worker that delivers a table's stream to an external system", () =
     const worker = await start({ ...made, deliver });
     let hasEnded = false;
     const ended = worker.ended.then(() => (hasEnded = true));
-    const StreamSpecification = { StreamEnabled: false };
-    await cluster.node.run("UpdateTable", { TableName: "Things", StreamSpecification });
-    await cluster.node.adoptDerivedData("Things");
+    await cluster.disableStream();
     await sleep(1_000);
     expect(hasEnded).toBe(false);
     isDown = false;

@@ -20,9 +20,11 @@ import {
   type Snapshot,
   type Store,
   type Sync,
+  OTHER_FAMILIES,
 } from "../../storage/store.js";
 
 export interface MemoryStoreOptions {
+  /** The founding count. `addFamilies` makes room for more. */
   readonly partitionCount: number;
   /** Durability of `group` writes. Defaults to `fsync`. */
   readonly durability?: Durability;
@@ -54,7 +56,6 @@ interface Undo {
 }
 
 export class MemoryStore implements Store {
-  readonly partitionCount: number;
   readonly nodeFamily: Family;
   readonly systemFamily: Family;
 
@@ -75,10 +76,17 @@ export class MemoryStore implements Store {
 
   constructor(options: MemoryStoreOptions, families?: Rows[]) {
     this.#options = options;
-    this.partitionCount = options.partitionCount;
     this.nodeFamily = options.partitionCount;
     this.systemFamily = options.partitionCount + 1;
-    this.#families = families ?? Array.from({ length: options.partitionCount + 2 }, emptyRows);
+    this.#families = families ?? Array.from({ length: options.partitionCount + OTHER_FAMILIES }, emptyRows);
+  }
+
+  get partitionCount(): number {
+    return this.#families.length - OTHER_FAMILIES;
+  }
+
+  get isClosed(): boolean {
+    return this.#state === "closed";
   }
 
   get writeCount(): number {
@@ -137,7 +145,7 @@ export class MemoryStore implements Store {
 
   /** Returns a range's current rows synchronously, bypassing `onRead`. Meant for checkers. */
   rowsNow(family: Family, range: Range): Row[] {
-    return copyRows(rowsIn(this.#families[family]!, range));
+    return copyRows(rowsIn(this.#families[family] ?? emptyRows(), range));
   }
 
   /** Simulates disk corruption by overwriting a row directly. */
@@ -162,6 +170,14 @@ export class MemoryStore implements Store {
     await this.#beforeRead();
     const rows = rowsIn(this.#families[family]!, { gte, lt, limit: Infinity });
     return rows.reduce((bytes, { key, value }) => bytes + key.length + value.length, 0);
+  }
+
+  async compact(): Promise<void> {}
+
+  /** Adds families until there are enough for so many partitions. Like RocksDB, it refuses to have fewer. */
+  addFamilies(partitionCount: number): void {
+    if (partitionCount < this.partitionCount) throw new Error("column families not opened");
+    while (this.partitionCount < partitionCount) this.#families.push(emptyRows());
   }
 
   async close(): Promise<void> {

@@ -42,6 +42,7 @@ import { TableCatalog } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
 import type { LocalPartition, LocalPartitions as Replicas } from "../../replication/local-partitions.js";
 import { isLockKey, Locks } from "../../replication/log/locks.js";
+import { NEVER_SPLIT, rangeOf, type PartitionRange } from "../../replication/log/range-record.js";
 import type {
   CachedView,
   Effect,
@@ -49,7 +50,7 @@ import type {
   PartitionView,
   VersionedValue,
 } from "../../replication/machine.js";
-import type { Partitions, ReadOptions, WriteOptions } from "../../replication/partitions.js";
+import type { Partitions, ReadOptions, WriteOptions, PartitionRouter } from "../../replication/partitions.js";
 import type { SystemChange, SystemGroup, SystemRecord } from "../../replication/system-group/system-group.js";
 import { encodeChanges, recordsIn, SystemMachine } from "../../replication/system-group/system-machine.js";
 import { CachedStore } from "../../storage/cache/cached-store.js";
@@ -109,6 +110,9 @@ export class ManualClock implements Clock {
   }
 }
 
+/** The range of the only partition of a cluster. */
+export const WHOLE_RANGE = rangeOf({ partition: 0, foundingCount: 1 }, NEVER_SPLIT);
+
 /** An in-memory system group with one member. Like the real one, it applies changes sequentially and asynchronously. */
 export class LocalSystemGroup implements SystemGroup {
   version = 0;
@@ -154,6 +158,7 @@ export class LocalSystemGroup implements SystemGroup {
     const evaluation = write.evaluate({
       values,
       position: { recoveryEpoch: 0, index: this.version + 1 },
+      range: WHOLE_RANGE,
       agreedMs: () => undefined,
       lockOf: () => undefined,
     });
@@ -176,6 +181,7 @@ export class LocalSystemGroup implements SystemGroup {
 
 /** A partition's rows. Their versions are kept in a separate map. */
 class LocalView implements PartitionView {
+  readonly range: PartitionRange;
   readonly #locks = new Locks();
   readonly #store: Store;
   readonly #partition: number;
@@ -183,6 +189,7 @@ class LocalView implements PartitionView {
   readonly #versions = new Map<string, number>();
 
   constructor(store: Store, partition: number) {
+    this.range = { ...WHOLE_RANGE, partition };
     this.#store = store;
     this.#partition = partition;
   }
@@ -239,8 +246,13 @@ export function unevenMap(count: number, step = 1): PartitionMap {
 }
 
 /** Runs the state machine on a store, with one write at a time per partition. Throws for a partition that is not in the map. */
-export class LocalPartitions implements Partitions, Replicas {
+export class LocalPartitions implements Partitions, PartitionRouter, Replicas {
   readonly map: PartitionMap;
+  /** These partitions never split. */
+  readonly current = this;
+  readonly anyDepth = this;
+  readonly catchUp = (): Promise<void> => Promise.resolve();
+  readonly sealedAtMs = (): number => Infinity;
   /** Called when new outbox rows of a partition become readable. */
   onOutbox: FeedDriver["notice"] | undefined;
   /** Whether the local replicas report themselves as leaders. */
@@ -262,7 +274,7 @@ export class LocalPartitions implements Partitions, Replicas {
     store: CachedStore,
     machine: PartitionMachine,
     clock: Clock,
-    map = PartitionMap.even(store.partitionCount),
+    map = PartitionMap.of(store.partitionCount),
   ) {
     this.#store = store;
     this.#machine = machine;
@@ -288,6 +300,7 @@ export class LocalPartitions implements Partitions, Replicas {
     return {
       partition,
       view: this.#views[partition]!,
+      twin: { isReadyFor: () => false },
       get isProposing() {
         return isProposing();
       },
@@ -369,6 +382,7 @@ export class LocalPartitions implements Partitions, Replicas {
     const evaluation = write.evaluate({
       values,
       position,
+      range: view.range,
       agreedMs: () => this.#clock.wallMs(),
       lockOf: (itemKey) => view.lockOf(itemKey),
     });
@@ -452,8 +466,10 @@ export class SingleNode {
       tables: this.tables,
       outboxes: {
         fullness: (itemToken, rowToken) => this.feeding.fullness(itemToken, rowToken),
-        delivery: (itemKeys) => this.feeding.delivery(itemKeys),
+        delivery: (partition, itemKeys) => this.feeding.delivery(partition, itemKeys),
+        drain: (partition) => this.feeding.drain(partition),
       },
+      replicaOf: (partition) => this.partitions.localPartition(partition),
     });
     const partitions = new LocalPartitions(store, machine, this.clock, map);
     this.partitions = partitions;

@@ -44,9 +44,9 @@ export function wantedPods(situation: Situation): Wanted {
   return stay(isEarly ? `${cpu}; no pod is removed until load has been low for covey/down-after` : cpu);
 }
 
-/** Returns true during a rolling restart, a move or a decommission, when load does not reflect client traffic. */
-export function isChanging({ members, isMoving }: Cluster, set: Pods): boolean {
-  return isRollingOut(set) || isMoving || members.some(({ state }) => state === "leaving");
+/** Returns true during a rolling restart, a move, a split or a decommission, when load does not reflect client traffic. */
+export function isChanging({ members, isMoving, isSplitting }: Cluster, set: Pods): boolean {
+  return isRollingOut(set) || isMoving || isSplitting || members.some(({ state }) => state === "leaving");
 }
 
 function isRollingOut({ pods, revision }: Pods): boolean {

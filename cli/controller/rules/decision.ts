@@ -9,6 +9,7 @@ import { repairBroken, restartOutdated } from "./restart.js";
 import { discardRetired, resize, restoreScaledAway, retiringAfter } from "./size.js";
 import {
   at,
+  changeOf,
   describePod,
   lastOrdinal,
   troubleOf,
@@ -40,9 +41,12 @@ export function decide(situation: Situation<Cluster | NoCluster>): Decision {
     restartOutdated(known),
     unsettled(known),
   ].filter((decision) => decision !== undefined);
-  return (
-    decisions.find(({ kind }) => kind !== "wait") ?? decisions[0] ?? { kind: "rest", reason: wanted.reason }
-  );
+  const first = decisions.find(({ kind }) => kind !== "wait") ?? decisions[0];
+  if (first !== undefined) return first;
+  // A split holds up every other step, so it comes last.
+  if (policy.maySplit && cluster.needsSplit)
+    return { kind: "split", reason: "there are too few for the nodes" };
+  return { kind: "rest", reason: wanted.reason };
 }
 
 /** Returns the notes to store before the decision is carried out. */
@@ -54,16 +58,15 @@ export function notesAfter(situation: Situation<Cluster | NoCluster>, decision: 
 }
 
 function rebalanceIfEmpty(cluster: Cluster): Decision | undefined {
-  if (cluster.isMoving || troubleOf(cluster) !== undefined) return undefined;
+  if ((changeOf(cluster) ?? troubleOf(cluster)) !== undefined) return undefined;
   const joined = cluster.members.find(({ state, partitions }) => state === "joining" && partitions === 0);
   return joined && { kind: "rebalance", reason: `${joined.name} has no share of the partitions` };
 }
 
 /** Returns what the cluster is still waiting for, if the controller has no step to take. */
 function unsettled({ set, cluster }: Situation): Decision | undefined {
-  const trouble = troubleOf(cluster);
-  if (trouble !== undefined) return wait(trouble);
-  if (cluster.isMoving) return wait("partitions are moving");
+  const obstacle = troubleOf(cluster) ?? changeOf(cluster);
+  if (obstacle !== undefined) return wait(obstacle);
   const leaving = cluster.members.find(({ state }) => state === "leaving");
   if (leaving !== undefined) return wait(`${leaving.name} is leaving`);
   for (let ordinal = set.firstOrdinal; ordinal <= lastOrdinal(set); ordinal++) {

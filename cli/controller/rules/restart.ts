@@ -4,6 +4,7 @@
  */
 import {
   at,
+  changeOf,
   describePod,
   isBeingDecommissioned,
   isProven,
@@ -75,7 +76,8 @@ function whyNotNow(situation: Situation, pod: Pod): string | undefined {
   if (isBeingDecommissioned(cluster, pod.ordinal)) return "it is being decommissioned";
   if (pod.phase === "silent") return describePod(set, pod.ordinal);
   if (pod.phase !== "ready") return undefined;
-  if (cluster.isMoving) return "partitions are moving";
+  const change = changeOf(cluster);
+  if (change !== undefined) return change;
   for (let ordinal = set.firstOrdinal; ordinal <= lastOrdinal(set); ordinal++)
     if (at(set.pods, ordinal)?.phase !== "ready") return describePod(set, ordinal);
   return set.available < set.replicas ? "a pod has not been ready for minReadySeconds" : undefined;

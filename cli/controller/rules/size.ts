@@ -44,6 +44,9 @@ export function restoreScaledAway(situation: Situation<Cluster | NoCluster>): De
 export function resize(situation: Situation, { pods, reason }: Wanted): Decision | undefined {
   const { set, cluster } = situation;
   if (pods === set.replicas) return undefined;
+  // A node that joins would cancel the split (L17).
+  if (pods > set.replicas && cluster.isSplitting)
+    return wait("no pod can be added yet: partitions are splitting");
   if (pods > set.replicas)
     return cluster.withoutMajority > 0 ? undefined : { kind: "setReplicas", replicas: pods, reason };
   const last = lastOrdinal(set);
@@ -65,6 +68,7 @@ function whyNotDecommission({ set, cluster, policy }: Situation): string | undef
   const isDown = at(members, lastOrdinal(set))?.isDead === true;
   if ((isMoving && !isDown) || members.some(({ state }) => state === "leaving"))
     return "partitions are moving";
+  if (cluster.isSplitting && !isDown) return "partitions are splitting";
   if (members.length <= replicationFactor) return `the replication factor is ${replicationFactor}`;
   const diskAfter = (disk * members.length) / (members.length - 1);
   if (policy.disk < 1 && diskAfter > DISK_MAX)

@@ -26,6 +26,9 @@ export interface Cluster {
   /** The fewest replicas that any partition has now. */
   readonly replicasMin: number;
   readonly isMoving: boolean;
+  readonly isSplitting: boolean;
+  /** It has too few partitions for its nodes, and its cluster version allows a split. */
+  readonly needsSplit: boolean;
   /** Number of replica groups that have lost their majority. */
   readonly withoutMajority: number;
   /** Utilization of the fullest disk, from 0 to 1. */
@@ -92,6 +95,8 @@ export interface Policy {
   readonly downAfterMs: number;
   /** Undefined for never. */
   readonly replaceAfterMs: number | undefined;
+  /** Whether to split the partitions when there are too few. */
+  readonly maySplit: boolean;
   readonly isPaused: boolean;
 }
 
@@ -117,7 +122,7 @@ export interface Situation<View = Cluster> {
 }
 
 export type Decision = { readonly reason: string } & (
-  | { readonly kind: "rest" | "wait" | "rebalance" }
+  | { readonly kind: "rest" | "wait" | "rebalance" | "split" }
   | { readonly kind: "setReplicas"; readonly replicas: number }
   | { readonly kind: "decommission"; readonly member: Member }
   /** An eviction respects the PodDisruptionBudget. A forced deletion does not wait for the pod's machine. */
@@ -163,6 +168,12 @@ export function troubleOf(
   return ill.isFenced
     ? `the data of the former ${ill.name} is being rebuilt`
     : `${ill.name} is unhealthy: ${ill.problem}`;
+}
+
+/** Returns what is happening to the partitions, or undefined if they are at rest. */
+export function changeOf({ isMoving, isSplitting }: Cluster): string | undefined {
+  if (isMoving) return "partitions are moving";
+  return isSplitting ? "partitions are splitting" : undefined;
 }
 
 /** Returns why the cluster cannot do without the pod with this ordinal right now, or undefined if it can. */

@@ -9,6 +9,7 @@ import { LIVE, useCluster, type Cluster, type ClusterNode } from "../../api/clus
 import { Moves } from "../../components/moves.js";
 import { Condition, NodeName } from "../../components/nodes.js";
 import { Page, Panel, Scrollable } from "../../components/page.js";
+import { Split } from "../../components/split.js";
 import { Loaded } from "../../components/states.js";
 import { FollowKey } from "./follow-key.js";
 import { PartitionPanel } from "./partition-panel.js";
@@ -37,7 +38,10 @@ function Ring({ cluster }: { readonly cluster: Cluster }) {
   const partitions = useMemo(() => partitionsOf(topology, live), [topology, live]);
   const [pointed, setPointed] = useState<number>();
   const selected = Number(parameters.partition);
-  const current = pointed ?? (selected in partitions ? selected : located.data?.partition);
+  // During a split, a key's partition can be newer than the topology.
+  const current = [pointed, selected, located.data?.partition].find(
+    (id) => id !== undefined && id in partitions,
+  );
   const { level, sentence } = healthOf(cluster, topology);
   return (
     <>
@@ -46,6 +50,7 @@ function Ring({ cluster }: { readonly cluster: Cluster }) {
           {sentence}
         </Alert>
       )}
+      <Split topology={topology} />
       <Moves topology={topology} />
       <Grid>
         <Grid.Col span={{ base: 12, md: 7.5 }}>

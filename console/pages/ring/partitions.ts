@@ -25,10 +25,12 @@ export interface Partition extends TokenRange {
   readonly move: Topology["progress"]["moves"][number] | undefined;
 }
 
+/** The result is indexed by partition number. After a split, that is not the order of the tokens. */
 export function partitionsOf(topology: Topology, live: RouteOutput<"partitions"> | undefined): Partition[] {
   const lost = new Set(topology.lostMajority.partitions);
   const moves = new Map(topology.progress.moves.map((move) => [move.partition, move]));
-  const map = PartitionMap.even(topology.partitions.length);
+  const { length } = topology.partitions;
+  const map = PartitionMap.of(topology.foundingCount ?? length, length);
   return topology.partitions.map(({ replicas, next, target }, id) => {
     const { leader, hints = [] } = live?.partitions[id] ?? {};
     const goal = target ?? next;

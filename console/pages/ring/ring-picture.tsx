@@ -7,7 +7,7 @@ import { TOKEN_COUNT } from "../../../core/token.js";
 import type { ClusterNode } from "../../api/cluster.js";
 import { counted, formatToken } from "../../components/format.js";
 import { nodeColor } from "../../components/nodes.js";
-import { cellPath, pointAt, turnAt } from "./geometry.js";
+import { cellPath, clockwise, indexAt, middleOf, pointAt, turnAt } from "./geometry.js";
 import { MARKS, type Partition, type Replica } from "./partitions.js";
 
 const HALF = 300;
@@ -47,11 +47,12 @@ interface Props {
 export function RingPicture({ nodes, partitions, current, token, onPoint, onSelect }: Props) {
   const count = partitions.length;
   const { layers, inner } = useMemo(() => layersOf(nodes, partitions), [nodes, partitions]);
+  const order = useMemo(() => clockwise(partitions), [partitions]);
   const partitionAt = ({ currentTarget, clientX, clientY }: MouseEvent): number | undefined => {
     const { left, top, width, height } = currentTarget.getBoundingClientRect();
     const [x, y] = [((clientX - left) / width - 0.5) * 2 * HALF, ((clientY - top) / height - 0.5) * 2 * HALF];
     const radius = Math.hypot(x, y);
-    return radius < inner || radius > HALF ? undefined : Math.floor(turnAt(x, y) * count);
+    return radius < inner || radius > HALF ? undefined : indexAt(partitions, turnAt(x, y));
   };
   const onClick = (event: MouseEvent): void => {
     const partition = partitionAt(event);
@@ -62,7 +63,7 @@ export function RingPicture({ nodes, partitions, current, token, onPoint, onSele
     if (step === undefined) return;
     event.preventDefault();
     onPoint(undefined);
-    onSelect(current === undefined ? 0 : (current + step + count) % count);
+    onSelect(current === undefined ? 0 : order[(order.indexOf(current) + step + count) % count]!);
   };
   const labelStep = Math.ceil(count / LABELS_MAX);
   const caption =
@@ -97,17 +98,17 @@ export function RingPicture({ nodes, partitions, current, token, onPoint, onSele
       {layers.map(({ name, style, path }) => (
         <path key={name} d={path} style={style} />
       ))}
-      {partitions.map(
-        (_, id) =>
-          id % labelStep === 0 && (
-            <text key={id} {...pointAt((id + 0.5) / count, OUTER + 28)} fontSize={13} fill={DIMMED}>
+      {order.map(
+        (id, position) =>
+          position % labelStep === 0 && (
+            <text key={id} {...pointAt(middleOf(partitions[id]!), OUTER + 28)} fontSize={13} fill={DIMMED}>
               {id}
             </text>
           ),
       )}
       {current !== undefined && count > 1 && (
         <path
-          d={cellPath(current, count, inner - 2, OUTER + 3)}
+          d={cellPath(partitions[current]!, inner - 2, OUTER + 3)}
           fill="none"
           stroke={TEXT}
           strokeWidth={2}
@@ -145,9 +146,10 @@ function layersOf(nodes: readonly ClusterNode[], partitions: readonly Partition[
   const add = (name: string, style: CSSProperties, path: string): void => {
     layers.set(name, { name, style, path: (layers.get(name)?.path ?? "") + path });
   };
-  partitions.forEach(({ replicas, mark }, id) => {
+  partitions.forEach((partition) => {
+    const { replicas, mark } = partition;
     const cell = (track: number): string =>
-      cellPath(id, partitions.length, OUTER - (track + 1) * width + 2.5, OUTER - track * width);
+      cellPath(partition, OUTER - (track + 1) * width + 2.5, OUTER - track * width);
     const empty = new Set(Array.from({ length: tracks }, (_, track) => track));
     replicas.forEach(({ nodeId, role }, position) => {
       const index = indexes.get(nodeId);
@@ -158,7 +160,7 @@ function layersOf(nodes: readonly ClusterNode[], partitions: readonly Partition[
       add(`${nodeId} ${role}`, { ...ROLE_STYLES[role], color }, cell(track));
     });
     for (const track of empty) add("empty", { fill: DOWN_COLOR, fillOpacity: 0.06 }, cell(track));
-    if (mark) add(mark, { fill: MARKS[mark].color }, cellPath(id, partitions.length, OUTER + 6, OUTER + 12));
+    if (mark) add(mark, { fill: MARKS[mark].color }, cellPath(partition, OUTER + 6, OUTER + 12));
   });
   return { layers: [...layers.values()], inner: OUTER - tracks * width };
 }

@@ -3,7 +3,7 @@ import type { Background } from "../../../core/background.js";
 import type { Clock } from "../../../core/clock.js";
 import type { Epoch } from "../../../core/ids.js";
 import type { Random } from "../../../core/random.js";
-import type { Partitions } from "../../../replication/partitions.js";
+import type { PartitionRouter } from "../../../replication/partitions.js";
 import type { SystemGroup } from "../../../replication/system-group/system-group.js";
 import type { ReferenceTime } from "../../reference-time.js";
 import type { TableCatalog } from "../../tables/table-catalog.js";
@@ -34,7 +34,7 @@ export interface ArchiveContext {
   readonly group: SystemGroup;
   readonly tables: TableCatalog;
   readonly archives: Archives;
-  readonly partitions: Partitions;
+  readonly partitions: PartitionRouter;
   readonly changes: PartitionChanges;
   readonly stores: { own(signal: AbortSignal): Promise<BackupStore> };
   readonly catalog: CatalogWriter;

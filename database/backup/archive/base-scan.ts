@@ -5,6 +5,7 @@
 import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
 import { Semaphore } from "../../../core/async/semaphore.js";
+import { followSplits, type Partitions } from "../../../replication/partitions.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import { commitPlan } from "../../../replication/system-group/transact.js";
 import { BaseWriter } from "../objects/base-writer.js";
@@ -81,16 +82,18 @@ export class BaseScan {
     let partition: PartitionId | undefined = scan.partition;
     let after: Uint8Array | undefined =
       scan.after === undefined ? undefined : Buffer.from(scan.after, "base64");
-    const scanPage = async (): Promise<Uint8Array | undefined> => {
-      const { items, next } = await changes.scanItems(partition!, archive.tableId, after);
+    // The last key stays when the scan moves on, because the next partition may be the upper half of this one.
+    const scanPage = async (now: Partitions): Promise<void> => {
+      const { items, next } = await changes.at(now).scanItems(partition!, archive.tableId, after);
       for (const item of items) writer.add(item);
-      return next;
+      if (next === undefined) partition = now.map.after(partition!);
+      else after = next;
     };
+    await partitions.catchUp();
     while (partition !== undefined && !writer.isFull) {
       if (signal.aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
       if (!this.#isCurrent(archive) || !isWanted()) return undefined;
-      after = await background.step("archive", scanPage, signal);
-      if (after === undefined) partition = partitions.map.after(partition);
+      await background.step("archive", () => followSplits(partitions, scanPage), signal);
     }
     if (partition === undefined) return await writer.finish(signal);
     const cursor = { partition, ...(after && { after: Buffer.from(after).toString("base64") }) };
@@ -124,7 +127,7 @@ export class BaseScan {
   /** A later base starts at the end of the last round, so no transaction from before its start is unfinished (B9). */
   #newScan(archive: Archive): Scan {
     const { archives, partitions } = this.#context;
-    const partition = partitions.map.of(0);
+    const partition = partitions.current.map.of(0);
     if (archive.bases.length === 0) return { partition, start: archive.start!, logFrom: 0 };
     return { partition, start: archives.end, logFrom: archives.logOf(archive).end };
   }

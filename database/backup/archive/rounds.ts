@@ -9,11 +9,13 @@ import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { Epoch, PartitionId } from "../../../core/ids.js";
 import { pause } from "../../../core/async/pause.js";
 import { DamagedObjectError } from "../../../core/object-store.js";
+import type { TokenRange } from "../../../core/partition-map.js";
 import { reached } from "../../../core/reached.js";
+import { forEachPartition } from "../../../replication/partitions.js";
 import { commitPlan } from "../../../replication/system-group/transact.js";
 import { lossEpochsOf, recordLoss } from "../../tables/accepted-loss.js";
 import { SegmentWriter } from "../objects/segment-writer.js";
-import type { ClockState } from "../partition-changes.js";
+import type { ClockState, PartitionChanges } from "../partition-changes.js";
 import type { Archive, EndReason, Log, Round } from "../records/archive-record.js";
 import { headName, intactHeads, listHeads, parseHeadName, type Head } from "../records/head.js";
 import type { BackupStore } from "../store/backup-store.js";
@@ -59,14 +61,14 @@ export class Rounds {
   #secondToMark = 0;
   /** The work for each table asks every partition, so all tables share these requests. */
   readonly #readClocks = sharedRuns(() =>
-    this.#everywhere(MARK_CONCURRENCY, (partition) => this.#context.changes.readClock(partition)),
+    this.#everywhere(MARK_CONCURRENCY, (partition, changes) => changes.readClock(partition)),
   );
   readonly #mark = sharedRuns(() => {
     const mark = { second: this.#secondToMark, trimBelow: this.#head.end };
     this.#secondToMark = 0;
-    return this.#everywhere(MARK_CONCURRENCY, async (partition) => ({
+    return this.#everywhere(MARK_CONCURRENCY, async (partition, changes) => ({
       partition,
-      ...(await this.#context.changes.mark(partition, mark)),
+      ...(await changes.mark(partition, mark)),
     }));
   });
   readonly #storeHead = sharedRuns(() => this.#putHead());
@@ -278,19 +280,24 @@ export class Rounds {
 
   /** Reads the change rows of the open archives into segments. */
   async #collect(open: readonly Archive[], from: number, collected: Collected): Promise<void> {
-    const { changes, archives, newUuid, tuning } = this.#context;
+    const { archives, newUuid, tuning } = this.#context;
     const signal = this.#signal();
     const byTable = new Map(open.map((one) => [one.tableId, { id: one.id, log: archives.logOf(one) }]));
     const { segments } = collected;
     const store = await this.openStore(signal);
     let spilled = Promise.resolve();
-    await this.#everywhere(READ_CONCURRENCY, async (partition) => {
-      let after: Uint8Array | undefined;
+    const cursors: (TokenRange & { after: Uint8Array | undefined })[] = [];
+    await this.#everywhere(READ_CONCURRENCY, async (partition, changes, tokens) => {
+      // Change rows have the same keys in both halves of a split, so both go on where the read of the whole has stopped.
+      const isWhole = ({ firstToken, lastToken }: TokenRange): boolean =>
+        firstToken <= tokens.firstToken && tokens.lastToken <= lastToken;
+      const cursor = { ...tokens, after: cursors.findLast(isWhole)?.after };
+      cursors.push(cursor);
       let bytes = 0;
       do {
         // Another node has recorded this round, so nothing that is stored from here on would be read.
         if (archives.end !== from) return;
-        const page = await changes.readChanges(partition, { from, to: collected.to, after });
+        const page = await changes.readChanges(partition, { from, to: collected.to, after: cursor.after });
         collected.trimmed = Math.max(collected.trimmed, page.trimmed);
         if (collected.trimmed > from) return;
         for (const change of page.changes) {
@@ -305,8 +312,8 @@ export class Rounds {
         }
         // One spill at a time, so that the parts of a segment keep the order of an item's changes.
         await (spilled = spilled.then(() => spillIfFull([...segments.values()], signal)));
-        after = page.next;
-      } while (after !== undefined);
+        cursor.after = page.next;
+      } while (cursor.after !== undefined);
     });
   }
 
@@ -354,9 +361,16 @@ export class Rounds {
     return recoveryEpoch < Math.max(partitionsEpoch + lossEpochsOf(group), lastRecovery());
   }
 
-  #everywhere<R>(concurrency: number, work: (partition: PartitionId) => Promise<R>): Promise<R[]> {
+  async #everywhere<R>(
+    concurrency: number,
+    work: (partition: PartitionId, changes: PartitionChanges, tokens: TokenRange) => Promise<R>,
+  ): Promise<R[]> {
+    const { partitions, changes } = this.#context;
     this.#checkRunning();
-    return forEachBounded(this.#context.partitions.map.all, concurrency, work);
+    const results = await forEachPartition(partitions, concurrency, (partition, now) =>
+      work(partition, changes.at(now), now.map.rangeOf(partition)),
+    );
+    return [...results.values()];
   }
 
   async #pause(delayMs: number): Promise<void> {

@@ -1,5 +1,5 @@
 /** What the jobs that look after backups share. */
-import type { Partitions } from "../../../replication/partitions.js";
+import type { PartitionRouter } from "../../../replication/partitions.js";
 import type { BackupServices } from "../../backup/backup-services.js";
 import type { BackupRecord } from "../../backup/records/backup-record.js";
 import type { JobContext, Task } from "../runner/job.js";
@@ -13,7 +13,10 @@ export interface BackupTask extends Task {
 }
 
 /** The random part of the backup's id picks the partition, which spreads the tasks over the nodes. */
-export function backupTask({ id, tableName }: BackupRecord, { map }: Partitions): BackupTask {
+export function backupTask(
+  { id, tableName }: BackupRecord,
+  { current: { map } }: PartitionRouter,
+): BackupTask {
   const partition = map.ownerOf(parseInt(id.slice(-8), 16));
   return { id: `backup ${id} of table ${tableName}`, partition, backupId: id };
 }

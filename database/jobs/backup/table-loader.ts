@@ -4,7 +4,13 @@ import { CoveyError } from "../../../core/errors.js";
 import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { CanonicalItem } from "../../../core/items/item-codec.js";
-import { forEachPartition, REPEATABLE, type Partitions } from "../../../replication/partitions.js";
+import {
+  forEachPartition,
+  REPEATABLE,
+  type Partitions,
+  MovedError,
+  type PartitionRouter,
+} from "../../../replication/partitions.js";
 import { NO_CLAUSES } from "../../commands/clauses.js";
 import { decodeBackfillResult } from "../../commands/derived-commands.js";
 import type { PutCommand } from "../../commands/item-command.js";
@@ -17,7 +23,7 @@ import {
   type LoadResult,
 } from "../../commands/load-command.js";
 import { encodeCommand } from "../../commands/write-command.js";
-import { itemKey } from "../../records/record-key.js";
+import { itemKey, tokenOfItemKey } from "../../records/record-key.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
 import { indexCountOf, type TableDefinition } from "../../tables/table-definition.js";
 import { addressOfItem } from "../../tables/table-key.js";
@@ -38,16 +44,20 @@ const PAUSE_MS = 100;
 type LoadedItem = Omit<CanonicalItem, "json"> & { readonly json: Uint8Array };
 
 export class TableLoader {
-  readonly #partitions: Partitions;
+  readonly #partitions: PartitionRouter;
   readonly #table: TableDefinition;
   readonly #attempt: Attempt & { readonly term: number };
-  /** The puts that have not been sent, by partition and item key. */
-  #buffer = new Map<PartitionId, Map<string, PutCommand>>();
+  /** The puts that have not been sent, by item key. */
+  #buffer = new Map<string, PutCommand>();
   #bufferedBytes = 0;
   #sequence = 0;
 
   /** `term` must be greater than that of every earlier loader of this table. */
-  constructor(partitions: Partitions, table: TableDefinition, attempt: Attempt & { readonly term: number }) {
+  constructor(
+    partitions: PartitionRouter,
+    table: TableDefinition,
+    attempt: Attempt & { readonly term: number },
+  ) {
     this.#partitions = partitions;
     this.#table = table;
     this.#attempt = attempt;
@@ -60,48 +70,61 @@ export class TableLoader {
 
   /** Buffers an item, which replaces any earlier one with its key. Throws ValidationException if the key is invalid. */
   add({ item, json, size }: LoadedItem): void {
-    const address = addressOfItem(this.#table, item);
-    const key = itemKey(address);
-    const partition = this.#partitions.map.of(address.token);
-    let puts = this.#buffer.get(partition);
-    if (puts === undefined) this.#buffer.set(partition, (puts = new Map<string, PutCommand>()));
+    const key = itemKey(addressOfItem(this.#table, item));
     const put = { kind: "put", key, returns: "NONE", failsWithItem: false, clauses: NO_CLAUSES } as const;
-    puts.set(bytesToMapKey(key), { ...put, size, json });
+    this.#buffer.set(bytesToMapKey(key), { ...put, size, json });
     this.#bufferedBytes += json.length + PUT_OVERHEAD_BYTES;
   }
 
   /** Resolves once all buffered items are committed. After it has rejected, the loader must not be used again. */
   async flush(): Promise<void> {
-    const buffered = [...this.#buffer];
+    const buffered = [...this.#buffer.values()];
     this.#buffer = new Map();
     this.#bufferedBytes = 0;
-    await forEachBounded(buffered, LOAD_CONCURRENCY, ([partition, puts]) =>
-      this.#send(partition, [...puts.values()]),
-    );
+    await this.#sendAll(buffered, LOAD_CONCURRENCY);
   }
 
   /** Makes every partition refuse further loads, and waits until the global indexes have all rows. Safe to repeat. */
   async end(): Promise<void> {
     const partitions = this.#partitions;
-    const positions = await forEachPartition(partitions, END_CONCURRENCY, async (partition) => {
-      const result = await this.#load(partition, { term: FINAL_TERM, sequence: 0, puts: [] });
+    const positions = await forEachPartition(partitions, END_CONCURRENCY, async (partition, now) => {
+      const result = await this.#load(now, partition, { term: FINAL_TERM, sequence: 0, puts: [] });
       if (result.kind !== "loaded") throw refusedBy(partition);
       return result.position;
     });
     if (derivedDataOf(this.#table).globalIndexes.length === 0) return;
-    await forEachPartition(partitions, END_CONCURRENCY, (partition) =>
-      untilDelivered(partitions, partition, positions.get(partition)!, this.#attempt.pause),
+    await forEachBounded([...positions], END_CONCURRENCY, ([partition, position]) =>
+      untilDelivered(partitions.anyDepth, partition, position, this.#attempt.pause),
     );
   }
 
-  async #send(partition: PartitionId, all: readonly PutCommand[]): Promise<void> {
+  async #sendAll(puts: readonly PutCommand[], concurrency: number): Promise<void> {
+    const now = this.#partitions.current;
+    const groups = new Map<PartitionId, PutCommand[]>();
+    for (const put of puts) {
+      const partition = now.map.of(tokenOfItemKey(put.key));
+      if (!groups.has(partition)) groups.set(partition, []);
+      groups.get(partition)!.push(put);
+    }
+    await forEachBounded([...groups], concurrency, ([partition, group]) =>
+      this.#send(now, partition, group).catch((error: unknown) => {
+        if (!(error instanceof MovedError)) throw error;
+        // Puts are safe to repeat.
+        return this.#sendAll(group, 1);
+      }),
+    );
+  }
+
+  async #send(partitions: Partitions, partition: PartitionId, all: readonly PutCommand[]): Promise<void> {
     const { term, pause, step, signal } = this.#attempt;
     const indexCount = indexCountOf(this.#table);
     let countMax = Math.ceil(COMMAND_ROWS_MAX / (1 + indexCount));
     for (let sent = 0; sent < all.length;) {
       if (signal.aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
       const puts = firstThatFit(all.slice(sent, sent + countMax));
-      const result = await step(() => this.#load(partition, { term, sequence: ++this.#sequence, puts }));
+      const result = await step(() =>
+        this.#load(partitions, partition, { term, sequence: ++this.#sequence, puts }),
+      );
       if (result.kind === "refused") throw refusedBy(partition);
       if (result.kind === "paused") {
         // One put is enough to find out whether the outbox has room again.
@@ -110,25 +133,29 @@ export class TableLoader {
         continue;
       }
       for (const put of puts.slice(0, result.count))
-        if (needsBackfill(put, indexCount)) await this.#backfill(partition, put.key);
+        if (needsBackfill(put, indexCount)) await this.#backfill(partitions, partition, put.key);
       sent += result.count;
       countMax = Math.ceil(COMMAND_ROWS_MAX / (1 + indexCount));
     }
   }
 
-  async #load(partition: PartitionId, load: Omit<LoadCommand, "kind" | "tableId">): Promise<LoadResult> {
+  async #load(
+    partitions: Partitions,
+    partition: PartitionId,
+    load: Omit<LoadCommand, "kind" | "tableId">,
+  ): Promise<LoadResult> {
     const { id: tableId, keyring } = this.#table;
     const command = encodeLoad({ kind: "load", tableId, ...load }, keyring?.lookup);
-    return decodeLoadResult(await this.#partitions.write(partition, command, REPEATABLE));
+    return decodeLoadResult(await partitions.write(partition, command, REPEATABLE));
   }
 
   /** Builds one item's global index rows, each in an entry of its own. */
-  async #backfill(partition: PartitionId, key: Uint8Array): Promise<void> {
+  async #backfill(partitions: Partitions, partition: PartitionId, key: Uint8Array): Promise<void> {
     for (const { id: derivedId } of derivedDataOf(this.#table).globalIndexes) {
       const repair = { kind: "backfill", purpose: "repair", tableId: this.#table.id, derivedId } as const;
       const command = encodeCommand({ ...repair, items: [{ key }] });
       for (;;) {
-        const { kind } = decodeBackfillResult(await this.#partitions.write(partition, command, REPEATABLE));
+        const { kind } = decodeBackfillResult(await partitions.write(partition, command, REPEATABLE));
         if (kind === "backfilled") break;
         if (kind === "notAdopted") throw refusedBy(partition);
         await this.#attempt.pause(PAUSE_MS);

@@ -171,7 +171,7 @@ export class BulkJobDriver<State> implements Job<BulkTask> {
   }
 
   #taskFor({ id, version, startedAtMs }: BulkJob<State>): BulkTask {
-    const partition = this.#context.partitions.map.ownerOf(startedAtMs);
+    const partition = this.#context.partitions.current.map.ownerOf(startedAtMs);
     return { id: `${this.name} ${id}`, partition, jobId: id, version };
   }
 }

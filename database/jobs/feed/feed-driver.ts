@@ -9,7 +9,6 @@ import type { Row } from "../../../replication/machine.js";
 import { REPEATABLE } from "../../../replication/partitions.js";
 import { encodeCommand } from "../../commands/write-command.js";
 import { OUTBOX_RANGE } from "../../records/derived-key.js";
-import { addressOfItemKey } from "../../records/record-key.js";
 import type { OutboxPressure } from "../../replica/outbox-bound.js";
 import { partitionTask, type Job, type JobContext, type JobHandle, type Task } from "../runner/job.js";
 import type { Delivery } from "./delivery-waits.js";
@@ -123,24 +122,33 @@ export class FeedDriver implements Job, OutboxPressure {
 
   fullness(itemToken: number, rowToken: number): number {
     const { partitions, targetBytesMax = TARGET_BYTES_MAX } = this.#options;
-    const feeder = this.#sources.get(partitions.map.of(itemToken))?.feeder;
-    if (feeder === undefined || feeder.waitingBytes === 0) return 0;
-    const forTarget = feeder.waitingBytesFor(partitions.map.of(rowToken));
+    const source = this.#sources.get(partitions.current.map.of(itemToken));
+    if (source === undefined || source.feeder.waitingBytes === 0) return 0;
+    const { feeder, map } = source;
+    const forTarget = feeder.waitingBytesFor(map.of(rowToken));
     return Math.max(forTarget / targetBytesMax, feeder.waitingBytes / OUTBOX_BYTES_MAX);
   }
 
   /**
    * Waits until the targets have committed every change to the items' index rows that the local replica has applied
-   * (X17), for at most DELIVERY_WAIT_MS. The items must be in one partition.
+   * (X17), for at most DELIVERY_WAIT_MS.
    */
-  async delivery(itemKeys: readonly Uint8Array[]): Promise<Delivery> {
-    const { local, partitions } = this.#options;
-    const partition = partitions.map.of(addressOfItemKey(itemKeys[0]!).token);
-    const replica = local.localPartition(partition);
-    if (this.#runner === undefined || replica?.isProposing !== true) return "notLeader";
+  async delivery(partition: PartitionId, itemKeys: readonly Uint8Array[]): Promise<Delivery> {
+    return (await this.#running(partition)?.delivery(itemKeys)) ?? "notLeader";
+  }
+
+  /** Sends all rows of the outbox without delay. Returns whether those that are visible have been delivered (L11). */
+  drain(partition: PartitionId): boolean {
+    return this.#running(partition)?.drain() === true;
+  }
+
+  /** Returns the partition's feed, or undefined unless this node leads the partition. */
+  #running(partition: PartitionId): SourceFeed | undefined {
+    const replica = this.#options.local.localPartition(partition);
+    if (this.#runner === undefined || replica?.isProposing !== true) return undefined;
     // A new leader may not have started to feed what its predecessor left in the outbox.
     if (this.#sourceOf(replica) === undefined) this.notice(partition);
-    return await this.#sourceOf(replica)!.delivery(itemKeys);
+    return this.#sourceOf(replica);
   }
 
   /** Returns the backlog of each partition that this node leads and that has pending changes. */
@@ -158,7 +166,13 @@ export class FeedDriver implements Job, OutboxPressure {
     let source = this.#sourceOf(replica);
     if (source === undefined) {
       this.#drop(partition);
-      source = new SourceFeed({ ...this.#options, replica, counters: this.counters, runner: this.#runner! });
+      source = new SourceFeed({
+        ...this.#options,
+        replica,
+        counters: this.counters,
+        runner: this.#runner!,
+        onMoved: () => this.notice(partition),
+      });
       this.#sources.set(partition, source);
     }
     source.notice(added);
@@ -177,6 +191,10 @@ export class FeedDriver implements Job, OutboxPressure {
 
   /** Sends a no-op write, which forces a replica to become the partition's leader. */
   async #wake(partition: PartitionId): Promise<void> {
-    await this.#options.partitions.write(partition, encodeCommand({ kind: "sweep", keys: [] }), REPEATABLE);
+    await this.#options.partitions.anyDepth.write(
+      partition,
+      encodeCommand({ kind: "sweep", keys: [] }),
+      REPEATABLE,
+    );
   }
 }

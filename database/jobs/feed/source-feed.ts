@@ -7,11 +7,17 @@ import { compareBytes } from "../../../core/bytes.js";
 import type { Clock } from "../../../core/clock.js";
 import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
+import type { PartitionMap } from "../../../core/partition-map.js";
 import { comparePositions, decodePosition, POSITION_NONE, type Position } from "../../../core/position.js";
 import type { LocalPartition } from "../../../replication/local-partitions.js";
 import type { Row } from "../../../replication/machine.js";
 import { BATCH_BYTES_MAX } from "../../../replication/message-limits.js";
-import { REPEATABLE, type Partitions } from "../../../replication/partitions.js";
+import {
+  REPEATABLE,
+  type PartitionRouter,
+  MovedError,
+  type Partitions,
+} from "../../../replication/partitions.js";
 import type { FeedCommand } from "../../commands/feed-command.js";
 import { encodeCommand } from "../../commands/write-command.js";
 import {
@@ -50,19 +56,23 @@ export interface FeedCounters {
 
 export interface SourceFeedOptions {
   readonly replica: LocalPartition;
-  readonly partitions: Partitions;
+  readonly partitions: PartitionRouter;
   readonly tables: Pick<TableLookup, "byId">;
   readonly clock: Clock;
   readonly background: Background;
   readonly counters: FeedCounters;
   readonly runner: Pick<JobHandle<Task>, "report">;
   readonly commandBytesMax?: number | undefined;
+  /** Called when the feed has stopped because a target has split. A new feed must take over. */
+  readonly onMoved: () => void;
 }
 
 export class SourceFeed {
   readonly feeder: Feeder;
   readonly replica: LocalPartition;
   readonly #options: SourceFeedOptions;
+  /** The targets. Rows are queued by target, so a feed keeps the partitions that it began with. */
+  readonly #targets: Partitions;
   readonly #waits: DeliveryWaits;
   readonly #cancels = new Set<() => void>();
   #pageRows = PAGE_ROWS_FIRST;
@@ -76,8 +86,13 @@ export class SourceFeed {
   constructor(options: SourceFeedOptions) {
     this.#options = options;
     this.replica = options.replica;
+    this.#targets = options.partitions.current;
     this.feeder = new Feeder(options.replica.partition);
     this.#waits = new DeliveryWaits(this.feeder, options.clock);
+  }
+
+  get map(): PartitionMap {
+    return this.#targets.map;
   }
 
   /** True if no rows are waiting to be sent or deleted. */
@@ -99,6 +114,15 @@ export class SourceFeed {
     this.#waits.check(this.#isReading);
     this.#send();
     return delivery;
+  }
+
+  /** See `FeedDriver.drain`. */
+  drain(): boolean {
+    const readTo = this.#isReading ? undefined : this.feeder.caughtUpTo;
+    if (readTo === undefined) return false;
+    this.feeder.expedite(readTo, () => true);
+    this.#send();
+    return this.feeder.waitingBytes === 0;
   }
 
   /** Stops starting new work. Requests in flight are left to finish. */
@@ -153,7 +177,9 @@ export class SourceFeed {
       .toSorted((a, b) => compareBytes(a.key, b.key))
       .filter(({ key }, i, all) => i === all.length - 1 || compareBytes(key, all[i + 1]!.key) !== 0)
       // Copy the bytes, so that a small queued row does not keep a large log entry in memory.
-      .map(({ key, value }) => outboxRow(new Uint8Array(key), new Uint8Array(value), this.#options));
+      .map(({ key, value }) =>
+        outboxRow(new Uint8Array(key), new Uint8Array(value), this.map, this.#options),
+      );
     const isInPage = ({ position }: OutboxRow): boolean =>
       comparePositions(position, after) > 0 && comparePositions(position, upTo) <= 0;
     if (!rows.every(isInPage)) return undefined;
@@ -168,7 +194,7 @@ export class SourceFeed {
     const lt = outboxPrefix(next(position)).key();
     for (let limit = this.#pageRows; ; limit *= 2) {
       const stored = await replica.view.scan({ gte, lt, limit });
-      const rows = stored.map(({ key, value }) => outboxRow(key, value, this.#options));
+      const rows = stored.map(({ key, value }) => outboxRow(key, value, this.map, this.#options));
       const nowMs = clock.monotonicMs();
       if (rows.length < limit) {
         const upTo = comparePositions(position, after) > 0 ? position : after;
@@ -201,13 +227,13 @@ export class SourceFeed {
   }
 
   async #sendRun(target: PartitionId, run: FeedCommand): Promise<void> {
-    const { partitions, clock, counters, runner, commandBytesMax = BATCH_BYTES_MAX } = this.#options;
+    const { clock, counters, runner, commandBytesMax = BATCH_BYTES_MAX } = this.#options;
     const taskId = `feed from partition ${this.replica.partition} to ${target}`;
     this.#waits.sent(target);
     try {
       let applied = POSITION_NONE;
       for (const command of splitRun(run, commandBytesMax))
-        applied = decodePosition(await partitions.write(target, encodeCommand(command), REPEATABLE));
+        applied = decodePosition(await this.#targets.write(target, encodeCommand(command), REPEATABLE));
       this.feeder.acknowledged(target, applied, clock.monotonicMs());
       this.#waits.acknowledged(target);
       this.#waits.check(this.#isReading);
@@ -219,7 +245,12 @@ export class SourceFeed {
       this.#read();
     } catch (error) {
       if (!(error instanceof CoveyError)) throw error;
-      if (!this.isStopped) runner.report(taskId, error);
+      if (this.isStopped) return;
+      if (error instanceof MovedError) {
+        this.stop();
+        return this.#options.onMoved();
+      }
+      runner.report(taskId, error);
       this.#later(RETRY_MS, () => {
         this.feeder.failed(target);
         this.#send();
@@ -239,7 +270,11 @@ export class SourceFeed {
       for (let isFull = true; isFull && !this.isStopped;) {
         const keys = this.feeder.deletable(KEYS_PER_SWEEP);
         if (keys.length > 0)
-          await partitions.write(replica.partition, encodeCommand({ kind: "sweep", keys }), REPEATABLE);
+          await partitions.anyDepth.write(
+            replica.partition,
+            encodeCommand({ kind: "sweep", keys }),
+            REPEATABLE,
+          );
         this.feeder.deleted(keys.length);
         isFull = keys.length === KEYS_PER_SWEEP;
       }
@@ -261,10 +296,15 @@ export class SourceFeed {
   }
 }
 
-function outboxRow(key: Uint8Array, value: Uint8Array, { partitions, tables }: SourceFeedOptions): OutboxRow {
+function outboxRow(
+  key: Uint8Array,
+  value: Uint8Array,
+  map: PartitionMap,
+  { tables }: SourceFeedOptions,
+): OutboxRow {
   const rowKey = rowKeyOfOutboxKey(key);
   return {
-    target: partitions.map.of(tokenOfGlobalIndexKey(rowKey)),
+    target: map.of(tokenOfGlobalIndexKey(rowKey)),
     position: decodePosition(positionBytesOfOutboxKey(key)),
     key: rowKey,
     value: value.length === 0 ? undefined : value,

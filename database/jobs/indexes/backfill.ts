@@ -5,7 +5,7 @@ import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
 import { POSITION_NONE, type Position } from "../../../core/position.js";
 import { RecordKind } from "../../../core/record-kind.js";
-import { REPEATABLE, type Partitions } from "../../../replication/partitions.js";
+import { REPEATABLE, type Partitions, type PartitionRequests } from "../../../replication/partitions.js";
 import { decodeBackfillResult } from "../../commands/derived-commands.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
 import { decodeIsDelivered } from "../../commands/read-result.js";
@@ -29,7 +29,6 @@ export interface Backfilled {
 }
 
 export interface BackfillOptions {
-  readonly partitions: Partitions;
   readonly tableId: number;
   readonly derivedId: number;
   /** Whether the index still needs the backfill. */
@@ -46,8 +45,8 @@ export class Backfill {
   }
 
   /** Resumes the partition's backfill. */
-  async run(partition: PartitionId): Promise<Backfilled> {
-    const { partitions, tableId, derivedId, isWanted, pause, step } = this.#options;
+  async run(partition: PartitionId, partitions: Partitions): Promise<Backfilled> {
+    const { tableId, derivedId, isWanted, pause, step } = this.#options;
     const state = encodeReadRequest({ kind: "derived", tableId, derivedId });
     const record = new ByteReader(await partitions.read(partition, state, { consistency: "strong" })).bytes();
     const progress = decodeBackfillProgress(record.length === 0 ? undefined : record);
@@ -56,7 +55,7 @@ export class Backfill {
     let itemKeys: Uint8Array[] | undefined = after === undefined ? [] : undefined;
     const pace = new BackfillPace(pause);
     for (let pages = 0; isWanted(); pages++) {
-      const page = () => this.#page(partition, after, pace.size);
+      const page = () => this.#page(partitions, partition, after, pace.size);
       const { keys, isLast, result } = await (pages < EAGER_PAGES ? page() : step(page));
       switch (result.kind) {
         case "backfilled":
@@ -77,8 +76,8 @@ export class Backfill {
   }
 
   /** Asks the partition to backfill up to `size` items after the key `after`. */
-  async #page(partition: PartitionId, after: Uint8Array | undefined, size: number) {
-    const { partitions, tableId, derivedId } = this.#options;
+  async #page(partitions: Partitions, partition: PartitionId, after: Uint8Array | undefined, size: number) {
+    const { tableId, derivedId } = this.#options;
     const range = { ...rangeOfKind(RecordKind.item, tableId), after };
     const keys = await readKeys(partitions, partition, range, size);
     const isLast = keys.length < size;
@@ -97,8 +96,12 @@ export class Backfill {
    * Resolves once a partition's backfilled rows have reached the global index (X10). For a few items, the leader says
    * so at once (X17). Otherwise we wait for the outbox to drain, which takes at least a second.
    */
-  async untilDelivered(partition: PartitionId, { position, itemKeys }: Backfilled): Promise<void> {
-    const { partitions, pause } = this.#options;
+  async untilDelivered(
+    partitions: PartitionRequests,
+    partition: PartitionId,
+    { position, itemKeys }: Backfilled,
+  ): Promise<void> {
+    const { pause } = this.#options;
     if (itemKeys !== undefined) {
       if (itemKeys.length === 0) return;
       const request = encodeReadRequest({ kind: "delivery", keys: itemKeys });

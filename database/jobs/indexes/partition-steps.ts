@@ -5,7 +5,7 @@
 import type { Step } from "../../../core/background.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { Position } from "../../../core/position.js";
-import type { Partitions } from "../../../replication/partitions.js";
+import type { Partitions, PartitionRequests } from "../../../replication/partitions.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
 import { decodeKeys } from "../../commands/read-result.js";
 import {
@@ -43,7 +43,7 @@ export async function sweepDerivedData(
 
 /** Resolves once the partition has delivered everything in its outbox up to `position`. */
 export async function untilDelivered(
-  partitions: Partitions,
+  partitions: PartitionRequests,
   partition: PartitionId,
   { recoveryEpoch, index }: Position,
   pause: (delayMs: number) => Promise<void>,

@@ -7,8 +7,9 @@
  *     3. Once all partitions have adopted a new index, it is backfilled from the existing items. It becomes active
  *        when all its rows have arrived (X9, X10).
  */
+import { forEachBounded } from "../../../core/async/for-each-bounded.js";
 import type { PartitionId } from "../../../core/ids.js";
-import { forEachPartition } from "../../../replication/partitions.js";
+import { forEachPartition, type Partitions } from "../../../replication/partitions.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
 import { derivedIndexesOf, type DerivedIndex } from "../../replica/index-kinds.js";
 import { adoptEverywhere } from "../../tables/adopt-everywhere.js";
@@ -100,9 +101,8 @@ export class SchemaChanger implements Job<TableTask> {
     if (!isAdopted(derived)) return await this.#change(table, withAdopted);
     const [closing] = indexesIn(derived, "closing");
     if (closing !== undefined) {
-      const { partitions } = this.#context;
       const swept = { tableId: table.id, id: closing.index.id };
-      await this.#everywhere((partition) => sweepDerivedData(partitions, partition, swept, attempt.step));
+      await this.#everywhere((partition, now) => sweepDerivedData(now, partition, swept, attempt.step));
       return await this.#change(table, (now) => closing.kind.remove(now, closing.index));
     }
     const added = indexesIn(derived, "building")[0]!;
@@ -126,11 +126,13 @@ export class SchemaChanger implements Job<TableTask> {
         now !== undefined && indexesIn(derivedDataOf(now), "building").some(({ index }) => index.id === id)
       );
     };
-    const backfill = new Backfill({ partitions, tableId: table.id, derivedId: id, isWanted, pause, step });
-    const done = await this.#everywhere((partition) => backfill.run(partition));
+    const backfill = new Backfill({ tableId: table.id, derivedId: id, isWanted, pause, step });
+    const done = await this.#everywhere((partition, now) => backfill.run(partition, now));
     if (!isWanted()) return false;
     if (kind.placement === "fed")
-      await this.#everywhere((partition) => backfill.untilDelivered(partition, done.get(partition)!));
+      await forEachBounded([...done], PARTITION_CONCURRENCY, (one) =>
+        backfill.untilDelivered(partitions.anyDepth, ...one),
+      );
     while (isWanted() && this.#repair.repairIfNeeded(tables.byId(table.id)!)) await pause(REPAIR_POLL_MS);
     return isWanted();
   }
@@ -148,14 +150,15 @@ export class SchemaChanger implements Job<TableTask> {
     });
   }
 
-  async #everywhere<R>(work: (partition: PartitionId) => Promise<R>): Promise<ReadonlyMap<PartitionId, R>> {
+  async #everywhere<R>(
+    work: (partition: PartitionId, partitions: Partitions) => Promise<R>,
+  ): Promise<ReadonlyMap<PartitionId, R>> {
     return await forEachPartition(this.#context.partitions, PARTITION_CONCURRENCY, work);
   }
 
   async #progressOf(table: TableDefinition): Promise<string> {
-    const { partitions } = this.#context;
     const derived = derivedDataOf(table);
-    const states = await this.#everywhere(async (partition) => {
+    const states = await this.#everywhere(async (partition, partitions) => {
       const texts: string[] = [];
       for (const { index } of indexesIn(derived, "building", "closing")) {
         const request = encodeReadRequest({ kind: "derived", tableId: table.id, derivedId: index.id });

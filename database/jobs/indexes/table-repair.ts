@@ -16,7 +16,12 @@ import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { Position } from "../../../core/position.js";
 import { RecordKind } from "../../../core/record-kind.js";
-import { forEachPartition, REPEATABLE, type Partitions } from "../../../replication/partitions.js";
+import {
+  forEachPartition,
+  REPEATABLE,
+  type Partitions,
+  type PartitionRouter,
+} from "../../../replication/partitions.js";
 import { decodeBackfillResult, type BackfilledItem } from "../../commands/derived-commands.js";
 import { encodeCommand } from "../../commands/write-command.js";
 import { addressOfExpiryKey, rangeOfDerived } from "../../records/derived-key.js";
@@ -44,7 +49,7 @@ const KEYS_PER_PAGE = 25;
 const RECHECK_MS = 1_000;
 
 export interface TableRepairOptions {
-  readonly partitions: Partitions;
+  readonly partitions: PartitionRouter;
   readonly table: TableDefinition;
   /** Progress carried over from earlier attempts. Steps that they finished are skipped. */
   readonly progress: RepairProgress;
@@ -84,13 +89,13 @@ export class TableRepair {
    * the expiry index, which no longer matches the items in a partition that lost the entry adopting it.
    */
   async #restore(): Promise<void> {
-    const { partitions, table, step } = this.#options;
+    const { table, step } = this.#options;
     const derived = derivedDataOf(table);
     const expiry = liveExpiry(derived);
     // Sweep every id that is not live, including indexes still listed as closing, because the recovery may have undone
     // an earlier sweep.
     const fed = [...derivedListOf(table).numbers].sort((a, b) => a - b);
-    await this.#everywhere(async (partition) => {
+    await this.#everywhere(async (partition, partitions) => {
       let id = FIRST_DERIVED_ID;
       for (const next of [...fed, derived.lastId + 1]) {
         if (id < next)
@@ -99,17 +104,24 @@ export class TableRepair {
       }
       if (expiry === undefined) return;
       const rows = rangeOfDerived(RecordKind.expiry, table.id, expiry.id);
-      await this.#inPages("expiries", partition, rows, async (keys) => {
+      await this.#inPages(partitions, "expiries", partition, rows, async (keys) => {
         const items = keys.map((seen) => ({ key: addressOfExpiryKey(seen).itemKey, seen }));
-        await this.#backfill(partition, expiry, items);
+        await this.#backfill(partitions, partition, expiry, items);
       });
-      await this.#inPages("expiring", partition, rangeOfKind(RecordKind.item, table.id), async (keys) => {
-        await this.#backfill(
-          partition,
-          expiry,
-          keys.map((key) => ({ key })),
-        );
-      });
+      await this.#inPages(
+        partitions,
+        "expiring",
+        partition,
+        rangeOfKind(RecordKind.item, table.id),
+        async (keys) => {
+          await this.#backfill(
+            partitions,
+            partition,
+            expiry,
+            keys.map((key) => ({ key })),
+          );
+        },
+      );
     });
   }
 
@@ -118,32 +130,34 @@ export class TableRepair {
    * those changes (X5).
    */
   async #fence(index: GlobalIndex): Promise<void> {
-    const { partitions, progress } = this.#options;
+    const { progress } = this.#options;
     const step = progress.step(`fence ${index.id}`, 0);
     if (step.isDone === true) return;
-    const positions = await this.#everywhere(async (source) => {
-      const position = await this.#backfill(source, index, []);
+    const positions = await this.#everywhere(async (source, partitions) => {
+      const position = await this.#backfill(partitions, source, index, []);
       await this.#untilDelivered(source, position);
       return { source, position };
     });
     const command = encodeCommand({ kind: "fence", positions: [...positions.values()] });
-    await this.#everywhere((target) => partitions.write(target, command, REPEATABLE));
+    await this.#everywhere((target, partitions) => partitions.write(target, command, REPEATABLE));
     step.isDone = true;
   }
 
   async #forward(index: GlobalIndex): Promise<void> {
-    const { partitions, table } = this.#options;
-    const check = new IndexCheck(partitions, table, index);
+    const { table } = this.#options;
     const items = rangeOfKind(RecordKind.item, table.id);
-    await this.#everywhere((source) =>
-      this.#inPages(`forward ${index.id}`, source, items, async (keys) => {
+    await this.#everywhere((source, partitions) =>
+      this.#inPages(partitions, `forward ${index.id}`, source, items, async (keys) => {
+        const check = new IndexCheck(partitions, table, index);
         const wrong = await this.#twice(
+          partitions,
           keys,
           (some) => check.itemsWithWrongRow(some),
           index,
           () => source,
         );
         await this.#send(
+          partitions,
           source,
           index,
           wrong.map((key) => ({ key })),
@@ -153,12 +167,13 @@ export class TableRepair {
   }
 
   async #backward(index: GlobalIndex): Promise<void> {
-    const { partitions, table } = this.#options;
-    const check = new IndexCheck(partitions, table, index);
+    const { table } = this.#options;
     const rows = rangeOfDerived(RecordKind.globalIndex, table.id, index.id);
-    await this.#everywhere((target) =>
-      this.#inPages(`backward ${index.id}`, target, rows, async (keys) => {
+    await this.#everywhere((target, partitions) =>
+      this.#inPages(partitions, `backward ${index.id}`, target, rows, async (keys) => {
+        const check = new IndexCheck(partitions, table, index);
         const wrong = await this.#twice(
+          partitions,
           keys,
           (some) => check.rowsWithoutItem(some),
           index,
@@ -166,7 +181,7 @@ export class TableRepair {
         );
         for (const seen of wrong) {
           const { source, key } = check.itemOf(seen);
-          await this.#send(source, index, [{ key, seen }]);
+          await this.#send(partitions, source, index, [{ key, seen }]);
         }
       }),
     );
@@ -178,6 +193,7 @@ export class TableRepair {
    * key to the partition that holds its item.
    */
   async #twice(
+    partitions: Partitions,
     keys: readonly Uint8Array[],
     find: (keys: readonly Uint8Array[]) => Promise<readonly Difference[]>,
     index: GlobalIndex,
@@ -190,7 +206,7 @@ export class TableRepair {
     const found = [...first.keys()];
     if (progress.isScrub) {
       for (const source of new Set(found.map(sourceOf)))
-        await this.#untilDelivered(source, await this.#backfill(source, index, []));
+        await this.#untilDelivered(source, await this.#backfill(partitions, source, index, []));
     }
     const second = await find(found);
     const faults = second.filter((difference) => isUnchanged(first.get(difference.key), difference)).length;
@@ -200,12 +216,13 @@ export class TableRepair {
 
   /** Runs `work` on each page of `range`, resuming after the last page that this step completed. */
   async #inPages(
+    partitions: Partitions,
     name: string,
     partition: PartitionId,
     range: KeyRange,
     work: (keys: readonly Uint8Array[]) => Promise<void>,
   ): Promise<void> {
-    const { partitions, progress, step } = this.#options;
+    const { progress, step } = this.#options;
     const cursor = progress.step(name, partition);
     while (cursor.isDone !== true) {
       await step(async () => {
@@ -217,18 +234,24 @@ export class TableRepair {
     }
   }
 
-  async #send(source: PartitionId, index: GlobalIndex, items: readonly BackfilledItem[]): Promise<void> {
+  async #send(
+    partitions: Partitions,
+    source: PartitionId,
+    index: GlobalIndex,
+    items: readonly BackfilledItem[],
+  ): Promise<void> {
     if (items.length === 0) return;
-    this.#options.progress.noteSent(source, await this.#backfill(source, index, items));
+    this.#options.progress.noteSent(source, await this.#backfill(partitions, source, index, items));
   }
 
   /** Sends `backfill` commands for the items and resolves to the position of the last log entry. */
   async #backfill(
+    partitions: Partitions,
     source: PartitionId,
     { id: derivedId }: GlobalIndex | Expiry,
     items: readonly BackfilledItem[],
   ): Promise<Position> {
-    const { partitions, table, pause } = this.#options;
+    const { table, pause } = this.#options;
     const tableId = table.id;
     const pace = new BackfillPace(pause);
     for (let left = items; ;) {
@@ -248,10 +271,12 @@ export class TableRepair {
   }
 
   async #untilDelivered(source: PartitionId, position: Position): Promise<void> {
-    await untilDelivered(this.#options.partitions, source, position, this.#options.pause);
+    await untilDelivered(this.#options.partitions.anyDepth, source, position, this.#options.pause);
   }
 
-  async #everywhere<R>(work: (partition: PartitionId) => Promise<R>): Promise<ReadonlyMap<PartitionId, R>> {
+  async #everywhere<R>(
+    work: (partition: PartitionId, partitions: Partitions) => Promise<R>,
+  ): Promise<ReadonlyMap<PartitionId, R>> {
     return await forEachPartition(this.#options.partitions, PARTITION_CONCURRENCY, work);
   }
 }

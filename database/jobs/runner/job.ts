@@ -4,14 +4,14 @@ import type { Clock } from "../../../core/clock.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { Random } from "../../../core/random.js";
 import type { LocalPartitions } from "../../../replication/local-partitions.js";
-import type { Partitions } from "../../../replication/partitions.js";
+import type { PartitionRouter } from "../../../replication/partitions.js";
 import type { ReferenceTime } from "../../reference-time.js";
 import type { TableCatalog } from "../../tables/table-catalog.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 
 /** The dependencies that all jobs share. */
 export interface JobContext {
-  readonly partitions: Partitions;
+  readonly partitions: PartitionRouter;
   readonly local: LocalPartitions;
   readonly tables: TableCatalog;
   readonly clock: Clock;
@@ -119,7 +119,7 @@ export function partitionTask(partition: PartitionId): Task {
 /** Creates the task for a table. Table ids are mapped to partitions, which spreads the tasks over the nodes. */
 export function tableTask(
   { id, name }: Pick<TableDefinition, "id" | "name">,
-  { map }: Partitions,
+  { current: { map } }: PartitionRouter,
 ): TableTask {
   return { id: `table ${name} (id ${id})`, partition: map.ownerOf(id), tableId: id };
 }

@@ -67,7 +67,6 @@ interface TableKeys {
 interface PartitionRead {
   readonly asked: TableKeys;
   readonly table: TableDefinition;
-  readonly partition: number;
   /** Positions in `asked.keys`, and their storage keys. */
   readonly positions: number[];
   readonly storageKeys: Uint8Array[];
@@ -177,10 +176,10 @@ function placed(
   asked.keys.forEach((key, position) => {
     const address = addressOfKey(table, key);
     traffic.countItem("reads", table, address.token, key);
-    const partition = partitions.map.of(address.token);
+    const partition = partitions.current.map.of(address.token);
     let read = reads.get(partition);
     if (read === undefined) {
-      read = { asked, table, partition, positions: [], storageKeys: [] };
+      read = { asked, table, positions: [], storageKeys: [] };
       reads.set(partition, read);
     }
     read.positions.push(position);
@@ -220,10 +219,10 @@ function unitsOf({ request }: TableKeys, items: Iterable<FoundItem | undefined>)
 
 async function run(read: PartitionRead, context: RequestContext, services: Services): Promise<Outcome> {
   const { clauses, request } = read.asked;
-  const { table, partition, storageKeys: keys } = read;
+  const { table, storageKeys: keys } = read;
   try {
     refuseIfStopped({ shouldStop: context.shouldStop });
-    const found = await readItems({ partition, keys, clauses }, readOptions(request, context), services);
+    const found = await readItems({ keys, clauses }, readOptions(request, context), services);
     services.capacity.charge(accessOf(table, keys.length), { table, tableUnits: unitsOf(read.asked, found) });
     countItems(context, found);
     return { found };

@@ -79,8 +79,7 @@ export async function runGetItem<T>(
 
   services.traffic.countItem("reads", table, address.token, key);
   const access = services.capacity.admit({ direction: "read", table, units: READ_UNITS_MIN }, context);
-  const partition = services.partitions.map.of(address.token);
-  const read = { partition, keys: [itemKey(address)], clauses };
+  const read = { keys: [itemKey(address)], clauses };
   const items = await readItems(read, readOptions(request, context), services);
   countItems(context, items);
   const [found] = items;

@@ -132,7 +132,6 @@ export const query: Operation<QueryRequest> = {
     const { partitions, localReads, capacity, traffic } = services;
     traffic.countQuery(table, index, range.token, key.partition);
     const access = capacity.admit(pageAccess(source), context);
-    const partition = partitions.map.of(range.token);
     const options = pageReadOptions(request, source, context, services);
     // If at most one item can match, there is no next page, so omit the last evaluated key.
     const buildResponse = (page: Page): Uint8Array => {
@@ -140,8 +139,8 @@ export const query: Operation<QueryRequest> = {
       return pageResponse(request, access, isOneItem ? { ...page, lastKey: undefined } : page, services);
     };
     return (
-      localReads.cachedPage(partition, read, options, buildResponse) ??
-      buildResponse(await localReads.page(partition, read, options))
+      localReads.cachedPage(partitions.current.map.of(range.token), read, options, buildResponse) ??
+      buildResponse(await localReads.page(range.token, read, options))
     );
   },
 };

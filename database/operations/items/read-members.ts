@@ -1,8 +1,9 @@
 /** Helpers shared by the operations that read items. */
-import type { ReadOptions } from "../../../replication/partitions.js";
+import { type ReadOptions, followSplits, type Partitions } from "../../../replication/partitions.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
 import { decodeFoundItems, type FoundItem } from "../../commands/read-result.js";
 import type { RequestContext } from "../../database.js";
+import { tokenOfItemKey } from "../../records/record-key.js";
 import type { ItemsRead } from "../../transactions/held-items.js";
 import type { ExpressionParameters } from "../../validation/request-clauses.js";
 import type { Services } from "../operation.js";
@@ -29,16 +30,26 @@ export function countItems({ work }: RequestContext, items: readonly (FoundItem 
  * Reads items by key from one partition. Returns as many items as fit in one result, but always at least one. Strongly
  * consistent reads respect transaction locks on the items (T14).
  */
-export async function readItems(
+export function readItems(
   read: ItemsRead,
   options: ReadOptions,
   { partitions, localReads, transactions }: Services,
 ): Promise<readonly (FoundItem | undefined)[]> {
-  const { partition, keys, clauses } = read;
-  const cached = localReads.cachedItems(partition, read, options);
-  if (cached !== undefined) return cached;
-  const asksForLocks = options.consistency === "strong";
-  const request = encodeReadRequest({ kind: "get", keys, clauses, asksForLocks });
-  const found = decodeFoundItems(await partitions.read(partition, request, options));
-  return found.length > 0 ? found : await transactions.items.read(read, options);
+  return followSplits(partitions, async (now) => {
+    const { partition, keys } = leadingKeys(now, read.keys);
+    const { clauses } = read;
+    const cached = localReads.cachedItems(partition, { keys, clauses }, options);
+    if (cached !== undefined) return cached;
+    const asksForLocks = options.consistency === "strong";
+    const request = encodeReadRequest({ kind: "get", keys, clauses, asksForLocks });
+    const found = decodeFoundItems(await now.read(partition, request, options));
+    return found.length > 0 ? found : await transactions.items.read(now, { keys, clauses }, options);
+  });
+}
+
+/** Returns the first key's partition, and the keys up to the first one that a split has taken elsewhere. */
+function leadingKeys({ map }: Partitions, keys: readonly Uint8Array[]) {
+  const partition = map.of(tokenOfItemKey(keys[0]!));
+  const end = keys.length === 1 ? -1 : keys.findIndex((key) => map.of(tokenOfItemKey(key)) !== partition);
+  return { partition, keys: end < 0 ? keys : keys.slice(0, end) };
 }

@@ -1,6 +1,11 @@
 /** Scans a token range one partition at a time, in token order. */
 import type { TokenRange } from "../../../core/partition-map.js";
-import type { Partitions, ReadOptions } from "../../../replication/partitions.js";
+import {
+  type Partitions,
+  type ReadOptions,
+  followSplits,
+  type PartitionRouter,
+} from "../../../replication/partitions.js";
 import { encodeReadRequest, type PageRequest } from "../../commands/read-request.js";
 import { decodePage, type Page } from "../../commands/read-result.js";
 import type { KeyRange } from "../../records/record-key.js";
@@ -17,7 +22,11 @@ export interface TokenScan extends TokenRange {
   readonly onRead: (partition: number) => void;
 }
 
-export async function scanTokens(partitions: Partitions, scan: TokenScan): Promise<Page> {
+export function scanTokens(partitions: PartitionRouter, scan: TokenScan): Promise<Page> {
+  return followSplits(partitions, (now) => scanPartitions(now, scan));
+}
+
+async function scanPartitions(partitions: Partitions, scan: TokenScan): Promise<Page> {
   const covering = partitions.map.covering(scan);
   return await readSteps({
     count: covering.length,

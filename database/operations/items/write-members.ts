@@ -1,6 +1,7 @@
 /** Helpers shared by the single-item write operations. */
 import { validationError } from "../../../core/errors.js";
 import type { Item } from "../../../core/items/attribute-value.js";
+import { followSplits } from "../../../replication/partitions.js";
 import type { Access } from "../../capacity/capacity.js";
 import { writeUnits } from "../../responses/capacity.js";
 import { itemWriteResponse, writtenUnits, type WriteResponseMembers } from "../../responses/item-write.js";
@@ -114,11 +115,9 @@ export async function writeItem(
   { partitions, synchronousIndexes, capacity }: Services,
 ): Promise<Written> {
   const { table } = access;
-  const partition = partitions.map.of(address.token);
-  const bytes = await partitions.write(
-    partition,
-    encodeItemCommand(sharingBudget(command, context.sharedBy), table.keyring?.lookup),
-    context,
+  const encoded = encodeItemCommand(sharingBudget(command, context.sharedBy), table.keyring?.lookup);
+  const bytes = await followSplits(partitions, (now) =>
+    now.write(now.map.of(address.token), encoded, context),
   );
   const result = decodeWriteResult(openResult(table, command, bytes));
   const indexUnits = result.kind === "written" ? result.indexUnits : undefined;

@@ -3,7 +3,7 @@
  * table or index.
  */
 import { compareBytes, keyAfter } from "../../../core/bytes.js";
-import type { Partitions, ReadOptions } from "../../../replication/partitions.js";
+import { type PartitionRouter, type ReadOptions, followSplits } from "../../../replication/partitions.js";
 import { encodeReadRequest, type PageRequest } from "../../commands/read-request.js";
 import { decodePage, type Page } from "../../commands/read-result.js";
 import { scanRange, type QueryRange } from "../../tables/query-range.js";
@@ -62,7 +62,7 @@ export interface RowPage extends Page {
 export async function readRows(
   { ranges, tokenAt, reverse }: RowPlan,
   { limit, request, options, onScan }: RowReads,
-  partitions: Partitions,
+  partitions: PartitionRouter,
 ): Promise<RowPage> {
   if (tokenAt !== undefined) {
     const range = ranges[0]!;
@@ -83,9 +83,8 @@ export async function readRows(
     limit,
     read: async (step, budget) => {
       const { token, gte, lt } = ranges[step]!;
-      const partition = partitions.map.of(token);
       const read = encodeReadRequest({ kind: "page", gte, lt, reverse, ...budget, ...request });
-      return decodePage(await partitions.read(partition, read, options));
+      return decodePage(await followSplits(partitions, (now) => now.read(now.map.of(token), read, options)));
     },
   });
 }

@@ -6,7 +6,7 @@ import type { AttributeValue, Item } from "../../../core/items/attribute-value.j
 import { compareBytes, keyAfter } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
 import { decodeItem, encodeItem } from "../../../core/items/item-codec.js";
-import type { ReadOptions } from "../../../replication/partitions.js";
+import { type ReadOptions, followSplits } from "../../../replication/partitions.js";
 import type { ConsumedCapacity } from "../../responses/capacity.js";
 import { jsonList, jsonText, splicedResponse } from "../../responses/json-bytes.js";
 import { NO_CLAUSES } from "../../commands/clauses.js";
@@ -130,10 +130,11 @@ async function finishDecidedTransactions(
 ): Promise<void> {
   const items = ranges.filter(({ gte, lt }) => compareBytes(keyAfter(gte), lt) === 0);
   await Promise.all(
-    items.map(({ token, gte }) => {
-      const partition = partitions.map.of(token);
-      return transactions.items.read({ partition, keys: [gte], clauses: NO_CLAUSES }, options, false);
-    }),
+    items.map(({ gte }) =>
+      followSplits(partitions, (now) =>
+        transactions.items.read(now, { keys: [gte], clauses: NO_CLAUSES }, options, false),
+      ),
+    ),
   );
 }
 

@@ -6,9 +6,9 @@ import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { streamPermission } from "../permissions/table-permissions.js";
-import type { Operation } from "../operation.js";
+import type { Operation, Services } from "../operation.js";
 import { FIRST_SEQUENCE_NUMBER, LAST_SEQUENCE_NUMBER } from "./sequence-number.js";
-import { SHARD_ID, shardId, streamOfArn } from "./stream-lookup.js";
+import { SHARD_ID, shardId, streamOfArn, shardsOf } from "./stream-lookup.js";
 
 interface DescribeStreamRequest {
   readonly StreamArn?: string;
@@ -18,6 +18,8 @@ interface DescribeStreamRequest {
 }
 
 const LIMIT_MAX = 100;
+/** A shard is listed for this long after its seal, which is twice as long as its records are kept. */
+const CLOSED_SHARD_MS = 48 * 3_600_000;
 
 export const describeStream: Operation<DescribeStreamRequest> = {
   name: "DescribeStream",
@@ -63,17 +65,12 @@ export const describeStream: Operation<DescribeStreamRequest> = {
       );
     }
     const { table, stream, arn } = found;
-    // Shards have no children, so a CHILD_SHARDS filter matches nothing.
-    const partitions = filter === undefined ? services.partitions.map.all : [];
-    const ids = partitions
-      .map((partition) => shardId(stream, partition))
-      .filter((id) => id > start)
-      .sort();
-    const page = ids.slice(0, limit);
-    const range = {
-      StartingSequenceNumber: FIRST_SEQUENCE_NUMBER,
-      ...(stream.disabledAtMs !== undefined && { EndingSequenceNumber: LAST_SEQUENCE_NUMBER }),
-    };
+    await services.partitions.catchUp();
+    const shards = listedShards(stream, services).filter(
+      ({ ShardId, ParentShardId }) =>
+        ShardId > start && (filter === undefined || ParentShardId === filter.ShardId),
+    );
+    const page = shards.slice(0, limit);
     const description = {
       StreamArn: arn,
       StreamLabel: streamLabel(stream),
@@ -82,12 +79,30 @@ export const describeStream: Operation<DescribeStreamRequest> = {
       CreationRequestDateTime: seconds(stream.createdAtMs),
       TableName: table.name,
       KeySchema: tableKeySchema(table),
-      Shards: page.map((ShardId) => ({ ShardId, SequenceNumberRange: range })),
-      ...(ids.length > limit && { LastEvaluatedShardId: page[page.length - 1] }),
+      Shards: page,
+      ...(shards.length > limit && { LastEvaluatedShardId: page.at(-1)!.ShardId }),
     };
     return jsonResponse({ StreamDescription: description });
   },
 };
+
+/** Returns the shards in the order of their ids. */
+function listedShards(stream: TableStream, { partitions, time, clock }: Services) {
+  const oldestMs = time.earliest(clock.wallMs()) - CLOSED_SHARD_MS;
+  return shardsOf(partitions.current.map)
+    .filter(({ closedBy }) => closedBy === undefined || partitions.sealedAtMs(closedBy) > oldestMs)
+    .map(({ parent, closedBy, ...shard }) => ({
+      ShardId: shardId(stream, shard),
+      SequenceNumberRange: {
+        StartingSequenceNumber: FIRST_SEQUENCE_NUMBER,
+        ...((closedBy ?? stream.disabledAtMs) !== undefined && {
+          EndingSequenceNumber: LAST_SEQUENCE_NUMBER,
+        }),
+      },
+      ParentShardId: parent && shardId(stream, parent),
+    }))
+    .sort((a, b) => (a.ShardId < b.ShardId ? -1 : 1));
+}
 
 /** Returns the stream's status. It stays ENABLING or DISABLING until every partition has adopted the change. */
 function statusOf(table: TableDefinition, stream: TableStream): string {

@@ -16,7 +16,7 @@ import type { Operation } from "../operation.js";
 import { PAGE_RESULT_BYTES } from "../traits.js";
 import { recordsJson } from "./record-json.js";
 import { decodeShardIterator, encodeShardIterator } from "./shard-iterator.js";
-import { notFound, shardId, streamOfArn, trimmed } from "./stream-lookup.js";
+import { notFound, shardId, streamOfArn, trimmed, mapWith } from "./stream-lookup.js";
 
 interface GetRecordsRequest {
   readonly ShardIterator: string;
@@ -56,9 +56,10 @@ export const getRecords: Operation<GetRecordsRequest> = {
     }
     const { partitions, clock, config, meter } = services;
     const iterator = decodeShardIterator(text, clock.wallMs());
-    const { partition, from } = iterator;
+    const { partition, depth, from } = iterator;
     const found = streamOfArn(iterator.arn, services);
-    if (found === undefined || !partitions.map.has(partition)) throw notFound("Stream");
+    const map = found && (await mapWith(iterator, services));
+    if (found === undefined || map === undefined) throw notFound("Stream");
     const { table, stream, arn } = found;
 
     const read = async (start: StreamPoint, count: number, consistency: Consistency): Promise<StreamPage> => {
@@ -66,12 +67,13 @@ export const getRecords: Operation<GetRecordsRequest> = {
         kind: "streamPage",
         tableId: table.id,
         streamId: stream.id,
+        depth,
         from: start,
         limit: count,
         bytesMax: BYTES_MAX,
       });
       return decodeStreamPage(
-        await partitions.read(partition, page, { consistency, deadlineMs, session, trace }),
+        await partitions.anyDepth.read(partition, page, { consistency, deadlineMs, session, trace }),
       );
     };
     const page = await read(from, limit, "eventual");
@@ -81,21 +83,25 @@ export const getRecords: Operation<GetRecordsRequest> = {
       meter.streamed(table.name, clock.wallMs() - decodeStreamRecordHead(last.head).timeMs);
     // Resume after the last record returned. Never skip ahead to the end of this replica's copy of the stream (X14).
     const next = last === undefined ? from : pointAfter(last.point);
-    let isOver = stream.disabledAtMs !== undefined && page.isAtEnd && !page.isFed;
+    const isClosed = ({ isFed }: StreamPage): boolean =>
+      depth < map.depthOf(partition) || (stream.disabledAtMs !== undefined && !isFed);
+    let isOver = page.isAtEnd && isClosed(page);
     if (isOver) {
       const end = await read(next, 1, "strong");
-      isOver = end.records.length === 0 && !end.isFed;
+      isOver = end.records.length === 0 && isClosed(end);
     }
+    // A reader that now asks this node for the shard's children must get those of a split just before the stream's end.
+    if (isOver && depth === map.depthOf(partition)) await mapWith({ partition, depth: depth + 1 }, services);
     return splicedResponse([
       [
         "Records",
-        recordsJson(page.records, { table, stream, arn, shard: shardId(stream, partition), config }),
+        recordsJson(page.records, { table, stream, arn, shard: shardId(stream, iterator), config }),
       ],
       [
         "NextShardIterator",
         isOver
           ? undefined
-          : JSON.stringify(encodeShardIterator({ arn, partition, from: next }, clock.wallMs())),
+          : JSON.stringify(encodeShardIterator({ arn, partition, depth, from: next }, clock.wallMs())),
       ],
     ]);
   },

@@ -12,7 +12,9 @@ import { FIRST_SEQUENCE_NUMBER, LAST_SEQUENCE_NUMBER, pointOfSequenceNumber } fr
 import { encodeShardIterator } from "./shard-iterator.js";
 import {
   notFound,
-  partitionOfShard,
+  mapWith,
+  shardOfId,
+  type Shard,
   SHARD_ID,
   streamOfArn,
   trimmed,
@@ -58,12 +60,12 @@ export const getShardIterator: Operation<GetShardIteratorRequest> = {
     checkStartPosition(request, nowMs);
     const found = streamOfArn(request.StreamArn, services);
     if (found === undefined) throw notFound("Stream");
-    const partition = partitionOfShard(found.stream, request.ShardId, services.partitions.map);
-    if (partition === undefined) throw notFound("Shard");
+    const shard = shardOfId(found.stream, request.ShardId);
+    if (shard === undefined || (await mapWith(shard, services)) === undefined) throw notFound("Shard");
     const ask = (timeMs?: number): Promise<StreamSeekResult> =>
-      placeAt({ found, partition, timeMs }, context, services);
+      placeAt({ found, shard, timeMs }, context, services);
     const from = await startOf(request, ask);
-    return jsonResponse({ ShardIterator: encodeShardIterator({ arn: found.arn, partition, from }, nowMs) });
+    return jsonResponse({ ShardIterator: encodeShardIterator({ arn: found.arn, ...shard, from }, nowMs) });
   },
 };
 
@@ -111,20 +113,26 @@ async function startOf(
  * result reflects every record written before the request.
  */
 async function placeAt(
-  asked: { readonly found: FoundStream; readonly partition: number; readonly timeMs: number | undefined },
+  asked: { readonly found: FoundStream; readonly shard: Shard; readonly timeMs: number | undefined },
   { deadlineMs, session, trace }: RequestContext,
   { partitions }: Services,
 ): Promise<StreamSeekResult> {
-  const { found, partition, timeMs } = asked;
+  const { found, shard, timeMs } = asked;
   const { table, stream } = found;
   const request = encodeReadRequest({
     kind: "streamTime",
     tableId: table.id,
     streamId: stream.id,
+    depth: shard.depth,
     timeMs,
   });
   return decodeStreamPlace(
-    await partitions.read(partition, request, { consistency: "strong", deadlineMs, session, trace }),
+    await partitions.anyDepth.read(shard.partition, request, {
+      consistency: "strong",
+      deadlineMs,
+      session,
+      trace,
+    }),
   );
 }
 

@@ -1,23 +1,35 @@
 /**
- * A shard iterator consists of the stream ARN, a version, and a base64url payload with the partition (4 bytes), the
+ * A shard iterator consists of the stream ARN, a version, and a base64url payload with the depth (1 byte), the partition (3 bytes), the
  * read position (12 bytes) and the issue time (6 bytes).
  */
 import { ByteReader, ByteWriter } from "../../../core/byte-writer.js";
 import { CoveyError, validationError } from "../../../core/errors.js";
-import { decodePoint, encodePoint, POINT_BYTES, type StreamPoint } from "../../records/stream-record.js";
+import {
+  decodePoint,
+  encodePoint,
+  POINT_BYTES,
+  type StreamPoint,
+  STREAM_END,
+} from "../../records/stream-record.js";
 
 const SEPARATOR = "|1|";
 const ENCODED_BYTES = 4 + POINT_BYTES + 6;
+const DEPTH_UNIT = 2 ** 24;
 const LIFETIME_MS = 15 * 60 * 1000;
 
 export interface ShardIterator {
   readonly arn: string;
   readonly partition: number;
+  readonly depth: number;
   readonly from: StreamPoint;
 }
 
-export function encodeShardIterator({ arn, partition, from }: ShardIterator, nowMs: number): string {
-  const bytes = new ByteWriter(ENCODED_BYTES).uint32(partition).raw(encodePoint(from)).uint48(nowMs).finish();
+export function encodeShardIterator({ arn, partition, depth, from }: ShardIterator, nowMs: number): string {
+  const bytes = new ByteWriter(ENCODED_BYTES)
+    .uint32(depth * DEPTH_UNIT + partition)
+    .raw(encodePoint(from))
+    .uint48(nowMs)
+    .finish();
   return arn + SEPARATOR + bytes.toString("base64url");
 }
 
@@ -35,6 +47,11 @@ export function renewedShardIterator(text: string, nowMs: number): string {
   return encodeShardIterator(decode(text), nowMs);
 }
 
+/** Returns an iterator after the last record of the same shard, which no trim can pass. Throws ValidationException. */
+export function endedShardIterator(text: string, nowMs: number): string {
+  return encodeShardIterator({ ...decode(text), from: STREAM_END }, nowMs);
+}
+
 /** Returns the iterator's partition. Throws ValidationException. */
 export function partitionOfIterator(text: string): number {
   return decode(text).partition;
@@ -45,7 +62,8 @@ function decode(text: string): ShardIterator & { readonly issuedMs: number } {
   const bytes = Buffer.from(text.slice(at + SEPARATOR.length), "base64url");
   if (at < 0 || bytes.length !== ENCODED_BYTES) throw validationError("Invalid ShardIterator");
   const reader = new ByteReader(bytes);
-  const partition = reader.uint32();
+  const shard = reader.uint32();
+  const [partition, depth] = [shard % DEPTH_UNIT, Math.floor(shard / DEPTH_UNIT)];
   const from = decodePoint(reader.raw(POINT_BYTES));
-  return { arn: text.slice(0, at), partition, from, issuedMs: reader.uint48() };
+  return { arn: text.slice(0, at), partition, depth, from, issuedMs: reader.uint48() };
 }

@@ -1,6 +1,7 @@
 /** Resolves the stream ARNs and shard ids in requests to streams and partitions. */
 import { CoveyError } from "../../../core/errors.js";
-import type { PartitionMap } from "../../../core/partition-map.js";
+import type { PartitionId } from "../../../core/ids.js";
+import { type PartitionMap, childOf, firstDepthOf, parentOf } from "../../../core/partition-map.js";
 import { derivedDataOf, type TableStream } from "../../tables/derived-data.js";
 import { streamArn } from "../../tables/table-description.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
@@ -42,12 +43,57 @@ export function trimmed(): CoveyError {
   );
 }
 
-/** Returns a partition's shard id. Each partition is one shard for the lifetime of the stream. */
-export function shardId({ createdAtMs }: TableStream, partition: number): string {
-  return `shardId-${String(createdAtMs).padStart(20, "0")}-${String(partition).padStart(8, "0")}`;
+/** A partition is one shard from each of its seals to the next (L12). */
+export interface Shard {
+  readonly partition: PartitionId;
+  readonly depth: number;
 }
 
-export function partitionOfShard(stream: TableStream, id: string, map: PartitionMap): number | undefined {
-  const partition = Number(id.slice(-8));
-  return map.has(partition) && shardId(stream, partition) === id ? partition : undefined;
+/** Ends with two digits of depth and six of partition, so that parents sort first. */
+export function shardId({ createdAtMs }: TableStream, { partition, depth }: Shard): string {
+  const digits = (value: number, count: number): string => String(value).padStart(count, "0");
+  return `shardId-${digits(createdAtMs, 20)}-${digits(depth, 2)}${digits(partition, 6)}`;
+}
+
+/** Returns undefined if the id is not one of this stream. */
+export function shardOfId(stream: TableStream, id: string): Shard | undefined {
+  const shard = { partition: Number(id.slice(-6)), depth: Number(id.slice(-8, -6)) };
+  return shardId(stream, shard) === id ? shard : undefined;
+}
+
+/** Resolves to a map that has the shard, or to undefined if there is no such shard. Rejects with CoveyError. */
+export async function mapWith(
+  { partition, depth }: Shard,
+  { partitions, tables }: Services,
+): Promise<PartitionMap | undefined> {
+  const isIn = (map: PartitionMap): boolean =>
+    map.has(partition) &&
+    depth >= firstDepthOf(map.foundingCount, partition) &&
+    depth <= map.depthOf(partition);
+  if (!isIn(partitions.current.map)) {
+    // Another node may have listed the shard before this one heard of the split.
+    await tables.refresh();
+    await partitions.catchUp();
+  }
+  const { map } = partitions.current;
+  return isIn(map) ? map : undefined;
+}
+
+/** Returns the open shards and all their ancestors. `closedBy` is the child whose seal has closed a shard. */
+export function shardsOf(map: PartitionMap): (Shard & { parent?: Shard; closedBy?: PartitionId })[] {
+  const { foundingCount } = map;
+  return map.all.flatMap((partition) => {
+    const [first, last] = [firstDepthOf(foundingCount, partition), map.depthOf(partition)];
+    return Array.from({ length: last - first + 1 }, (_, i) => {
+      const depth = first + i;
+      return {
+        partition,
+        depth,
+        ...(depth > 0 && {
+          parent: { partition: i > 0 ? partition : parentOf(foundingCount, partition), depth: depth - 1 },
+        }),
+        ...(depth < last && { closedBy: childOf(foundingCount, partition, depth) }),
+      };
+    });
+  });
 }

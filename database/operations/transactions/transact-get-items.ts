@@ -114,7 +114,7 @@ export const transactGetItems: Operation<TransactGetItemsRequest> = {
 };
 
 /** Checks the key and the expression, and returns a function that checks them against the table. */
-function checkGet(get: Get, { tables, partitions, traffic }: Services): () => TransactionGet {
+function checkGet(get: Get, { tables, traffic }: Services): () => TransactionGet {
   checkExpressionParameters(get, PROJECTION_PARAMETERS);
   const key = canonicalAttributes(get.Key);
   const { clauses, projection } = bindRequestClauses(get);
@@ -123,8 +123,7 @@ function checkGet(get: Get, { tables, partitions, traffic }: Services): () => Tr
     const address = addressOfKey(table, key);
     refusePathsIntoKeys(table, projection?.paths);
     traffic.countItem("reads", table, address.token, key);
-    const partition = partitions.map.of(address.token);
-    return { table, partition, keys: [itemKey(address)], clauses };
+    return { table, keys: [itemKey(address)], clauses };
   };
 }
 

@@ -148,15 +148,16 @@ export async function runTransaction(
   context: RequestContext,
   services: Services,
 ): Promise<TransactResponse> {
-  const { partitions, transactions, synchronousIndexes, traffic, capacity } = services;
+  const { transactions, synchronousIndexes, traffic, capacity } = services;
   refuseRepeatedItems(writes.map(({ command }) => command.key));
   refuseTooLarge(writes);
   for (const { table, address, item, isCheck } of writes)
     traffic.countItem(isCheck ? "reads" : "writes", table, address.token, item);
   const names = { clientToken: request.ClientRequestToken, request: writes.map(identityOf) };
-  const actions = writes.map(({ table, address, isCheck, command }) => ({
-    partition: partitions.map.of(address.token),
-    action: { isCheck, write: sharingBudget(command, writes.length), lookup: table.keyring?.lookup },
+  const actions = writes.map(({ table, isCheck, command }) => ({
+    isCheck,
+    write: sharingBudget(command, writes.length),
+    lookup: table.keyring?.lookup,
   }));
   const accesses = writes.map(({ table, command }) => {
     const access = writeAccess(table, command);

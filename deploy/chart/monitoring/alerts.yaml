@@ -190,6 +190,15 @@ groups:
           summary: "{{ $labels.instance }} has an old topology"
           description: "{{ $labels.instance }} has been behind the other nodes' topology for more than 10 minutes."
           runbook_url: docs/runbooks/CoveyTopologiesDiffer.md
+      - alert: CoveySplitStalled
+        expr: max by (job) (covey_topology_splitting) == 1 and max by (job) (changes(covey_topology_partitions[10m])) == 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: A split does not get ahead
+          description: A split is under way, but no partition has split for 30 minutes.
+          runbook_url: docs/runbooks/CoveySplitStalled.md
       - alert: CoveyNodesSuspected
         expr: max by (job) (increase(covey_gossip_events_total{event="recovered"}[15m])) > 5
         for: 5m

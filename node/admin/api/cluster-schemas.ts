@@ -39,6 +39,7 @@ export const nodeDetails = z.object({
   cpuCores: count.describe("The node's share of the cores that its machine may use."),
   memoryBytesMax: count.describe("Memory of the machine, or the limit of the container."),
   diskBytes: count.describe("Size of the file system that holds the data."),
+  diskBytesAvailable: count.optional().describe("Free space that the node may use. Release 0.1.0 omits it."),
   diskProblem: z.string().describe("Says that the disk is stalled or full; empty if it is neither."),
   clockStepMs: z
     .number()
@@ -124,7 +125,9 @@ export const history = z.object({
 
 export const heat = z.object({
   stepMs,
-  partitionsPerRow: count.describe("1, unless the cluster has more than 128 partitions."),
+  partitionsPerRow: count.describe(
+    "1, unless the cluster has more than 128 partitions. When a split changes it, the points start over.",
+  ),
   points: z
     .array(
       z.object({

@@ -48,7 +48,7 @@ export const status = z.object({
         logBytes: count,
       }),
     )
-    .describe("The replicas on this node."),
+    .describe("The replicas on this node. The system group has the number after the last partition."),
 });
 
 export const load = z.object({

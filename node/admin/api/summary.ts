@@ -2,7 +2,7 @@
 import type { RouteOutput } from "./routes.js";
 
 type ClusterNode = RouteOutput<"nodes">["nodes"][number];
-type Topology = Pick<RouteOutput<"topology">, "lostMajority" | "progress" | "partitions">;
+type Topology = Pick<RouteOutput<"topology">, "lostMajority" | "progress" | "partitions" | "split">;
 
 /** How much history the nodes keep. */
 export const HISTORY_MS = 3_600_000;
@@ -25,7 +25,7 @@ export function conditionOf({ state, reachable, draining, details, membership }:
 
 /** Sums up the responses of `/cluster/nodes` and `/topology` in one sentence. */
 export function healthOf({ nodes }: Pick<RouteOutput<"nodes">, "nodes">, topology: Topology): Health {
-  const { lostMajority, progress, partitions } = topology;
+  const { lostMajority, progress, partitions, split } = topology;
   const problems = [
     clause(nodes, ({ reachable }) => !reachable, "unreachable"),
     clause(nodes, (node) => conditionOf(node) === "not ready", "not ready"),
@@ -41,10 +41,19 @@ export function healthOf({ nodes }: Pick<RouteOutput<"nodes">, "nodes">, topolog
   }
   const left = progress.partitionsLeft;
   const moves = left === 0 ? "" : `; ${left} ${left === 1 ? "partition is" : "partitions are"} moving`;
+  const changes =
+    moves + (split?.isCanceled === false ? `; the partitions are being split into ${split.count}` : "");
   if (problems.length > 0)
-    return { level: "degraded", sentence: `All data is available, but ${problems.join(" and ")}${moves}.` };
+    return { level: "degraded", sentence: `All data is available, but ${problems.join(" and ")}${changes}.` };
   const up = nodes.length === 1 ? "The node is up" : `All ${nodes.length} nodes are up`;
-  return { level: "healthy", sentence: `${up} and all data is available${moves}.` };
+  return { level: "healthy", sentence: `${up} and all data is available${changes}.` };
+}
+
+/** Returns, for example, "splitting: 5 of 8 partitions, waiting for n1 to copy partition 1". */
+export function describeSplit(split: NonNullable<Topology["split"]>, partitionCount: number): string {
+  const doing = split.isCanceled ? "canceling the split" : "splitting";
+  const reason = split.waitingFor && `, waiting for ${split.waitingFor}`;
+  return `${doing}: ${partitionCount} of ${split.count} partitions${reason}`;
 }
 
 export interface UpgradeState {

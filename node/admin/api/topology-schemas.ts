@@ -75,7 +75,24 @@ export const view = z.object({
     .object({ systemGroup: z.boolean(), partitions: partitionIds })
     .describe("Groups for which this node cannot reach a majority."),
   warnings: sentences.describe("Problems that need an operator's attention."),
-  partitions: z.array(partition).describe("Indexed by partition number."),
+  foundingCount: count
+    .optional()
+    .describe("The number of partitions before the first split. Release 0.1.0 omits it."),
+  needsSplit: z
+    .boolean()
+    .optional()
+    .describe("The nodes have too few partitions to share the load evenly, and no split is under way."),
+  split: z
+    .object({
+      count: count.describe("The number of partitions when it is done."),
+      isCanceled: z.boolean().describe("If so, it ends as soon as the partitions have dropped their copies."),
+      waitingFor: z.string().describe("What it waits for. Only the node in `onDuty` reports this."),
+    })
+    .optional()
+    .describe("The split that is under way."),
+  partitions: z
+    .array(partition)
+    .describe("Indexed by partition number. After a split, that is not the order of the tokens."),
 });
 
 const node = z.string().min(1).max(255).describe("A node's id or name.");
@@ -146,6 +163,17 @@ export const plan = planHeader.extend({
     }),
   ),
 });
+
+export const splitPlan = planHeader.pick({ basedOn: true }).extend({
+  from: count.describe("The number of partitions now."),
+  to: count.describe("The number afterwards."),
+  bytes: count.describe("Estimated bytes that all nodes together copy on their own disks."),
+  diskBytes: count.describe("Estimated free space that a node needs, at most."),
+  durationMs: count.describe("A rough estimate for a cluster without clients, not counting the rebalance."),
+  warnings: sentences,
+});
+
+export const splitInput = z.strictObject({ basedOn: z.int().min(1).describe("From the plan.") });
 
 export const committed = z.object({ epoch: count.describe("Version of the topology after the change.") });
 

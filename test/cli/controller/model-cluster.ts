@@ -271,7 +271,17 @@ export class ModelCluster {
     const withoutMajority = this.#lacksMajority() ? 5 : 0;
     return {
       node: { call } as Observation["node"],
-      cluster: { members, unmanaged: [], replicationFactor, replicasMin, isMoving, withoutMajority, disk },
+      cluster: {
+        members,
+        unmanaged: [],
+        replicationFactor,
+        replicasMin,
+        isMoving,
+        isSplitting: false,
+        needsSplit: false,
+        withoutMajority,
+        disk,
+      },
       members: [...this.members.keys()].join(),
       cpu: Math.min(1, this.work / members.length),
     };

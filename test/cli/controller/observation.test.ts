@@ -78,3 +78,14 @@ it("the controller counts a node as lagging if it lacks what others had committe
   expect(await behindAt(20, 19, 10)).toEqual([false, false, false]);
   expect(await behindAt(30, 29, 15)).toEqual([false, false, true]);
 });
+
+it("the controller sees a running split, and wants none before the upgrade is finished", async () => {
+  const clusterWith = async (view: NonNullable<StandInTopology["view"]>) => {
+    await setAll({ ...topology(7, 3), view });
+    return ((await observer().observe(SET)) as Observation).cluster;
+  };
+  expect(await clusterWith({ needsSplit: true })).toMatchObject({ needsSplit: false, isSplitting: false });
+  expect(await clusterWith({ needsSplit: true, clusterVersion: 2 })).toMatchObject({ needsSplit: true });
+  const split = { count: 2, isCanceled: false, waitingFor: "" };
+  expect(await clusterWith({ split })).toMatchObject({ isSplitting: true });
+});

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { policyOf } from "../../../cli/controller/policy.js";
 import { decide } from "../../../cli/controller/rules/decision.js";
-import type { Decision, Member, Pod } from "../../../cli/controller/rules/state.js";
+import type { Cluster, Decision, Member, Pod } from "../../../cli/controller/rules/state.js";
 
 interface LastPod {
   readonly pod?: Partial<Pod>;
@@ -11,7 +11,11 @@ interface LastPod {
 }
 
 /** Decides for four pods, of which the first three are healthy. */
-function decideFor(annotations: Record<string, string>, last: LastPod): Decision {
+function decideFor(
+  annotations: Record<string, string>,
+  last: LastPod,
+  cluster: Partial<Cluster> = {},
+): Decision {
   const all = [0, 1, 2, 3].map((ordinal) => ({ name: `covey-${ordinal}`, uid: String(ordinal), ordinal }));
   const pods = all.map((one): Pod => ({ ...one, revision: "new", phase: "ready", detail: "" }));
   const health = { problem: "", isDead: false, isBehind: false, isFenced: false };
@@ -20,15 +24,26 @@ function decideFor(annotations: Record<string, string>, last: LastPod): Decision
   pods[3] = { ...pods[3]!, ...last.pod };
   members[3] = { ...members[3]!, ...last.member };
   return decide({
-    set: { name: "covey", replicas: 4, firstOrdinal: 0, revision: "new", available: 3, pods, claims },
+    set: {
+      name: "covey",
+      replicas: 4,
+      firstOrdinal: 0,
+      revision: "new",
+      available: pods.filter(({ phase }) => phase === "ready").length,
+      pods,
+      claims,
+    },
     cluster: {
       members: members.slice(0, last.member === undefined ? 3 : 4),
       unmanaged: [],
       replicationFactor: 3,
       replicasMin: 3,
       isMoving: false,
+      isSplitting: false,
+      needsSplit: false,
       withoutMajority: 0,
       disk: 0,
+      ...cluster,
     },
     policy: policyOf(annotations),
     notes: { retiring: [], replacing: undefined },
@@ -66,4 +81,29 @@ it("the controller does not restart an outdated pod while some of its database n
 
 it("a scale-up delay longer than the default scale-down delay raises the scale-down delay to match", () => {
   expect(policyOf({ "covey/pods": "3", "covey/up-after": "1h" }).downAfterMs).toBe(3_600_000);
+});
+
+it.each<[Decision["kind"], string, LastPod]>([
+  ["setReplicas", "5", { member: {} }],
+  ["decommission", "3", { member: {} }],
+  ["evict", "4", { member: {}, pod: { revision: "old" } }],
+  ["rebalance", "4", { member: { state: "joining", partitions: 0 } }],
+  ["rest", "4", { member: {} }],
+])("the controller waits for the end of a split before it decides on %s", (kind, pods, last) => {
+  expect(decideFor({ "covey/pods": pods }, last).kind).toBe(kind);
+  expect(decideFor({ "covey/pods": pods }, last, { isSplitting: true })).toEqual({
+    kind: "wait",
+    reason: expect.stringContaining("partitions are splitting") as string,
+  });
+});
+
+it("the controller splits only if it is told to, the cluster needs it, and nothing else is to be done", () => {
+  const told = { "covey/pods": "4", "covey/split": "true" };
+  const needsSplit = true;
+  expect(decideFor(told, { member: {} }, { needsSplit }).kind).toBe("split");
+  expect(decideFor(told, { member: {} }).kind).toBe("rest");
+  expect(decideFor({ "covey/pods": "4" }, { member: {} }, { needsSplit }).kind).toBe("rest");
+  expect(decideFor(told, { member: {} }, { needsSplit, isMoving: true }).kind).toBe("wait");
+  expect(decideFor(told, { member: { problem: "dead" } }, { needsSplit }).kind).toBe("wait");
+  expect(decideFor(told, { member: {}, pod: { revision: "old" } }, { needsSplit }).kind).toBe("evict");
 });

@@ -176,9 +176,7 @@ describe("StreamConsumer", () => {
     await sleep(1_000);
     expect(ends).toEqual([]);
     await cluster.write(20, 1, 2);
-    const StreamSpecification = { StreamEnabled: false };
-    await cluster.node.run("UpdateTable", { TableName: "Things", StreamSpecification });
-    await cluster.node.adoptDerivedData("Things");
+    await cluster.disableStream();
     await expect.poll(() => ends, LONG_WAIT).toEqual([40]);
     await sleep(1_000);
     expect(ends).toHaveLength(1);

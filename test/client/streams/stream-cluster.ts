@@ -1,5 +1,6 @@
 /** Two gRPC servers that share one in-memory database, so that a stream can be resumed on either. */
 import { CoveyClient, type StreamRecord } from "../../../client/index.js";
+import { derivedDataOf } from "../../../database/tables/derived-data.js";
 import { nodeView, startFixture, type Fixture } from "../../node/grpc/grpc-fixture.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
@@ -45,6 +46,19 @@ export class StreamCluster {
     const StreamSpecification = { StreamEnabled: true, StreamViewType: "NEW_IMAGE" };
     await createTable(this.node, "Things", "pk:S", { request: { StreamSpecification } });
     return (await this.node.run("DescribeTable", { TableName: "Things" })).Table.LatestStreamArn;
+  }
+
+  /** Disables the stream of "Things", and does the background work that takes it from DISABLING to DISABLED. */
+  async disableStream(): Promise<void> {
+    await this.node.run("UpdateTable", {
+      TableName: "Things",
+      StreamSpecification: { StreamEnabled: false },
+    });
+    await this.node.adoptDerivedData("Things");
+    await this.node.tables.change("Things", ({ table }) => {
+      const derived = derivedDataOf(table);
+      return { ...table, derived: { ...derived, adopted: derived.revision } };
+    });
   }
 
   /** Writes `items` items, setting `n` to each number from `first` up to but excluding `end`. */

@@ -58,6 +58,6 @@ test("a warning reports a zone whose failure would cost partitions their majorit
 
 test("a warning reports a member that gets no replica", () => {
   expect(remainingWarnings(planned(topologyOf([..."abc"], { partitionCount: 1 }), join("d")))).toEqual([
-    "No replica is placed on name-d. The cluster's partition count is 1 and cannot be changed.",
+    `No replica is placed on name-d. The cluster's partition count is 1. Run "covey split".`,
   ]);
 });

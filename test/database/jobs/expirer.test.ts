@@ -46,6 +46,9 @@ describe("the TTL deletion job", () => {
         every: never,
       } as never,
       ...options,
+      partitions: {
+        current: { map: partitions.map, write: (options.partitions ?? partitions).write.bind(partitions) },
+      },
     } as JobContext;
     const job = new Expirer(context);
     const runner = new JobRunner(job, context);
@@ -173,7 +176,7 @@ describe("the TTL deletion job", () => {
       write: async (partition, command, options) => {
         if (partition !== 0) return await node.partitions.write(partition, command, options);
         await new Promise<void>((resolve) => waiting.push(resolve));
-        throw quorumUnavailable(partition, { needed: 2, reachable: 1, isSystemGroup: false });
+        throw quorumUnavailable(partition, { needed: 2, reachable: 1 });
       },
     };
     const one = expirer({ partitions });

@@ -192,8 +192,7 @@ describe("a write to a table whose global indexes are updated synchronously", ()
   it("succeeds if its own partition becomes unavailable after the commit", async () => {
     await start("synchronous");
     node.partitions.intercept = (kind, partition) => {
-      if (kind === "read")
-        throw quorumUnavailable(partition, { needed: 2, reachable: 1, isSystemGroup: false });
+      if (kind === "read") throw quorumUnavailable(partition, { needed: 2, reachable: 1 });
     };
     await put("a", "red");
     expect(node.database.indexWaits).toEqual({ waits: 1, timeouts: 1 });

@@ -21,7 +21,7 @@ import { skipLostNumbers } from "../../../database/tables/lost-numbers.js";
 import { TableCatalog, type TableLookup } from "../../../database/tables/table-catalog.js";
 import { addressOfKey } from "../../../database/tables/table-key.js";
 import { ROOMY_CACHE_BYTES } from "../../support/cache-budgets.js";
-import { SingleNode } from "../../support/single-node.js";
+import { SingleNode, WHOLE_RANGE } from "../../support/single-node.js";
 import { createTable, tableRequest } from "../../support/tables.js";
 
 const TableName = "Things";
@@ -75,6 +75,7 @@ async function evaluate(tables: TableLookup, command: Uint8Array): Promise<strin
   return write.evaluate({
     values,
     position: { recoveryEpoch: 0, index: 999 },
+    range: WHOLE_RANGE,
     agreedMs: () => 1,
     lockOf: () => undefined,
   }).kind;

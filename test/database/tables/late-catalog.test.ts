@@ -6,12 +6,12 @@ import { beforeEach, describe, expect, test } from "vitest";
 import { IdentityCatalog } from "../../../access/identities/identity-catalog.js";
 import { userPrincipal } from "../../../access/identities/principals.js";
 import type { CoveyError } from "../../../core/errors.js";
+import { SYSTEM_PARTITION } from "../../../core/ids.js";
 import { startCluster, type SimulatedCluster } from "../../simulator/cluster.js";
 import type { SimulatedNode } from "../../simulator/node.js";
 import type { World } from "../../simulator/world/world.js";
 import { tableRequest } from "../../support/tables.js";
 
-const SYSTEM = 1;
 const TableName = "things";
 const Key = { pk: { S: "a" } };
 const StreamSpecification = { StreamEnabled: true, StreamViewType: "KEYS_ONLY" };
@@ -31,7 +31,9 @@ beforeEach(async () => {
   [world, n1, n2] = [cluster.world, cluster.nodeOf("n1"), cluster.nodeOf("n2")];
   isTransferHeld = false;
   cluster.network.intercept = ({ message }) =>
-    isTransferHeld && message.kind === "transferChunk" && message.partition === SYSTEM;
+    isTransferHeld &&
+    message.kind === "transferChunk" &&
+    message.partition === cluster.options.partitionCount;
 });
 
 const pass = (ms: number) => world.run(world.nowMs + ms);
@@ -227,7 +229,7 @@ describe.each([
       n1.crash({ powerCut: false });
       n1.disk.clear();
     } else {
-      const replica = n1.driver.replicaOf(SYSTEM)!;
+      const replica = n1.driver.replicaOf(SYSTEM_PARTITION)!;
       replica.quarantine(new Error("for a test"));
       const records = () => n1.disk.rowsOfKind(replica.family, 1);
       await until(() => Buffer.from(records().at(-1)?.key ?? []).includes(lastRecord));

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { PartitionMap } from "../../../core/partition-map.js";
 import { SeededRandom } from "../../../core/random.js";
 import { TrafficSampler } from "../../../database/traffic/traffic-sampler.js";
+import type { Partitions } from "../../../replication/partitions.js";
 import { SEED } from "../../harness/mode.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
@@ -10,7 +11,11 @@ describe("the traffic sampler", () => {
   async function start() {
     const node = new SingleNode();
     await createTable(node, "chat", "id:S");
-    const sampler = new TrafficSampler({ map: PartitionMap.even(8) }, node.clock, new SeededRandom(SEED));
+    const sampler = new TrafficSampler(
+      { current: { map: PartitionMap.of(8) } as Partitions },
+      node.clock,
+      new SeededRandom(SEED),
+    );
     let sent = 0;
     /** Sends `perSecond` reads. Every `period`th is for the hot key, and no other key repeats. */
     const run = (seconds: number, perSecond: number, period: number): void => {

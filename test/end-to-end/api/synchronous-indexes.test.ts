@@ -138,6 +138,6 @@ async function keysOn(nodes: LocalNodes, i: number): Promise<string[]> {
     "/topology",
   );
   return Array.from({ length: 100 }, (_, number) => `key ${number}`).filter((key) =>
-    partitions[PartitionMap.even(partitions.length).of(tokenOf(Buffer.from(key)))]!.replicas.includes(nodeId),
+    partitions[PartitionMap.of(partitions.length).of(tokenOf(Buffer.from(key)))]!.replicas.includes(nodeId),
   );
 }

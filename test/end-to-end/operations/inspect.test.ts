@@ -34,9 +34,9 @@ import { Program } from "../support/program.js";
 import { useNodes } from "../support/use-nodes.js";
 import { tableRequest } from "../../support/tables.js";
 
-const PARTITIONS = 8;
+const PARTITIONS = 16;
 const HOT = "garden";
-const HOT_PARTITION = PartitionMap.even(PARTITIONS).of(tokenOf(Buffer.from(HOT)));
+const HOT_PARTITION = PartitionMap.of(PARTITIONS).of(tokenOf(Buffer.from(HOT)));
 
 const nodes = useNodes({ security: "full", environment: { COVEY_PARTITIONS: String(PARTITIONS) } });
 let sdks: ReturnType<ReturnType<typeof nodes>["sdk"]>[];

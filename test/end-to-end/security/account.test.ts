@@ -25,5 +25,5 @@ it("uses the bootstrap node's region and account on every node, and warns a node
   expect(TableDescription!.TableArn).toBe("arn:aws:dynamodb:eu-west-1:123456789012:table/vault");
   expect((await sts.getCallerIdentity({})).Arn).toBe("arn:aws:iam::123456789012:root");
   const logs = [0, 1].map((i) => readFileSync(nodes.logFile(i), "utf8"));
-  expect(logs.map((log) => log.includes("but the cluster has eu-west-1"))).toEqual([false, true]);
+  expect(logs.map((log) => log.includes("but the cluster began with eu-west-1"))).toEqual([false, true]);
 });

@@ -59,7 +59,10 @@ it("a cluster grows from one node to four, moves a node to another zone, and sur
   expect(await unapplied()).toBe(0);
 
   let four = "";
-  await until("no warning is left", async () => !(four = await covey(1, "status")).includes("WARNING"));
+  await until(
+    "no warning is left but the advice to split",
+    async () => !/WARNING(?!.*"covey split")/.test((four = await covey(1, "status"))),
+  );
   expect(four).toContain("8 partitions with 3 replicas\n");
   expect(four.match(/^node-\d +[abcd] +alive +active +6\b/gm)).toHaveLength(4);
   expect(four.match(/voter$/gm)).toHaveLength(3);

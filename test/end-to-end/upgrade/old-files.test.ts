@@ -14,7 +14,8 @@ import {
   USER,
 } from "../../releases/recording.js";
 import { TemporaryDirectory } from "../../support/guard.js";
-import { LocalNodes } from "../../support/local-nodes.js";
+import { LocalNodes, MAIN } from "../../support/local-nodes.js";
+import { Program } from "../support/program.js";
 
 describe.each(recordedReleases())("the current build, given files written by release %s,", (release) => {
   const files = readRecording(release, "files");
@@ -82,6 +83,34 @@ describe.each(recordedReleases())("the current build, given files written by rel
       ReturnValues: "ALL_OLD",
     });
     expect(plain(Attributes!)).toEqual(files.items[0]);
+  });
+
+  it("splits the old partitions once the upgrade is finished, and keeps their items and index rows", async () => {
+    const nodes = await startNode(files.dataDirectory);
+    const covey = async (...args: string[]) => {
+      const flags = ["--yes", "--admin", nodes.admin[0]!, "--cluster-secret-file", nodes.secretFile];
+      const program = new Program(MAIN, [...args, ...flags]);
+      return { exitCode: await program.ended, text: program.output + program.errors };
+    };
+    expect(await covey("split")).toMatchObject({
+      exitCode: 1,
+      text: expect.stringContaining("covey upgrade finish"),
+    });
+    expect(await covey("upgrade", "finish")).toMatchObject({ exitCode: 0 });
+    expect(await covey("split")).toMatchObject({
+      exitCode: 0,
+      text: expect.stringContaining("has 8 partitions"),
+    });
+
+    const dynamo = new DynamoDB(nodes.sdkConfig(0));
+    onTestFinished(() => dynamo.destroy());
+    expect(plain((await dynamo.scan({ TableName: TABLE, ConsistentRead: true })).Items!)).toEqual(
+      files.items,
+    );
+    for (const IndexName of ["local", "global"])
+      await expect
+        .poll(async () => (await dynamo.scan({ TableName: TABLE, IndexName })).Count)
+        .toBe(files.items.length);
   });
 
   it("restores the old backup into a new cluster", async () => {

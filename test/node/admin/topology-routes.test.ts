@@ -5,18 +5,23 @@ import { planMoves } from "../../../cluster/changes/move-plan.js";
 import { refused } from "../../../cluster/changes/refusal.js";
 import type { TopologyAdmin } from "../../../cluster/topology/topology-admin.js";
 import { CoveyError, unknownOutcome } from "../../../core/errors.js";
+import type { ClusterMonitor } from "../../../node/monitor/cluster-monitor.js";
 import { topologyOf } from "../../ring/topologies.js";
 import { startAdminServer } from "./admin-fixture.js";
 
 const topology = topologyOf(["a", "b", "c", "d"]);
 const CHANGED = { kind: "changed", topology };
 const COMMITTED = { status: 200, body: { epoch: topology.epoch } };
+const freeBytesOf = (): number => 1_000;
 
 /** A valid request for each POST route. */
 const REQUESTS = {
   "/topology/plan": { change: "rebalance" },
   "/topology/commit": { change: "rebalance", planId: "1-ab" },
   "/topology/cancel": {},
+  "/topology/split/plan": {},
+  "/topology/split/start": { basedOn: 1 },
+  "/topology/split/cancel": {},
   "/topology/recovery/plan": { lost: ["a"] },
   "/topology/recovery/commit": { lost: ["a"], planId: "1-ab", confirmation: "yes" },
 };
@@ -28,7 +33,16 @@ const REQUESTS = {
 async function start() {
   const calls: unknown[][] = [];
   const result = vi.fn((): Promise<unknown> => Promise.resolve(CHANGED));
-  const methods = ["plan", "commit", "cancel", "planRecovery", "commitRecovery"].map((name) => [
+  const methods = [
+    "plan",
+    "commit",
+    "cancel",
+    "planSplit",
+    "startSplit",
+    "cancelSplit",
+    "planRecovery",
+    "commitRecovery",
+  ].map((name) => [
     name,
     (...args: unknown[]) => {
       calls.push([name, ...args]);
@@ -36,7 +50,13 @@ async function start() {
     },
   ]);
   const admin = Object.fromEntries(methods) as TopologyAdmin;
-  return { calls, result, ...(await startAdminServer({ topology: () => admin })) };
+  const streamed: string[] = [];
+  const monitor: Partial<ClusterMonitor> = {
+    freeBytes: () => Promise.resolve(freeBytesOf),
+    tablesWithStreams: () => streamed,
+  };
+  const server = await startAdminServer({ topology: () => admin, monitor: () => monitor as ClusterMonitor });
+  return { calls, result, streamed, ...server };
 }
 
 it("POST /topology/plan returns the partition moves and bytes that a decommission would need", async () => {
@@ -83,6 +103,43 @@ it("POST /topology/cancel cancels the partition moves and returns the topology v
   expect(await post("/topology/cancel", {})).toEqual(COMMITTED);
   expect(calls).toEqual([["cancel"]]);
 });
+
+it("the split routes plan, start and cancel a split, and the plan warns about streams", async () => {
+  const { calls, result, streamed, post } = await start();
+  const plan = { basedOn: 1, from: 4, to: 8, bytes: 3, diskBytes: 2, durationMs: 1 };
+  result.mockResolvedValueOnce({ kind: "plan", ...plan }).mockResolvedValueOnce({ kind: "plan", ...plan });
+  expect((await post("/topology/split/plan", {})).body).toEqual({ ...plan, warnings: [] });
+  streamed.push("orders");
+  expect((await post("/topology/split/plan", {})).body).toMatchObject({
+    warnings: [expect.stringContaining("orders")],
+  });
+  expect(await post("/topology/split/start", { basedOn: 1 })).toEqual(COMMITTED);
+  expect(await post("/topology/split/cancel", {})).toEqual(COMMITTED);
+  expect(calls.slice(1)).toEqual([
+    ["planSplit", freeBytesOf],
+    ["startSplit", 1, freeBytesOf],
+    ["cancelSplit"],
+  ]);
+});
+
+it.each([
+  [true, "active", undefined],
+  [false, "leaving", undefined],
+  [false, "active", { count: 16 }],
+])(
+  "GET /topology says needsSplit is %s for 8 partitions if the third node is %s and the split is %j",
+  async (needsSplit, state, split) => {
+    const view = {
+      members: [{ state: "active" }, { state: "active" }, { state }],
+      partitions: Array(8).fill({}),
+      split,
+    };
+    const { base } = await startAdminServer({
+      topology: () => ({ view: () => view }) as unknown as TopologyAdmin,
+    });
+    expect(await (await fetch(`${base}/topology`)).json()).toMatchObject({ needsSplit });
+  },
+);
 
 it("the recovery routes preview and then commit a forced recovery from the loss of a quorum", async () => {
   const { calls, result, post } = await start();

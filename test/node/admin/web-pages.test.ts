@@ -15,7 +15,7 @@ let cancelled: number;
 beforeEach(async () => {
   cancelled = 0;
   const topology = {
-    view: () => ({ epoch: 1 }),
+    view: () => ({ epoch: 1, members: [], partitions: [] }),
     cancel: () => Promise.resolve({ kind: "changed", topology: { epoch: ++cancelled } }),
   };
   ({ port } = await startAdminServer({ topology: () => topology as unknown as TopologyAdmin }));

@@ -38,6 +38,25 @@ describe("the gRPC service covey.v1.Cluster", () => {
     });
   });
 
+  it("returns equal ranges in token order, with two for a partition that has not split yet", async () => {
+    fixture.cluster.foundedWith = 2;
+    const tableOf = async (count: number) => {
+      const partitions = Array.from({ length: count }, (_, i) => ({
+        replicas: [`n${i}`],
+        leader: undefined,
+      }));
+      fixture.cluster.topologyView = { clusterId: "c1", epoch: 1, nodes: [], partitions };
+      const { topology } = await callUnary(fixture.client, clusterService.GetTopology, {});
+      for (const { number, replicaNodeIds } of topology!.partitions!)
+        expect(replicaNodeIds).toEqual([`n${number}`]);
+      return topology!.partitions!.map(({ number }) => number);
+    };
+    expect(await tableOf(2)).toEqual([0, 1]);
+    expect(await tableOf(3)).toEqual([0, 2, 1, 1]);
+    expect(await tableOf(4)).toEqual([0, 2, 1, 3]);
+    expect(await tableOf(5)).toEqual([0, 4, 2, 2, 1, 1, 3, 3]);
+  });
+
   it("fails GetTopology with UNAVAILABLE until the node knows the cluster's topology", async () => {
     const call = callUnary(fixture.client, clusterService.GetTopology, {});
     await expect(call).rejects.toMatchObject({ code: status.UNAVAILABLE });

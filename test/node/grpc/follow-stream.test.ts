@@ -43,7 +43,7 @@ it("a change stream subscription rereads an idle shard only after its partition 
   const clock = new SystemClock();
   clock.monotonicMs = () => Date.now();
   const database = new FakeDatabase();
-  const iterator = encodeShardIterator({ arn: "a", partition: 7, from: STREAM_START }, 0);
+  const iterator = encodeShardIterator({ arn: "a", partition: 7, depth: 0, from: STREAM_START }, 0);
   database.respond = () => ({
     StreamDescription: { Shards: [{ ShardId: "s" }] },
     ShardIterator: iterator,

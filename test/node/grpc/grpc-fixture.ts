@@ -19,9 +19,19 @@ export class FakeClusterView implements ClusterView {
   epoch = 1;
   leader: string | undefined;
   topologyView: TopologyView | undefined;
+  /** Set it if the cluster has split. */
+  foundedWith: number | undefined;
 
   constructor(nodeId = "node-a") {
     this.nodeId = nodeId;
+  }
+
+  get partitionCount(): number {
+    return this.topologyView?.partitions.length ?? 0;
+  }
+
+  get foundingCount(): number {
+    return this.foundedWith ?? this.partitionCount;
   }
 
   leaderOf(partition: number): string | undefined {

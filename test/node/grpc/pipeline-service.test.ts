@@ -214,6 +214,22 @@ describe("the gRPC stream that multiplexes database calls", () => {
     stream.end();
   });
 
+  it("passes on the partition count that a call assumed, and names a leader only if it is the node's (L18)", async () => {
+    fixture = await startFixture();
+    const partitions = Array(3).fill({ replicas: [], leader: "node-b" });
+    fixture.cluster.topologyView = { clusterId: "c1", epoch: 1, nodes: [], partitions };
+    fixture.cluster.foundedWith = 2;
+    const stream = openPipeline(fixture.client);
+    const frames = collectFrames(stream, 4);
+    const counts = [{}, { partitionCount: 0 }, { partitionCount: 2 }, { partitionCount: 3 }];
+    stream.write({ calls: counts.map((count, id) => call(id, {}, { leaderOfPartition: 1, ...count })) });
+    const replies = (await frames).flatMap((frame) => frame.replies!);
+    stream.end();
+    expect(replies.map(({ leaderNodeId }) => leaderNodeId)).toEqual(["", "", "", "node-b"]);
+    const sessions = fixture.database.executions.map(({ context }) => context.session!);
+    expect(sessions.map(({ partitionCount }) => partitionCount)).toEqual([undefined, 0, 2, 3]);
+  });
+
   it("splits replies over several messages if together they are too large for one", async () => {
     fixture = await startFixture();
     respondTogether(10, () => ({ Item: "x".repeat(300_000) }));

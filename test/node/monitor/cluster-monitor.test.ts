@@ -74,7 +74,10 @@ async function start() {
           latencies: LATENCY_BOUNDS_SECONDS.map((bound) =>
             bound === (self === "a" ? 0.001 : 1) ? served() : 0,
           ),
-          details: nodeDetails({ diskProblem: self === "c" ? world.diskProblem : "" }),
+          details: nodeDetails({
+            diskProblem: self === "c" ? world.diskProblem : "",
+            diskBytesAvailable: 77,
+          }),
         }),
         usage: () => ({ run, uptimeMs: uptimeMs(), tables: [["chat", served(), 0, served(), 0]] }),
         leading: () => [{ partition: 0, round: self === "b" ? 2 : 1, hints: [] }],
@@ -205,4 +208,25 @@ it("the monitor ignores a request for statistics from a node outside the cluster
   const ask = Buffer.from(JSON.stringify({ kind: "ask", id: 1, question: "hot" }));
   for (const from of ["stranger", "b"]) at("a").receive(from, ask);
   expect(world.sent).toEqual(["b"]);
+});
+
+it("the monitor knows the free disk space of the nodes that reply", async () => {
+  const { at, pass, world } = await start();
+  world.states.set("c", "dead");
+  await pass(3);
+  expect(NAMES.map(await at("a").freeBytes())).toEqual([77, 77, undefined]);
+});
+
+it("the heat map gains rows in a split, and starts over once a row has to hold more partitions", async () => {
+  const { at, pass, world } = await start();
+  const heatWith = async (partitionCount: number) => {
+    world.topology = { ...world.topology, partitionCount };
+    await pass(20);
+    const { partitionsPerRow, points } = await at("a").heat({ afterMs: 0 });
+    return [partitionsPerRow, points.length, points.at(-1)!.rows.length];
+  };
+  expect(await heatWith(8)).toEqual([1, 2, 8]);
+  expect(await heatWith(11)).toEqual([1, 4, 11]);
+  expect(await heatWith(257)).toEqual([4, 2, 65]);
+  expect(await heatWith(512)).toEqual([4, 4, 128]);
 });

@@ -257,6 +257,7 @@ export const messagesByKind = {
     timeoutMs: small,
     afterIndex: count,
     trace,
+    depth: fc.option(small, { nil: undefined }),
     hopsLeft: small,
     retry: fc.boolean(),
   }),
@@ -276,6 +277,7 @@ export const messagesByKind = {
       { nil: undefined },
     ),
     leader: nodeId,
+    isMoved: fc.constantFrom(true, undefined),
   }),
   control: fc.record({ kind: fc.constant("control" as const), topic: fc.string({ maxLength: 40 }), bytes }),
 } satisfies { [K in PeerMessage["kind"]]: fc.Arbitrary<Extract<PeerMessage, { kind: K }>> };

@@ -13,7 +13,7 @@ it("a node warns if its explicit partition count or replication factor differs f
   expect(ignoredSettings(configOf({}), topology)).toEqual([]);
   expect(ignoredSettings(configOf({ partitions: "16", replicationFactor: "3" }), topology)).toEqual([]);
   expect(ignoredSettings(configOf({ partitions: "64", replicationFactor: "5" }), topology)).toEqual([
-    expect.stringMatching(/^n runs with partitions = 64, but the cluster has 16/),
+    expect.stringMatching(/^n runs with partitions = 64, but the cluster began with 16/),
     expect.stringMatching(/^n runs with replicationFactor = 5, .*"covey set-replication-factor 5"/),
   ]);
 });
@@ -24,12 +24,12 @@ it("a node warns if its explicit region or account id differs from the cluster's
     ignoredSettings(configOf(flags), { ...topology, arnScope });
   expect([warningsOf({}), warningsOf(arnScope)]).toEqual([[], []]);
   expect(warningsOf({ region: "us-east-1", accountId: "000000000000" })).toEqual([
-    expect.stringMatching(/^n runs with region = us-east-1, but the cluster has eu-west-1/),
-    expect.stringMatching(/^n runs with accountId = 000000000000, but the cluster has 123456789012/),
+    expect.stringMatching(/^n runs with region = us-east-1, but the cluster began with eu-west-1/),
+    expect.stringMatching(/^n runs with accountId = 000000000000, but the cluster began with 123456789012/),
   ]);
 });
 
-it("warns if a node is configured to bootstrap alone although its cluster has other nodes", () => {
+it("warns if a node is configured to bootstrap alone although its cluster began with other nodes", () => {
   expect(refoundingWarnings(configOf({}), topologyOf(["a"]))).toEqual([]);
   expect(refoundingWarnings(configOf({ seeds: "b:7946" }), topology)).toEqual([]);
   expect(refoundingWarnings(configOf({}), topology)).toEqual([expect.stringContaining("expect = 1")]);

@@ -10,6 +10,7 @@ import { pino } from "pino";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { kernelRandomBytes } from "../../../core/crypto/kernel-random.js";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
+import { SYSTEM_PARTITION } from "../../../core/ids.js";
 import { CACHED_KEYS } from "../../../database/records/cached-keys.js";
 import { ClusterServices, type ClusterServicesOptions } from "../../../node/runtime/cluster-services.js";
 import { settings, withDerivedSettings } from "../../../node/config/settings.js";
@@ -135,7 +136,7 @@ describe("a non-voting replica of the cluster metadata", () => {
 it("a voting metadata replica is not ready until it has checked that it can decrypt the encryption keys", async () => {
   await found("a", "b", "c");
   const { services } = await start("c", [NEW]);
-  const { view } = services.replication.replicaOf(services.replication.systemPartition)!;
+  const { view } = services.replication.replicaOf(SYSTEM_PARTITION)!;
   let resume!: () => void;
   const stall = new Promise<void>((resolve) => (resume = resolve));
   const get = view.get.bind(view);

@@ -1,12 +1,12 @@
 import { beforeEach, expect, it } from "vitest";
+import { SYSTEM_PARTITION } from "../../../core/ids.js";
 import { MajorityWatch } from "../../../node/runtime/majority-watch.js";
 import { createLogger } from "../../../node/logging.js";
 import { initialTopology } from "../../../ring/topology.js";
 import { SimulatedClock, Skew } from "../../simulator/world/clock.js";
 import { World } from "../../simulator/world/world.js";
 
-const SYSTEM_GROUP = 4;
-const ALL = [0, 1, 2, 3, SYSTEM_GROUP];
+const ALL = [0, 1, 2, 3, SYSTEM_PARTITION];
 const MINUTE_MS = 60_000;
 
 let world: World;
@@ -45,7 +45,7 @@ async function lose(groups: number[], forMs: number): Promise<void> {
 }
 
 it("a node logs each loss of quorum once, with its effects and the missing nodes, and logs the recovery", async () => {
-  for (const groups of [ALL, [], [2], [], [SYSTEM_GROUP]]) await lose(groups, MINUTE_MS);
+  for (const groups of [ALL, [], [2], [], [SYSTEM_PARTITION]]) await lose(groups, MINUTE_MS);
   const line = (effects: string) =>
     `majority lost: this node cannot reach db-b, db-c; ${effects}; see docs/runbooks/CoveyMajorityLost.md`;
   const frozen = "tables, identities and the topology cannot be changed";
@@ -77,7 +77,7 @@ it("a node does not log a loss of quorum while it drains, or after it has stoppe
 });
 
 it("a node reports itself as cut off only if more than half of the partitions have no reachable quorum", () => {
-  lost = [0, 1, SYSTEM_GROUP];
+  lost = [0, 1, SYSTEM_PARTITION];
   expect(watch.cutOffReason).toBe("");
   lost = [0, 1, 2];
   expect(watch.cutOffReason).toBe("3 of 4 partitions have no reachable majority");

@@ -80,7 +80,9 @@ async function start(name: string, partitionCount: number) {
     },
   });
   try {
-    const store = await nodeStore.open(partitionCount);
+    if (directory.cluster === undefined)
+      await directory.joinCluster({ clusterId: "c1", foundingCount: partitionCount, clusterVersion: 1 });
+    const store = await nodeStore.open();
     const stop = async (): Promise<void> => {
       await store.close();
       await directory.close();

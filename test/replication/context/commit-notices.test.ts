@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { BALLOT_NONE } from "../../../core/ballot.js";
+import { SYSTEM_PARTITION } from "../../../core/ids.js";
 import type { Accept } from "../../../replication/consensus/messages.js";
 import { CommitNotices } from "../../../replication/context/commit-notices.js";
 import type { Transport } from "../../../replication/transport.js";
 import { ManualClock } from "../../support/single-node.js";
 
 const WAIT_MS = 50;
-const SYSTEM = 9;
 let clock: ManualClock;
 let notices: CommitNotices;
 let sent: Parameters<Transport["send"]>[];
@@ -30,7 +30,7 @@ beforeEach(() => {
   sent = [];
   const send: Transport["send"] = (to, message) => void sent.push([to, message]);
   const transport = { send, sendBulk: send, isLinked: () => true, waitingBytes: () => 0 };
-  notices = new CommitNotices({ transport, clock, waitMs: WAIT_MS, systemPartition: SYSTEM });
+  notices = new CommitNotices({ transport, clock, waitMs: WAIT_MS });
 });
 
 describe("a message that only tells a follower the new commit index", () => {
@@ -56,7 +56,7 @@ describe("a message that only tells a follower the new commit index", () => {
   });
 
   it("is sent immediately if it is for the cluster metadata partition", () => {
-    notices.send("a", notice(SYSTEM));
-    expect(sent).toEqual([["a", notice(SYSTEM)]]);
+    notices.send("a", notice(SYSTEM_PARTITION));
+    expect(sent).toEqual([["a", notice(SYSTEM_PARTITION)]]);
   });
 });

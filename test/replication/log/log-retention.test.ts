@@ -17,6 +17,7 @@ import {
   withVersion,
 } from "../../../replication/log/records.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../../replication/consensus/replica-settings.js";
+import { NEVER_SPLIT } from "../../../replication/log/range-record.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
 import { MemoryStore } from "../../support/memory-store.js";
 import { ReplicaCluster } from "../../simulator/log/replica-cluster.js";
@@ -183,7 +184,7 @@ describe("trimming the log", () => {
     scene.node.disk.readMs = 50;
     replica.log.trim(replica, Infinity);
     replica.beginTransfer();
-    replica.finishTransfer({ index: lastIndex, ballot: lastBallot }, []);
+    replica.finishTransfer({ index: lastIndex, ballot: lastBallot }, [], NEVER_SPLIT);
     await scene.pass(500);
     expect(scene.log.firstIndex).toBe(lastIndex + 1);
     expect(scene.trimmedOperations).toEqual([]);

@@ -20,6 +20,7 @@ import {
 } from "../../simulator/log/register-machine.js";
 import { writeRequest } from "./write-request.js";
 import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
+import { WHOLE_RANGE } from "../../support/single-node.js";
 
 /** A write pipeline on top of a real single-voter replica. The test controls when its disk and store make progress. */
 export class Leader {
@@ -64,6 +65,7 @@ export class Leader {
         consensus: this.consensus,
         clock: { monotonicMs: () => this.nowMs },
         machine: this.machine,
+        range: () => WHOLE_RANGE,
         operations: this.operations,
         settings,
         load: (keys) => this.#load(keys),

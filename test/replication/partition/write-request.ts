@@ -12,6 +12,7 @@ export function writeRequest(command: Uint8Array, options: Partial<Request> = {}
     beganMs: 0,
     deadlineMs: Infinity,
     afterIndex: 0,
+    depth: undefined,
     session: undefined,
     trace: undefined,
     ...options,

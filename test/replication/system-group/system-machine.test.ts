@@ -11,12 +11,13 @@ import {
 } from "../../../replication/system-group/system-machine.js";
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import { MemoryStore } from "../../support/memory-store.js";
+import { WHOLE_RANGE } from "../../support/single-node.js";
 
 /** Runs the state machine on a store, with a counter in place of the log. */
 class SystemGroupByHand {
   readonly machine = new SystemMachine();
   readonly #store = new MemoryStore({ partitionCount: 0 });
-  readonly view: PartitionView = partitionView(this.#store, 0);
+  readonly view: PartitionView = partitionView(this.#store, 0, () => WHOLE_RANGE);
   #index = 0;
 
   /** Returns the change's index, or undefined if it was rejected. */
@@ -24,6 +25,7 @@ class SystemGroupByHand {
     const command = this.machine.decodeWrite(encodeChanges(changes));
     const values = await this.view.getMany(command.keys);
     const evaluation: Evaluation = command.evaluate({
+      range: WHOLE_RANGE,
       values,
       position: { recoveryEpoch: 0, index: this.#index + 1 },
       agreedMs: () => undefined,
@@ -120,6 +122,7 @@ describe("a node's copy of the cluster metadata", () => {
   it("gets the changed and deleted records from a log entry, without internal bookkeeping rows", () => {
     const changes = [put("table/ä", 0), { key: "gone", expectedVersion: 0 }];
     const evaluation = new SystemMachine().decodeWrite(encodeChanges(changes)).evaluate({
+      range: WHOLE_RANGE,
       values: [],
       position: { recoveryEpoch: 0, index: 1 },
       agreedMs: () => undefined,

@@ -1,5 +1,6 @@
 /** Injects a run's faults and heals them afterward. */
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
+import { familyOf } from "../../../storage/store.js";
 import { Ambushes, type FaultActions } from "./ambushes.js";
 import type { ProcessGroup } from "../process-group.js";
 import type { Fault, FaultKind } from "./faults.js";
@@ -23,7 +24,13 @@ const TRANSFER_CRASH = { share: 0.5, afterMs: [0, 10], awayMs: [5, 150] } as con
 /** The faults that need more than one node. */
 const NODES_NEEDED: Partial<Record<FaultKind, number>> = { cutOneWay: 2, cutPair: 2, flap: 2, ambush: 3 };
 
-type CountedFault = FaultKind | "stoppedItself" | "crashInTransfer" | "crashInMove" | "leftBehind";
+type CountedFault =
+  | FaultKind
+  | "stoppedItself"
+  | "crashInTransfer"
+  | "crashInMove"
+  | "crashInSplit"
+  | "leftBehind";
 
 export class Nemesis<Node extends SimulatedProcess = SimulatedProcess> implements FaultActions {
   readonly #world: World;
@@ -221,17 +228,18 @@ export class Nemesis<Node extends SimulatedProcess = SimulatedProcess> implement
   /** Returns false if there was nothing to corrupt. */
   #flipBit(): boolean {
     const random = this.#random;
-    const { nodes, options } = this.#cluster;
+    const { nodes, partitionCount } = this.#cluster;
     const number = this.#corruptible[nextInteger(random, Math.max(1, this.#corruptible.length))];
-    const partition = nextInteger(random, options.partitionCount);
+    const partition = nextInteger(random, partitionCount);
     const places = this.#cluster.flipPlaces(partition);
     const { gte, lt, kind } = places[nextInteger(random, places.length)]!;
     const [position, chosen] = [random.next(), random.next()];
     if (number === undefined) return false;
     const { disk } = nodes[number]!;
-    const rows = disk.rowsNow(partition, { gte, lt, limit: Infinity });
+    const family = familyOf(disk, partition);
+    const rows = disk.rowsNow(family, { gte, lt, limit: Infinity });
     const row = rows[Math.floor(chosen * rows.length)];
-    if (row !== undefined) disk.flip(partition, row, { kind, position });
+    if (row !== undefined) disk.flip(family, row, { kind, position });
     return row !== undefined;
   }
 

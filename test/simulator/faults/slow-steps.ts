@@ -30,7 +30,6 @@ export function slowTransactionSteps(run: Run): void {
   run.cluster.disturbances.add((partitions, clock) => {
     const upTo = (ms: number): Promise<void> => clock.sleep(nextBetween(random, 0, ms));
     return {
-      map: partitions.map,
       read: async (partition, request, options) => {
         const { kind } = decodeReadRequest(request);
         if ((kind === "inspect" || kind === "record") && happens(lateRead)) await upTo(200);

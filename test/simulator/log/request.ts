@@ -4,7 +4,7 @@
  */
 import { CoveyError } from "../../../core/errors.js";
 import type { CachedPartitions } from "../../../replication/local-partitions.js";
-import type { Partitions } from "../../../replication/partitions.js";
+import type { PartitionRequests } from "../../../replication/partitions.js";
 import type { ReplicaNode } from "./replica-node.js";
 import type { World } from "../world/world.js";
 
@@ -21,7 +21,7 @@ export type RequestOutcome =
 export function request(
   world: World,
   node: ReplicaNode,
-  call: (partitions: Partitions & CachedPartitions) => Promise<Uint8Array>,
+  call: (partitions: PartitionRequests & CachedPartitions) => Promise<Uint8Array>,
 ): Promise<RequestOutcome> {
   const { clock, settings } = node;
   const replied = new Promise<RequestOutcome>((resolve) => {

@@ -4,6 +4,7 @@
  * on its own, without losing data or ever having two majorities. In the last cases, two outgoing replicas stay at older
  * epochs instead, and are then cut off together (R31).
  */
+import { SYSTEM_PARTITION } from "../../../core/ids.js";
 import { sameNodes, type Topology } from "../../../ring/topology.js";
 import { between } from "../faults/links.js";
 import type { SeedOptions, SeedReport } from "../seeds/tally.js";
@@ -61,7 +62,7 @@ async function move({ cluster, nemesis, world }: Run, fault: MoveFault): Promise
     cluster.onTopology.add(listener);
   };
   const strike = ({ victim }: Crash): void => {
-    const driver = cluster.leaderOf(cluster.options.partitionCount);
+    const driver = cluster.leaderOf(SYSTEM_PARTITION);
     const [source, target] = [cluster.nodeOf(before[0]!), cluster.nodeOf(after[0]!)];
     const roles = {
       driver: [driver],

@@ -8,7 +8,10 @@ import { keyIn } from "../workloads/indexes/simulated-table.js";
 const PARTITIONS = 8;
 const TableName = "Things";
 /** One item in every partition. */
-const ITEMS = Array.from({ length: PARTITIONS }, (_, i) => ({ pk: { S: keyIn(i, PARTITIONS) } }));
+const FOUNDED = { partitionCount: PARTITIONS };
+const ITEMS = Array.from({ length: PARTITIONS }, (_, i) => ({
+  pk: { S: keyIn(i, { options: FOUNDED, ...FOUNDED }) },
+}));
 
 let cluster: SimulatedCluster;
 

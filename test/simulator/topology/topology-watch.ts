@@ -16,17 +16,15 @@ export class TopologyWatch {
   readonly #world: World;
   /** The value seen for each topology epoch and partition epoch. */
   readonly #texts = new Map<string, string>();
-  readonly #configurations: Map<Epoch, PartitionConfiguration>[];
+  readonly #configurations: Map<Epoch, PartitionConfiguration>[] = [];
   /** Each node's current epoch, per partition. A node that is down keeps its last epoch. */
-  readonly #epochs: Map<string, Epoch>[];
+  readonly #epochs: Map<string, Epoch>[] = [];
   /** Counts of the distinct topologies and partition configurations that took effect on any node. */
   documents = 0;
   configurations = 0;
 
-  constructor(world: World, partitionCount: number) {
+  constructor(world: World) {
     this.#world = world;
-    this.#configurations = Array.from({ length: partitionCount }, () => new Map());
-    this.#epochs = Array.from({ length: partitionCount }, () => new Map());
   }
 
   /** Called when a node is lost for good, before an unsafe recovery. */
@@ -44,9 +42,9 @@ export class TopologyWatch {
         const { epoch, phase, replicas, next } = configuration;
         const value = JSON.stringify([phase, replicas, next]);
         if (this.#sawEpoch(`partition ${partition} ${epoch}`, value, node)) this.configurations++;
-        this.#configurations[partition]!.set(epoch, configuration);
+        (this.#configurations[partition] ??= new Map()).set(epoch, configuration);
         // A node that starts with an older directory has no vote, so its older epoch does not count.
-        const epochs = this.#epochs[partition]!;
+        const epochs = (this.#epochs[partition] ??= new Map<string, Epoch>());
         epochs.set(node.nodeId, Math.max(epoch, epochs.get(node.nodeId) ?? 0));
         this.#checkMajorities(partition);
         for (const nodeIds of [replicas, next ?? []]) {

@@ -38,7 +38,7 @@ class Registers implements Workload {
   constructor(run: Run) {
     const { partitionCount } = run.cluster.options;
     this.#run = run;
-    this.#partitionKeys = Array.from({ length: partitionCount }, (_, i) => keyIn(i, partitionCount));
+    this.#partitionKeys = Array.from({ length: partitionCount }, (_, i) => keyIn(i, run.cluster));
   }
 
   setUp(): Promise<void> {

@@ -89,7 +89,7 @@ class Synchronous implements Workload {
   async run(signal: AbortSignal): Promise<void> {
     const { cluster, world } = this.#run;
     this.#run.repeat("hand-overs", HAND_OVER_MS, (random) => {
-      const partition = nextInteger(random, cluster.options.partitionCount);
+      const partition = nextInteger(random, cluster.partitionCount);
       const next = cluster.anyReplica(random, partition);
       if (next !== undefined) cluster.handOver(partition, next);
     });

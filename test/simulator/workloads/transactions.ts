@@ -94,7 +94,7 @@ class Transactions implements Workload {
     world.after(plan.racesMs, () => stop.abort());
     const [item, flag] = [0, 1].map((i) => ({
       TableName: TABLE,
-      Key: { pk: { S: keyIn(i, plan.shape.partitionCount) } },
+      Key: { pk: { S: keyIn(i, cluster) } },
     }));
     const write = (random: Random) => {
       const isThere = random.next() < 0.5;
@@ -153,13 +153,13 @@ class Transactions implements Workload {
     for (const { partition } of cluster.partitions)
       void cluster
         .leaderOf(partition)
-        ?.call(async ({ clock, driver, database, services: { background } }) => {
+        ?.call(async ({ clock, driver, database, services: { background, router } }) => {
           const view = driver.localPartition(partition)?.view;
           // Leave disk errors for the node's own reads to detect.
           const rows = (await view?.scan({ ...COLLECTABLE_ROWS.record, limit: 1_000 }).catch(() => [])) ?? [];
           const unused = rows.filter(({ key }) => this.#isUnused(tokenOfRecordKey(key)));
           const sweeper = new TransactionSweeper({
-            partitions: driver,
+            partitions: router,
             local: driver,
             time: database.time,
           });
@@ -216,9 +216,8 @@ class Transactions implements Workload {
   }
 
   #put(partitions: readonly number[], ClientRequestToken: string): Call {
-    const { partitionCount } = this.#run.cluster.options;
     const TransactItems = partitions.map((partition) => ({
-      Put: { TableName: TABLE, Item: { pk: { S: keyIn(partition, partitionCount) } } },
+      Put: { TableName: TABLE, Item: { pk: { S: keyIn(partition, this.#run.cluster) } } },
     }));
     return { operation: "TransactWriteItems", input: { TransactItems, ClientRequestToken } };
   }

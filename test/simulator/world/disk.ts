@@ -4,7 +4,17 @@
  */
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import { MemoryStore } from "../../support/memory-store.js";
-import type { Family, Mutation, Range, Row, Snapshot, Store, Sync } from "../../../storage/store.js";
+import {
+  type Family,
+  type Mutation,
+  type Range,
+  type Row,
+  type Snapshot,
+  type Store,
+  type Sync,
+  familyOf,
+  type Families,
+} from "../../../storage/store.js";
 import type { Replay } from "../../../storage/journal/journal.js";
 import type { SimulatedClock } from "./clock.js";
 import { replayAfter, type JournalDamage } from "./journal-damage.js";
@@ -64,8 +74,12 @@ export class SimulatedDisk {
     return this.#memory.rowsNow(family, range);
   }
 
-  rowsOfKind(family: Family, kind: number, limit = Infinity): Row[] {
-    return this.rowsNow(family, { gte: Uint8Array.of(kind), lt: Uint8Array.of(kind + 1), limit });
+  rowsOfKind(partition: number, kind: number, limit = Infinity): Row[] {
+    return this.rowsNow(familyOf(this, partition), {
+      gte: Uint8Array.of(kind),
+      lt: Uint8Array.of(kind + 1),
+      limit,
+    });
   }
 
   /** Like `rowsNow`, but with bit flips undone. */
@@ -93,7 +107,13 @@ export class SimulatedDisk {
   }
 
   /** `onFailure` is called if a write fails. */
-  open(clock: SimulatedClock, onFailure?: (cause: unknown) => void): Store {
+  open(
+    clock: SimulatedClock,
+    onFailure?: (cause: unknown) => void,
+    families: Families = this.#options,
+  ): Store {
+    if (this.#memory.isClosed) this.#memory = this.#memory.reopen();
+    this.#memory.addFamilies(families.partitionCount);
     this.#clock = clock;
     this.#onFailure = onFailure;
     return new SimulatedStore(this.#memory, {
@@ -276,6 +296,10 @@ class SimulatedStore implements Store {
 
   approximateBytes(family: Family, range: { gte: Uint8Array; lt: Uint8Array }): Promise<number> {
     return this.#memory.approximateBytes(family, range);
+  }
+
+  compact(): Promise<void> {
+    return this.#hooks.late();
   }
 
   /** Like the real store, it finishes pending writes first. */

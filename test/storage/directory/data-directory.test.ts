@@ -60,7 +60,7 @@ describe("a data directory", () => {
 
   it("is emptied and gets a new node id after decommissioning, even if the next start is interrupted", async () => {
     const first = await open();
-    await first.joinCluster({ clusterId: "c", partitionCount: 8, clusterVersion: 1 });
+    await first.joinCluster({ clusterId: "c", foundingCount: 8, clusterVersion: 1 });
     await mkdir(first.storePath);
     await writeFile(join(first.storePath, "rows"), "old");
     await first.retire();
@@ -107,7 +107,7 @@ describe("a data directory", () => {
       build: { release, supported: { min, max } },
     });
     const [OLD, NEW, LATER] = [build("1.0.0", 1, 1), build("2.0.0", 1, 2), build("3.0.0", 2, 3)];
-    const CLUSTER = { clusterId: "c", partitionCount: 1, clusterVersion: 1 };
+    const CLUSTER = { clusterId: "c", foundingCount: 1, clusterVersion: 1 };
 
     async function run(options: typeof OLD, work?: (directory: DataDirectory) => Promise<unknown>) {
       const directory = await open(options);
@@ -161,13 +161,13 @@ describe("a data directory", () => {
   it("remembers which cluster it belongs to, and refuses to join another one", async () => {
     const cluster = { clusterId: "c1", partitionCount: 128 };
     const directory = await open();
-    await directory.joinCluster({ ...cluster, clusterVersion: 1 });
-    await directory.joinCluster({ ...cluster, clusterVersion: 1 });
+    await directory.joinCluster({ clusterId: "c1", foundingCount: 128, clusterVersion: 1 });
+    await directory.joinCluster({ clusterId: "c1", foundingCount: 128, clusterVersion: 1 });
     await expect(
-      directory.joinCluster({ clusterId: "c2", partitionCount: 128, clusterVersion: 1 }),
+      directory.joinCluster({ clusterId: "c2", foundingCount: 128, clusterVersion: 1 }),
     ).rejects.toThrow("c1");
     await expect(
-      directory.joinCluster({ clusterId: "c1", partitionCount: 64, clusterVersion: 1 }),
+      directory.joinCluster({ clusterId: "c1", foundingCount: 64, clusterVersion: 1 }),
     ).rejects.toThrow("128");
     await directory.close();
     const again = await open();

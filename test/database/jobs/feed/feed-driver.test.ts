@@ -24,7 +24,7 @@ describe("propagating writes to global indexes", () => {
   const refuse = (isAway: (partition: number) => boolean): void => {
     node.partitions.intercept = (kind, partition) => {
       if (kind === "write" && isAway(partition))
-        throw quorumUnavailable(partition, { needed: 2, reachable: 1, isSystemGroup: false });
+        throw quorumUnavailable(partition, { needed: 2, reachable: 1 });
     };
   };
 

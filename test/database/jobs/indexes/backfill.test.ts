@@ -47,7 +47,6 @@ describe("backfilling an index from large items", () => {
       return await write(partition, bytes, options);
     };
     await new Backfill({
-      partitions,
       tableId: table.id,
       derivedId: derivedDataOf(table).globalIndexes[0]!.id,
       isWanted: () => pauses.length < 10,
@@ -56,7 +55,7 @@ describe("backfilling an index from large items", () => {
         pauses.push(delayMs);
         return Promise.resolve();
       },
-    }).run(0);
+    }).run(0, partitions);
   }
 
   beforeEach(async () => {

@@ -172,7 +172,7 @@ describe("the job that checks and repairs global indexes", () => {
         pages++;
         if (pages % 5 === 0) {
           failures++;
-          throw quorumUnavailable(partition, { needed: 2, reachable: 1, isSystemGroup: false });
+          throw quorumUnavailable(partition, { needed: 2, reachable: 1 });
         }
       }
       return await read(partition, bytes, options);

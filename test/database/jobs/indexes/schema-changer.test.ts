@@ -113,8 +113,7 @@ describe("the job that builds and drops indexes", () => {
     const write = node.partitions.write.bind(node.partitions);
     node.partitions.write = async (partition, bytes, options) => {
       if (isTroubled && decodeCommand(bytes).kind === "backfill") {
-        if (partition === 3)
-          throw quorumUnavailable(partition, { needed: 2, reachable: 1, isSystemGroup: false });
+        if (partition === 3) throw quorumUnavailable(partition, { needed: 2, reachable: 1 });
         if (partition === 0) slowBackfills++;
         await released;
       }
@@ -161,7 +160,7 @@ describe("the job that builds and drops indexes", () => {
     node.partitions.intercept = (_, partition) => {
       if (partition !== 3 || !isAway) return;
       failures++;
-      throw quorumUnavailable(partition, { needed: 2, reachable: 1, isSystemGroup: false });
+      throw quorumUnavailable(partition, { needed: 2, reachable: 1 });
     };
     await createIndex();
     await expect.poll(() => failures).toBeGreaterThan(3);

@@ -47,7 +47,7 @@ export function historiesOf(
   // A recovery can lose a decision that another partition has already applied.
   const everCommitted = new Map<string, Commit>();
   return logs.eras.map((era) => {
-    const entries = era.map(writesIn);
+    const entries = era.map((log) => writesIn(log.entries));
     const commits = new Map(entries.flat().flatMap(({ effects }) => effects.flatMap(commitIn)));
     for (const [token, commit] of commits) everCommitted.set(token, commit);
     const histories = new Map<string, Touch[]>([...names.values()].map((name) => [name, []]));
@@ -69,9 +69,10 @@ export function historiesOf(
     for (const [partition, log] of entries.entries()) {
       const locks = new Map<string, Lock>();
       let clock = 0;
-      for (const { operationId, effects } of log) {
+      for (const { operationId, effects, index } of log) {
         const raised = effects.find(({ key }) => Buffer.compare(key, CLOCK_KEY) === 0);
         if (raised !== undefined) ({ clock } = decodeClock(raised.value));
+        if (index <= era[partition]!.inherited) continue;
         const record = effects.find(({ key }) => isRecordKey(key));
         const id = record === undefined ? operationId : tokenOfRecordKey(record.key);
         for (const { key, value } of effects) {
@@ -94,9 +95,11 @@ export function historiesOf(
   });
 }
 
-function writesIn(log: readonly Uint8Array[]): WriteEntry[] {
-  const entries = log.map((stored, i) => decodeEntry(decodeLogEntry(logKey(i + 1), stored).bytes));
-  return entries.filter((entry) => entry.kind === "write");
+function writesIn(log: readonly Uint8Array[]): (WriteEntry & { readonly index: number })[] {
+  return log.flatMap((stored, i) => {
+    const entry = decodeEntry(decodeLogEntry(logKey(i + 1), stored).bytes);
+    return entry.kind === "write" ? { ...entry, index: i + 1 } : [];
+  });
 }
 
 function isRecordKey(key: Uint8Array): boolean {

@@ -25,7 +25,6 @@ export function slowArchiving(run: Run): Disturbance {
       if (!run.nemesis.isHealed && random.next() < share) await clock.sleep(nextBetween(random, 0, ms));
     };
     return {
-      map: partitions.map,
       read: async (partition, request, options) => {
         await delay(decodeReadRequest(request).kind);
         return await partitions.read(partition, request, options);

@@ -40,7 +40,7 @@ export class TableClients {
     this.#cluster = cluster;
     this.#history = history;
     const { partitionCount } = cluster.options;
-    this.fixedKeys = Array.from({ length: partitionCount }, (_, i) => keyIn(i, partitionCount));
+    this.fixedKeys = Array.from({ length: partitionCount }, (_, i) => keyIn(i, cluster));
   }
 
   /** Sends a request with no timeout. Resolves to undefined if the node is down or crashes. */

@@ -44,8 +44,9 @@ export class ActivationCheck {
     const found = new Set<string>();
     const range = rangeOfDerived(RecordKind.globalIndex, seen.id, id);
     const keys = encodeReadRequest({ kind: "keys", ...range, limit: 1_000 });
-    for (const { partition } of this.#run.cluster.partitions) {
-      const result = await node.call(({ driver }) => driver.read(partition, keys, { consistency: "strong" }));
+    const partitions = node.driver.current;
+    for (const partition of partitions.map.all) {
+      const result = await node.call(() => partitions.read(partition, keys, { consistency: "strong" }));
       if (result === undefined) return;
       for (const key of decodeKeys(result))
         found.add(

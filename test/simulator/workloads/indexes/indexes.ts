@@ -56,7 +56,9 @@ class Indexes implements Workload {
     this.#operator = new TableOperator(run, TableName);
     this.#activations = new ActivationCheck(run);
     this.#stored = new StoredTable(cluster);
-    nemesis.unsafeRecovery.onLoss.add((partition) => this.#chain.recovered(this.#reader.shardOf(partition)));
+    nemesis.unsafeRecovery.onLoss.add((partition) => {
+      for (const shard of this.#reader.shardsOf(partition)) this.#chain.recovered(shard);
+    });
     cluster.onServices.push((node, { database: { jobs } }) => {
       node.clock.every(EXPIRE_MS, () => void node.call(() => jobs.runnerOf(jobs.expirer).poll()));
     });
@@ -125,15 +127,15 @@ class Indexes implements Workload {
 
   /** Checks that no outbox grows without limit (X8). The writes that have waited for a leader can all enter it at once. */
   #checkOutboxes(): void {
-    const { nodesUp, options } = this.#run.cluster;
-    const limit = options.partitionCount * OUTBOX_BYTES_MAX;
+    const { nodesUp, partitionCount } = this.#run.cluster;
+    const limit = partitionCount * OUTBOX_BYTES_MAX;
     const before = this.#overshoots;
     this.#overshoots = new Map();
     for (const { partition, bytes } of nodesUp.flatMap(({ database }) => database.jobs.feed.stats())) {
       if (bytes <= limit) continue;
       const first = before.get(partition) ?? bytes;
       this.#overshoots.set(partition, first);
-      if (bytes > first + options.partitionCount * OUTBOX_BYTES)
+      if (bytes > first + partitionCount * OUTBOX_BYTES)
         throw new InvariantViolation(
           "X8",
           `the full outbox of partition ${partition} grew to ${bytes} bytes`,

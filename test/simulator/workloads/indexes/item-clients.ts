@@ -38,7 +38,7 @@ export class ItemClients {
   /** Puts an item of the partition that appears in every index, and deletes it again. Then puts one that stays. */
   async putAndDelete(partition: number): Promise<void> {
     const { cluster, world } = this.#run;
-    const Key = { pk: { S: keyIn(partition, cluster.options.partitionCount) } };
+    const Key = { pk: { S: keyIn(partition, cluster) } };
     await cluster.insist("PutItem", {
       TableName,
       Item: { ...Key, ...IN_EVERY_INDEX, v: { N: String(++this.#version) } },
@@ -54,7 +54,7 @@ export class ItemClients {
     const { cluster } = this.#run;
     await this.#run.retry(`partition ${partition} takes a write`, async () => {
       const node = cluster.anyNode(random);
-      return node && (await this.#put(random, node, keyIn(partition, cluster.options.partitionCount)));
+      return node && (await this.#put(random, node, keyIn(partition, cluster)));
     });
   }
 

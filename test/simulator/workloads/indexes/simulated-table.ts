@@ -8,6 +8,7 @@ import { PartitionMap } from "../../../../core/partition-map.js";
 import { tokenOf } from "../../../../core/token.js";
 import { nextInteger, type Random } from "../../../../core/random.js";
 import { tableRequest } from "../../../support/tables.js";
+import type { ProcessGroup } from "../../process-group.js";
 import { EPOCH_MS } from "../../world/clock.js";
 import type { World } from "../../world/world.js";
 
@@ -41,10 +42,9 @@ export function nowSecond(world: World): number {
 }
 
 /** Returns a key that hashes to `partition`. */
-export function keyIn(partition: number, partitionCount: number): string {
-  for (let i = 0; ; i++)
-    if (PartitionMap.even(partitionCount).of(tokenOf(encodeKeyValue("S", `k${i}`))) === partition)
-      return `k${i}`;
+export function keyIn(partition: number, cluster: Pick<ProcessGroup, "options" | "partitionCount">): string {
+  const map = PartitionMap.of(cluster.options.partitionCount, cluster.partitionCount);
+  for (let i = 0; ; i++) if (map.of(tokenOf(encodeKeyValue("S", `k${i}`))) === partition) return `k${i}`;
 }
 
 export function anyKey(random: Random): string {

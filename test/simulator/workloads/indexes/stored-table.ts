@@ -15,7 +15,7 @@ import { derivedDataOf } from "../../../../database/tables/derived-data.js";
 import type { TableDefinition } from "../../../../database/tables/table-definition.js";
 import type { TableLookup } from "../../../../database/tables/table-catalog.js";
 import { VERSION_BYTES } from "../../../../replication/log/records.js";
-import type { Range, Row } from "../../../../storage/store.js";
+import { type Range, type Row, familyOf } from "../../../../storage/store.js";
 import { checkIndexProjection, type IndexContent } from "../../../checkers/index-projection.js";
 import { InvariantViolation } from "../../../checkers/violation.js";
 import type { SimulatedCluster } from "../../cluster.js";
@@ -133,7 +133,7 @@ export class StoredTable {
 
   #rowsIn(partition: number, range: Range): Row[] {
     const [first] = this.#cluster.partitions[partition]!.replicas;
-    const rows = first?.node.disk.rowsWritten(partition, range) ?? [];
+    const rows = first?.node.disk.rowsWritten(familyOf(first.node.disk, partition), range) ?? [];
     return rows.map(({ key, value }) => ({ key, value: value.subarray(VERSION_BYTES) }));
   }
 }

@@ -3,11 +3,12 @@
  * after a failure. It also checks that items deleted by TTL were actually due (X15, X16).
  */
 import type { Item } from "../../../../core/items/attribute-value.js";
+import { PartitionMap } from "../../../../core/partition-map.js";
 import { nextInteger, type Random } from "../../../../core/random.js";
 import { textOfItem } from "../../../checkers/item-text.js";
 import type { SeenRecord, StreamChain } from "../../../checkers/stream-chain.js";
 import { InvariantViolation } from "../../../checkers/violation.js";
-import type { SimulatedNode } from "../../node.js";
+import type { SimulatedNode, ApiResponse } from "../../node.js";
 import type { Run } from "../../workload.js";
 import { nowSecond, SIMULATED_TABLE } from "./simulated-table.js";
 
@@ -15,6 +16,7 @@ const PAGE_RECORDS = 4;
 /** Tolerance for healthy clocks, which can be off by two seconds and drift by a few more. */
 const CLOCK_SECONDS = 6;
 const FAILURES_MAX = 50;
+const DEPTHS = [0, 1, 2, 3];
 
 interface StreamRecord {
   readonly userIdentity?: object;
@@ -28,7 +30,8 @@ interface StreamRecord {
 
 /** A position from which the reader can resume. */
 interface Place {
-  readonly iterator: string;
+  /** Undefined at the end of a closed shard. */
+  readonly iterator: string | undefined;
   readonly after: string | undefined;
 }
 
@@ -50,17 +53,37 @@ export class StreamReader {
     const { cluster } = this.#run;
     const listed = await cluster.insist("ListStreams", { TableName: SIMULATED_TABLE });
     this.#arn = (listed["Streams"] as { StreamArn: string }[])[0]!.StreamArn;
-    const described = await cluster.insist("DescribeStream", { StreamArn: this.#arn });
-    const { Shards } = described["StreamDescription"] as { Shards: { ShardId: string }[] };
-    for (const { ShardId } of Shards) this.#places.set(ShardId, []);
+    this.#addShards(await cluster.insist("DescribeStream", { StreamArn: this.#arn }));
   }
 
-  shardOf(partition: number): string {
-    return [...this.#places.keys()][partition]!;
+  /** Returns the ids of the shards, past or future, that may have records of the items that the partition has now. */
+  shardsOf(partition: number): string[] {
+    const { options, partitionCount } = this.#run.cluster;
+    const prefix = [...this.#places.keys()][0]!.slice(0, -8);
+    const tokens = PartitionMap.of(options.partitionCount, partitionCount).rangeOf(partition);
+    return DEPTHS.flatMap((depth) =>
+      PartitionMap.of(options.partitionCount, options.partitionCount * 2 ** depth)
+        .covering(tokens)
+        .map((one) => `${prefix}0${depth}${String(one).padStart(6, "0")}`),
+    );
+  }
+
+  #addShards(described: ApiResponse | undefined): void {
+    const { Shards = [] } = (described?.["StreamDescription"] ?? {}) as { Shards?: { ShardId: string }[] };
+    for (const { ShardId } of Shards) if (!this.#places.has(ShardId)) this.#places.set(ShardId, []);
+  }
+
+  /** Whether a seal has opened shards that this reader does not know. Each opens two. */
+  get #lacksShards(): boolean {
+    const { partitionCount, options } = this.#run.cluster;
+    return this.#places.size < 2 * partitionCount - options.partitionCount;
   }
 
   /** Reads the whole stream from every node. Once writes have stopped, each node must return all records. */
   async readEverything(): Promise<void> {
+    if (this.#lacksShards) await this.findShards();
+    if (this.#lacksShards)
+      throw new InvariantViolation("L12", `the stream lists only ${this.#places.size} shards`);
     for (const node of this.#run.cluster.nodesUp) {
       for (const shard of this.#places.keys()) {
         let place = await this.#begin(node, shard, undefined);
@@ -81,8 +104,10 @@ export class StreamReader {
   run(signal: AbortSignal): Promise<void> {
     return this.#run.clients({ name: "stream reader", pauseMs: 100, signal }, async (random) => {
       const node = this.#run.cluster.anyNode(random);
-      if (node !== undefined)
-        await this.#readShard(random, node, this.shardOf(nextInteger(random, this.#places.size)));
+      if (node === undefined) return;
+      if (this.#lacksShards)
+        this.#addShards((await node.execute("DescribeStream", { StreamArn: this.#arn })).response);
+      await this.#readShard(random, node, [...this.#places.keys()][nextInteger(random, this.#places.size)]!);
     });
   }
 
@@ -118,13 +143,14 @@ export class StreamReader {
     { iterator, after }: Place,
     Limit: number,
   ): Promise<{ readonly next: Place; readonly count: number } | undefined> {
+    if (iterator === undefined) return { next: { iterator, after }, count: 0 };
     const { response } = await node.execute("GetRecords", { ShardIterator: iterator, Limit });
     if (response === undefined) return undefined;
     const found = response["Records"] as StreamRecord[];
     const records = found.map((record) => this.#seen(record));
     this.#chain.read(shard, { after, records });
     const next = {
-      iterator: response["NextShardIterator"] as string,
+      iterator: response["NextShardIterator"] as string | undefined,
       after: records.at(-1)?.sequenceNumber ?? after,
     };
     return { next, count: records.length };

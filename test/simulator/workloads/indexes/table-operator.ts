@@ -97,7 +97,7 @@ export class TableOperator {
     this.changes++;
     if (random.next() > 0.3) return;
     world.after(nextBetween(random, ...DEPOSED_MS), () => {
-      const leader = cluster.leaderOf(nextInteger(random, cluster.options.partitionCount));
+      const leader = cluster.leaderOf(nextInteger(random, cluster.partitionCount));
       if (!nemesis.isHealed && leader !== undefined)
         nemesis.crash(leader, { powerCut: false, awayMs: nextBetween(random, ...DEPOSED_MS) });
     });

@@ -1,0 +1,79 @@
+/**
+ * The topology's part of a split (L13, L17). The partitions' own logs say whether a seal or a cancel came first, and these
+ * changes record that.
+ */
+import type { PartitionId } from "../../core/ids.js";
+import { PARTITIONS_MAX, parentOf } from "../../core/partition-map.js";
+import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
+import type { Topology } from "../../ring/topology.js";
+import { refused, type Refused } from "./refusal.js";
+
+export type SplitChange =
+  /** Starts to double the number of partitions, or goes on with a doubling that was canceled. */
+  | { readonly kind: "startSplit" }
+  /** Lets the parents of the children below `openTo` begin. */
+  | { readonly kind: "openSplits"; readonly openTo: number }
+  /** Adds the next child, after its parent's log has sealed it. */
+  | { readonly kind: "recordSeal"; readonly child: PartitionId; readonly sealedAtMs: number }
+  | { readonly kind: "cancelSplit" }
+  /** Ends the split. Every open partition's log must have canceled it. */
+  | { readonly kind: "endSplit" };
+
+/** Returns the number of partitions after the next split. */
+export function countAfterSplit({ partitionCount }: Pick<Topology, "partitionCount">): number {
+  return 2 ** (Math.floor(Math.log2(partitionCount)) + 1);
+}
+
+/** Applies the change and returns the new topology, without incrementing its epoch. */
+export function changeBySplit(topology: Topology, change: SplitChange): Topology | Refused {
+  if (change.kind === "startSplit") return start(topology);
+  const { split, ...without } = topology;
+  if (split === undefined) return refused("wrongState", "no split is under way");
+  switch (change.kind) {
+    case "openSplits":
+      if (split.isCanceled || change.openTo <= split.openTo || change.openTo > split.count)
+        return refused("wrongState", `the split cannot go on to ${change.openTo} partitions`);
+      return { ...topology, split: { ...split, openTo: change.openTo } };
+    case "recordSeal":
+      if (change.child !== topology.partitionCount || change.child >= split.openTo)
+        return refused("stale", `partition ${change.child} is not the next child`);
+      return withChild(topology, change.sealedAtMs);
+    case "cancelSplit":
+      return canceled(topology);
+    case "endSplit":
+      return without;
+  }
+}
+
+/** Returns the topology with its split marked as canceled, if it has one. */
+export function canceled(topology: Topology): Topology {
+  const { split } = topology;
+  return split === undefined ? topology : { ...topology, split: { ...split, isCanceled: true } };
+}
+
+function start(topology: Topology): Topology | Refused {
+  const { clusterVersion, partitionCount, partitions, members, epoch } = topology;
+  const count = countAfterSplit(topology);
+  if (clusterVersion < CLUSTER_VERSION_0_2)
+    return refused("unsupportedVersion", 'a split needs cluster version 2: run "covey upgrade finish" first');
+  if (topology.split !== undefined) return refused("wrongState", "a split is already under way");
+  if (count > PARTITIONS_MAX)
+    return refused("limitReached", `a cluster has at most ${PARTITIONS_MAX} partitions`);
+  const isMoving = partitions.some(({ phase, target }) => phase !== "stable" || target !== undefined);
+  if (isMoving || members.some(({ state }) => state === "leaving"))
+    return refused("wrongState", "partitions are moving: wait until they have arrived");
+  return { ...topology, split: { id: epoch + 1, count, openTo: partitionCount, isCanceled: false } };
+}
+
+/** The child begins on its parent's replicas, where the twins are, and in its recovery epoch (L12). */
+function withChild(topology: Topology, sealedAtMs: number): Topology {
+  const { foundingCount, partitionCount, partitions, sealTimes } = topology;
+  const parent = parentOf(foundingCount, partitionCount);
+  const configuration = { ...partitions[parent]!, epoch: partitions[parent]!.epoch + 1 };
+  return {
+    ...topology,
+    partitionCount: partitionCount + 1,
+    partitions: [...partitions.with(parent, configuration), configuration],
+    sealTimes: [...sealTimes, sealedAtMs],
+  };
+}

@@ -1,0 +1,70 @@
+/**
+ * The commands and the read with which a partition splits; see L1 to L20 in docs/protocol.md.
+ *
+ *     split      code, step, split id, depth; the result is the time of the seal, or empty
+ *     sweepHalf  code, 1 if these are the last rows, key count, keys
+ *     otherHalf  code, first key; the result is a list of keys, of which the last is the next first key, or empty at the end
+ */
+import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
+import { ReadCode, WriteCode } from "./codes.js";
+
+const STEPS = ["begin", "seal", "cancel", "sealAgain"] as const;
+
+/** Changes the partition's range row. Each is safe to repeat, and may come late. */
+export interface SplitCommand {
+  readonly kind: "split";
+  /** `sealAgain` repeats the seals up to the one at `depth`, which the topology lists and the log has lost (L19). */
+  readonly step: (typeof STEPS)[number];
+  readonly id: number;
+  /** The partition's depth before the seal. */
+  readonly depth: number;
+}
+
+/** Deletes rows of the partition's other half, and subtracts them from its statistics (L16). */
+export interface SweepHalfCommand {
+  readonly kind: "sweepHalf";
+  readonly keys: readonly Uint8Array[];
+  readonly isLast: boolean;
+}
+
+/** Looks for rows of the other half among the next few hundred rows. */
+export interface OtherHalfRequest {
+  readonly kind: "otherHalf";
+  readonly gte: Uint8Array;
+}
+
+export function encodeSplit({ step, id, depth }: SplitCommand): Uint8Array {
+  return new ByteWriter(16).byte(WriteCode.split).byte(STEPS.indexOf(step)).varint(id).varint(depth).finish();
+}
+
+/** Decodes the fields after the command code. */
+export function readSplit(reader: ByteReader): SplitCommand {
+  return { kind: "split", step: STEPS[reader.byte()]!, id: reader.varint(), depth: reader.varint() };
+}
+
+/** `sealedAtMs` is a Unix time that is no earlier than the seal, or undefined if the partition is not sealed. */
+export function encodeSealTime(sealedAtMs: number | undefined): Uint8Array {
+  return sealedAtMs === undefined
+    ? new Uint8Array(0)
+    : new ByteWriter(6).uint48(Math.ceil(sealedAtMs)).finish();
+}
+
+export function decodeSealTime(result: Uint8Array): number | undefined {
+  return result.length === 0 ? undefined : new ByteReader(result).uint48();
+}
+
+export function encodeSweepHalf({ keys, isLast }: SweepHalfCommand): Uint8Array {
+  const writer = new ByteWriter(1024).byte(WriteCode.sweepHalf).byte(Number(isLast)).varint(keys.length);
+  for (const key of keys) writer.bytes(key);
+  return writer.finish();
+}
+
+/** Decodes the fields after the command code. */
+export function readSweepHalf(reader: ByteReader): SweepHalfCommand {
+  const isLast = reader.byte() === 1;
+  return { kind: "sweepHalf", isLast, keys: Array.from({ length: reader.count() }, () => reader.bytes()) };
+}
+
+export function encodeOtherHalf({ gte }: OtherHalfRequest): Uint8Array {
+  return new ByteWriter(64).byte(ReadCode.otherHalf).bytes(gte).finish();
+}

@@ -1,0 +1,30 @@
+/**
+ * Between nodes, the system group has the founding count as its number, as in release 0.1.0. The first child has that number
+ * too, so in messages the two trade places (ADR 0028).
+ */
+import { SYSTEM_PARTITION, type PartitionId } from "../core/ids.js";
+import type { PeerMessage } from "./messages.js";
+import type { Transport } from "./transport.js";
+
+/** Converts a message to the numbers of the wire, or from them. */
+export function renumbered<M extends PeerMessage>(message: M, foundingCount: number): M;
+export function renumbered(message: PeerMessage, foundingCount: number): PeerMessage {
+  if (message.kind === "control") return message;
+  if (message.kind !== "digest") return traded(message, foundingCount);
+  return { ...message, partitions: message.partitions.map((one) => traded(one, foundingCount)) };
+}
+
+/** Returns a transport that converts the messages that it sends. */
+export function renumbering(transport: Transport, foundingCount: number): Transport {
+  return {
+    send: (to, message) => transport.send(to, renumbered(message, foundingCount)),
+    sendBulk: (to, message) => transport.sendBulk(to, renumbered(message, foundingCount)),
+    isLinked: (nodeId) => transport.isLinked(nodeId),
+    waitingBytes: (nodeId) => transport.waitingBytes(nodeId),
+  };
+}
+
+function traded<T extends { readonly partition: PartitionId }>(about: T, foundingCount: number): T {
+  if (about.partition === SYSTEM_PARTITION) return { ...about, partition: foundingCount };
+  return about.partition === foundingCount ? { ...about, partition: SYSTEM_PARTITION } : about;
+}

@@ -1,0 +1,122 @@
+/** Tests what `covey split` asks for, prints and waits for, and how `covey ring` shows the result. */
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { split, type SplitOptions } from "../../cli/cluster/split.js";
+import { EXIT_TIMEOUT } from "../../cli/command-context.js";
+import { ring } from "../../cli/inspect/ring.js";
+import { AdminStandIn, hurriedContext, type StandInTopology } from "./admin-stand-in.js";
+
+const PLAN = {
+  basedOn: 7,
+  from: 4,
+  to: 8,
+  bytes: 3e9,
+  diskBytes: 2e9,
+  durationMs: 104_000,
+  warnings: ["Mind."],
+};
+const RUNNING = { count: 8, isCanceled: false, waitingFor: "" };
+
+let nodes: AdminStandIn;
+let output: string;
+beforeEach(async () => {
+  output = "";
+  nodes = new AdminStandIn();
+  await nodes.set("a", topology(7, 4));
+  nodes.routes.set("/topology/split/plan", () => PLAN);
+});
+afterEach(() => nodes.stop());
+
+function topology(epoch: number, partitionCount: number, view?: StandInTopology["view"]): StandInTopology {
+  const members = ["a", "b"].map((name) => ({ name, state: "active" as const }));
+  return { epoch, members, partitionCount, view: { foundingCount: 4, ...view } };
+}
+
+function print(text: string): void {
+  output += text;
+}
+
+/** Runs the command, and answers no to its question. */
+function run(options: Partial<SplitOptions> = {}): Promise<void> {
+  return split({ admin: nodes.address("a"), timeout: 60_000, ...options }, hurriedContext(print, false));
+}
+
+it("shows the plan, and starts nothing unless that is confirmed", async () => {
+  await expect(run()).rejects.toThrow("not started");
+  expect(output).toMatch(
+    /^4 -> 8 partitions.*\n.*about 104 s.*\n.*3\.0 GB to copy.* 2\.0 GB free\nWARNING: Mind\.\n$/,
+  );
+});
+
+it("says why a split cannot begin", async () => {
+  nodes.routes.set("/topology/split/plan", () => ({
+    error: { code: "wrongState", message: "b is unreachable" },
+  }));
+  await expect(run({ yes: true })).rejects.toThrow("b is unreachable");
+  await nodes.set("a", topology(7, 4, { foundingCount: undefined }));
+  await expect(run({ yes: true })).rejects.toThrow("upgrade the cluster first");
+});
+
+it("does not take a topology from before the start for the end of the split", async () => {
+  nodes.routes.set("/topology/split/start", () => ({ epoch: 8 }));
+  const ended = run({ yes: true });
+  await expect.poll(() => output).toContain("no partition has to move");
+  await nodes.set("a", topology(20, 8));
+  await ended;
+  expect(output).toMatch(/the cluster has 8 partitions\ndone\n$/);
+});
+
+it("waits for the rebalance after the split", async () => {
+  nodes.routes.set("/topology/split/start", () => {
+    void nodes.set("a", { ...topology(20, 8), isMoving: true });
+    return { epoch: 8 };
+  });
+  await expect(run({ yes: true, timeout: 50 })).rejects.toMatchObject({ exitCode: EXIT_TIMEOUT });
+});
+
+it("follows a split that is under way, and asks the node on duty what it waits for", async () => {
+  await nodes.set("a", topology(9, 5, { split: RUNNING, onDuty: "b" }));
+  await nodes.set("b", topology(9, 5, { split: { ...RUNNING, waitingFor: "a to copy partition 1" } }));
+  const ended = run();
+  await expect
+    .poll(() => output)
+    .toContain("splitting: 5 of 8 partitions, waiting for a to copy partition 1\n");
+  await nodes.set("a", topology(20, 8));
+  await ended;
+});
+
+it("fails if the split is canceled meanwhile", async () => {
+  await nodes.set("a", topology(9, 5, { split: RUNNING }));
+  const ended = run();
+  await expect.poll(() => output).toContain("under way");
+  await nodes.set("a", topology(11, 6));
+  await expect(ended).rejects.toThrow("the split was canceled at 6 of 8 partitions");
+});
+
+it("--cancel returns when the split has ended, or at once if there is none", async () => {
+  nodes.routes.set("/topology/split/cancel", () => ({ epoch: 7 }));
+  await run({ cancel: true });
+  expect(output).toBe("no split is under way\n");
+  await nodes.set("a", topology(7, 5, { split: { ...RUNNING, isCanceled: true } }));
+  const ended = run({ cancel: true });
+  await expect.poll(() => output).toContain("canceling the split");
+  await nodes.set("a", topology(9, 6));
+  await ended;
+  expect(output).toMatch(/the cluster has 6 partitions\n$/);
+});
+
+it("covey ring lists the partitions in token order in the middle of a split", async () => {
+  await nodes.set("a", topology(9, 5, { split: RUNNING }));
+  nodes.routes.set("/cluster/partitions", () => ({ partitions: Array(4).fill({ hints: [] }) }));
+  await ring(
+    { table: undefined, key: undefined },
+    { admin: nodes.address("a"), output: "table" },
+    hurriedContext(print),
+  );
+  expect(output.match(/^\d +0x\w\w/gm)!.map((row) => row.replace(/ +/, " "))).toEqual([
+    "0 0x00",
+    "4 0x20",
+    "1 0x40",
+    "2 0x80",
+    "3 0xc0",
+  ]);
+});

@@ -1,0 +1,98 @@
+import { describe, expect, test } from "vitest";
+import { planSplit, type SplitContext } from "../../../cluster/changes/split-plan.js";
+import { scheduleSplit, TWINS_MAX, type SplitReport } from "../../../cluster/changes/split-schedule.js";
+import { encodeTopology } from "../../../ring/topology-codec.js";
+import type { Topology } from "../../../ring/topology.js";
+import { changed, codeOf, describeMember, planned, topologyOf } from "../../ring/topologies.js";
+
+const NODES = ["a", "b", "c"];
+const idle = topologyOf(NODES);
+const started = changed(idle, { kind: "startSplit" });
+const opened = changed(started, { kind: "openSplits", openTo: 10 });
+
+describe("the plan of a split", () => {
+  const plan = (topology: Topology, context: Partial<SplitContext> = {}) =>
+    planSplit(topology, {
+      isReachable: () => true,
+      bytesOf: () => 1e6,
+      freeBytesOf: () => undefined,
+      ...context,
+    });
+
+  test("doubles the count, and needs room for as many twins as a node has at once", () => {
+    expect(plan(idle)).toMatchObject({ from: 8, to: 16, bytes: 24e6, diskBytes: 2 * TWINS_MAX * 1e6 });
+  });
+
+  test("continues a canceled split up to the next power of two", () => {
+    const sealed = changed(opened, { kind: "recordSeal", child: 8, sealedAtMs: 1 });
+    expect(plan(changed(sealed, { kind: "endSplit" }))).toMatchObject({ from: 9, to: 16 });
+  });
+
+  test.each<[string, Topology, Partial<SplitContext>, RegExp]>([
+    ["an upgrade is not finished", { ...idle, clusterVersion: 1 }, {}, /covey upgrade finish/],
+    ["a node is down", idle, { isReachable: (nodeId) => nodeId !== "b" }, /name-b is unreachable/],
+    [
+      "a disk is too full",
+      idle,
+      { freeBytesOf: () => 7e6 },
+      /has 7 MB of free disk space, but a split needs 8 MB/,
+    ],
+    ["partitions are moving", planned(idle, { kind: "join", member: describeMember("d") }), {}, /are moving/],
+    ["another is under way", started, {}, /already under way/],
+    ["the cluster has 1,024 partitions", topologyOf(NODES, { partitionCount: 1_024 }), {}, /at most 1024/],
+  ])("is refused if %s", (_, topology, context, reason) => {
+    expect(plan(topology, context)).toMatchObject({ kind: "refused", reason: expect.stringMatching(reason) });
+  });
+});
+
+describe("the topology during a split", () => {
+  test("has no new field until the first split, so that release 0.1.0 can still read it", () => {
+    expect(Buffer.from(encodeTopology(idle)).toString()).not.toMatch(/split|seal|founding/);
+  });
+
+  test("records seals only in order, and only of partitions that may have begun", () => {
+    expect(codeOf(started, { kind: "recordSeal", child: 8, sealedAtMs: 1 })).toBe("stale");
+    expect(codeOf(opened, { kind: "recordSeal", child: 9, sealedAtMs: 1 })).toBe("stale");
+    const { partitions } = changed(opened, { kind: "recordSeal", child: 8, sealedAtMs: 1 });
+    expect(partitions[8]).toEqual(partitions[0]);
+  });
+
+  test("cancels the split when a node joins, and then moves no partition that may have begun", () => {
+    const joined = planned(opened, { kind: "join", member: describeMember("d") });
+    expect(joined.split).toMatchObject({ isCanceled: true });
+    expect(scheduleSplit(joined, joined.split!, new Map())).toMatchObject({
+      commands: [0, 1].map((partition) => ({ partition, step: "cancel" })),
+      change: { kind: "endSplit" },
+    });
+  });
+});
+
+describe("the next step of a split", () => {
+  const next = (topology: Topology, reportOf: (nodeId: string) => Partial<SplitReport>) => {
+    const report = { id: started.epoch, partitionCount: 8, families: 16, twins: [], unswept: [] };
+    return scheduleSplit(
+      topology,
+      topology.split!,
+      new Map(NODES.map((id) => [id, { ...report, ...reportOf(id) }])),
+    );
+  };
+  const twin = { partition: 0, isComplete: true, lacksRoom: false, bytes: 1 };
+
+  test("reopens one store at a time, and begins nothing before the last", () => {
+    const steps = next(started, (nodeId) => (nodeId === "a" ? {} : { families: 8 }));
+    expect(steps).toEqual({ grow: "b", commands: [], waitingFor: "name-b to reopen its store" });
+  });
+
+  test("opens no more partitions than a node may have twins", () => {
+    expect(next(started, () => ({})).change).toEqual({ kind: "openSplits", openTo: 8 + TWINS_MAX });
+  });
+
+  test("seals a partition only when every replica has a complete twin", () => {
+    expect(next(opened, () => ({ twins: [twin] })).commands[0]).toEqual({ partition: 0, step: "seal" });
+    const steps = next(opened, (nodeId) => ({
+      twins: [{ ...twin, isComplete: nodeId !== "c", lacksRoom: true }],
+    }));
+    expect(steps.commands[0]).toEqual({ partition: 0, step: "begin" });
+    expect(steps.waitingFor).toBe("name-c to have disk space for a copy of partition 0");
+  });
+});

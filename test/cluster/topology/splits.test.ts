@@ -1,0 +1,75 @@
+import { describe, expect, it } from "vitest";
+import type { SplitReport } from "../../../cluster/changes/split-schedule.js";
+import { applyChanges } from "../../../cluster/changes/topology-change.js";
+import { Splits, type SplitsOptions } from "../../../cluster/topology/splits.js";
+import type { TopologyReport } from "../../../cluster/topology/topology-report.js";
+import type { Topology } from "../../../ring/topology.js";
+import { changed, topologyOf } from "../../ring/topologies.js";
+import { ManualClock } from "../../support/single-node.js";
+
+const HOUR_MS = 3_600_000;
+const started = changed(topologyOf(["a", "b", "c"], { partitionCount: 2 }), { kind: "startSplit" });
+const opened = changed(started, { kind: "openSplits", openTo: 4 });
+
+/** Takes one step, and another after `laterMs`. Every node reports the same. Resolves to the topology afterwards. */
+async function afterTwoSteps(
+  topology: Topology,
+  { report, sealed, laterMs }: { report?: Partial<SplitReport>; sealed?: number; laterMs: number },
+): Promise<Topology> {
+  const clock = new ManualClock();
+  const errors: unknown[] = [];
+  const split = {
+    id: started.epoch,
+    partitionCount: topology.partitionCount,
+    families: 4,
+    twins: [],
+    unswept: [],
+    ...report,
+  };
+  const change: SplitsOptions["writer"]["change"] = async (changesOf) => {
+    const changes = changesOf(topology);
+    return "kind" in changes ? changes : applyChanges(topology, changes);
+  };
+  const splits = new Splits({
+    clock,
+    writer: { change } as SplitsOptions["writer"],
+    topology: () => topology,
+    take: async (next) => void (topology = next),
+    onDuty: () => true,
+    reportOf: () => ({ split }) as unknown as TopologyReport,
+    sendSplitStep: async (partition) => (partition === sealed ? 1 : undefined),
+    sendGrow: () => undefined,
+    log: () => undefined,
+    fail: (error) => errors.push(error),
+  });
+  splits.wake();
+  await new Promise(setImmediate);
+  clock.advance(laterMs);
+  await new Promise(setImmediate);
+  splits.stop();
+  expect(errors).toEqual([]);
+  return topology;
+}
+
+describe("the node that executes a split", () => {
+  it("cancels it when the twins have not grown for an hour", async () => {
+    expect((await afterTwoSteps(opened, { laterMs: HOUR_MS - 1 })).split).toMatchObject({
+      isCanceled: false,
+    });
+    expect((await afterTwoSteps(opened, { laterMs: HOUR_MS + 1 })).split).toMatchObject({ isCanceled: true });
+  });
+
+  it("waits for sweeps however long they take", async () => {
+    const seals = [2, 3].map((child) => ({ kind: "recordSeal", child, sealedAtMs: 1 }) as const);
+    const after = await afterTwoSteps(changed(opened, ...seals), {
+      report: { unswept: [0] },
+      laterMs: 2 * HOUR_MS,
+    });
+    expect(after.split).toMatchObject({ isCanceled: false });
+  });
+
+  it("records a seal that an unsafe recovery has lost, if the next partition still has its own", async () => {
+    const canceled = changed(opened, { kind: "cancelSplit" });
+    expect(await afterTwoSteps(canceled, { sealed: 1, laterMs: 1_000 })).toMatchObject({ partitionCount: 4 });
+  });
+});

@@ -1,0 +1,158 @@
+/** Mutants of the splitting of partitions. */
+import { caughtBy, patch, type Mutant } from "./mutant.js";
+
+const TWIN = "replication/partition/twin.ts";
+const REPLICAS = "replication/open-replicas.ts";
+const REPLICA = "replication/partition/partition-replica.ts";
+const STEPS = "database/replica/split-write.ts";
+const SHARDS = "database/replica/stream-read.ts";
+
+const mutant = caughtBy("splits");
+
+export const SPLIT_MUTANTS: readonly Mutant[] = [
+  mutant(
+    "L1",
+    "a twin gets no effects once it is complete",
+    patch(
+      TWIN,
+      "const kind = mutation.key[0];",
+      "const kind = mutation.key[0];\nif (copy.isComplete && !isRangeKey(mutation.key)) return;",
+    ),
+    patch(TWIN, "import type { PartitionRange }", "import { isRangeKey, type PartitionRange }"),
+  ),
+  mutant("L1", "a twin gets the stream records too", patch(TWIN, "kind !== RecordKind.stream && ")),
+  mutant(
+    "L2",
+    "rows are copied while the parent applies entries",
+    patch(
+      TWIN,
+      "const step = () => this.#paused(copy, () => this.#copyRows(copy));",
+      "const step = () => this.#copyRows(copy).then((finish) => (this.#isCurrent(copy) && finish(), true));",
+    ),
+  ),
+  mutant(
+    "L3",
+    "a twin outlives a cancel",
+    patch(TWIN, "      batch.push(...emptying(copy.family));\n"),
+    patch(TWIN, "[...emptying(copy.family), markOf(copy)]", "[markOf(copy)]"),
+  ),
+  mutant(
+    "L3",
+    "a twin outlives a transfer to its parent",
+    patch(REPLICA, "#loseVote(): void {\n    this.twin.drop();", "#loseVote(): void {"),
+  ),
+  mutant(
+    "L4",
+    "a child begins without its parent's operations",
+    patch(TWIN, "if (found.length === 0) continue;", "if (found.length >= 0) continue;"),
+  ),
+  mutant(
+    "L5",
+    "a child does not get its parent's decisions",
+    patch(
+      "database/replica/transaction-participant.ts",
+      "const record = this.#record;\n    // Only the decider",
+      'const record = this.#record?.kind === "committed" && this.#record.places.every(({ partition }) => partition !== decider) && decider >= this.#context.range.foundingCount ? undefined : this.#record;\n    // Only the decider',
+    ),
+  ),
+  mutant(
+    "L6",
+    "a twin does not get the change rows that were there before",
+    patch(TWIN, "  { gte: Uint8Array.of(RecordKind.change), lt: Uint8Array.of(RecordKind.change + 1) },\n"),
+  ),
+  mutant(
+    "L7",
+    "a partition is sealed without twins",
+    patch(STEPS, "?.twin.isReadyFor(id) === true", " !== undefined"),
+    patch(
+      "cluster/changes/split-schedule.ts",
+      "partition === next && !awaited",
+      "partition === next && twinsOf(next).some(({ twin }) => twin)",
+    ),
+  ),
+  mutant("L8", "a partition is sealed while items are locked", patch(STEPS, "|| !isUnlocked ")),
+  mutant(
+    "L9",
+    "a write is evaluated by a partition that has split",
+    patch(
+      "replication/partition/write-pipeline.ts",
+      "if (depth !== undefined && isMoved(depth, range, consensus.configuration))",
+      "if (false)",
+    ),
+  ),
+  mutant(
+    "L9",
+    "a read is served by a partition that has split",
+    patch(
+      REPLICA,
+      'isMoved(depth, this.range, this.consensus.configuration) ? { kind: "moved" } : result',
+      "result",
+    ),
+  ),
+  mutant(
+    "L10",
+    "a child without a twin starts empty",
+    patch(REPLICAS, "read.complete && this.#options.hasUnrecordedLoss === true", "read.complete"),
+    patch(REPLICAS, " || this.get(parentId)?.twin.mayBecome(child) === true"),
+  ),
+  mutant(
+    "L11",
+    "a partition is sealed before its outbox is delivered",
+    patch(STEPS, "isForced || drain(range.partition)", "true"),
+  ),
+  mutant(
+    "L12",
+    "a closed shard goes on after the seal",
+    patch(SHARDS, "const end = range.seals[depth];", "const end = undefined;"),
+  ),
+  mutant(
+    "L13",
+    "a child is placed as if it were the first",
+    patch(
+      "cluster/changes/split-change.ts",
+      "[...partitions.with(parent, configuration), configuration]",
+      "[...partitions.with(parent, configuration), { ...partitions[0]!, epoch: configuration.epoch }]",
+    ),
+  ),
+  mutant(
+    "L14",
+    "a store gets more families than its directory says",
+    patch(
+      "node/runtime/node-store.ts",
+      "await this.#options.directory.recordFamilies(partitionCount);",
+      "Object.defineProperty(this.#options.directory, 'families', { configurable: true, value: { ...this.#options.directory.families, partitionCount } });",
+    ),
+  ),
+  mutant(
+    "L15",
+    "a half reads the rows of the other",
+    patch(
+      "database/replica/own-rows.ts",
+      "if (range.depth === 0) return view;",
+      "if (range.depth >= 0) return view;",
+    ),
+  ),
+  mutant(
+    "L16",
+    "a sweep leaves the statistics as they were",
+    patch(STEPS, "const counted = statisticsKeyOf(key);", "const counted = undefined;"),
+  ),
+  mutant(
+    "L17",
+    "a canceled split ends without asking the partitions",
+    patch(
+      "cluster/changes/split-schedule.ts",
+      'return { commands, change: { kind: "endSplit" }',
+      'return { commands: [], change: { kind: "endSplit" }',
+    ),
+  ),
+  mutant(
+    "L19",
+    "a seal that an unsafe recovery has lost is not repeated",
+    patch(
+      STEPS,
+      'case "sealAgain":\n        return this.#seal(command, context);',
+      'case "sealAgain":\n        return UNCHANGED;',
+    ),
+  ),
+];
