@@ -228,8 +228,13 @@ export function describeInvalidMember(description: MemberDescription): string | 
   return undefined;
 }
 
-export function memberOf(topology: Topology, nodeId: NodeId): TopologyMember | undefined {
-  return topology.members.find((member) => member.nodeId === nodeId);
+/** Members are looked up for every message and in loops over all members, so each list gets an index. */
+const indexes = new WeakMap<Topology["members"], ReadonlyMap<NodeId, TopologyMember>>();
+
+export function memberOf({ members }: Topology, nodeId: NodeId): TopologyMember | undefined {
+  let index = indexes.get(members);
+  if (index === undefined) indexes.set(members, (index = new Map(members.map((one) => [one.nodeId, one]))));
+  return index.get(nodeId);
 }
 
 /**
@@ -265,7 +270,7 @@ export function takesPart(partition: PartitionConfiguration, nodeId: NodeId): bo
 
 /** Returns the partitions in which a node is a voter or learner, in ascending order. */
 export function partitionsOf(topology: Topology, nodeId: NodeId): PartitionId[] {
-  return topology.partitions.flatMap((partition, id) => (takesPart(partition, nodeId) ? [id] : []));
+  return [...topology.partitions.keys()].filter((id) => takesPart(topology.partitions[id]!, nodeId));
 }
 
 export function sameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {

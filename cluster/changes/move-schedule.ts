@@ -33,7 +33,7 @@ export interface MoveLimits {
 
 export interface MoveObservation {
   /** The highest partition epoch that each node is known to have persisted, by node and partition. */
-  readonly persisted: ReadonlyMap<NodeId, readonly Epoch[]>;
+  readonly persisted: ReadonlyMap<NodeId, Readonly<Record<PartitionId, Epoch>>>;
   /** For each partition, the learners that have a full copy and an up-to-date log in the current epoch. */
   readonly matched: ReadonlyMap<PartitionId, ReadonlySet<NodeId>>;
   /**
@@ -164,10 +164,7 @@ function firstStep(
 }
 
 /** Whether a majority of each voter set has persisted the configuration. */
-function isSettled(
-  { partition, configuration }: Move,
-  persisted: ReadonlyMap<NodeId, readonly Epoch[]>,
-): boolean {
+function isSettled({ partition, configuration }: Move, persisted: MoveObservation["persisted"]): boolean {
   return isQuorum(
     configurationOf(configuration),
     (nodeId) => (persisted.get(nodeId)?.[partition] ?? 0) >= configuration.epoch,

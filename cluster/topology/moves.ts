@@ -16,7 +16,7 @@ import {
   type MoveSchedule,
 } from "../changes/move-schedule.js";
 import { applyChanges, type TopologyChange } from "../changes/topology-change.js";
-import type { Topology } from "../../ring/topology.js";
+import { memberOf, type Topology } from "../../ring/topology.js";
 import { nextVoterChange } from "../changes/voters.js";
 import type { TopologyReport } from "./topology-report.js";
 import type { TopologyWriter } from "./topology-writer.js";
@@ -151,9 +151,8 @@ export class Moves {
 
   async #work(): Promise<void> {
     const { self, topology, report, writer, leadsSystemGroup, wakeSystemGroup, log } = this.#options;
-    const { members } = topology();
     for (const nodeId of this.#reports.keys())
-      if (!members.some((member) => member.nodeId === nodeId)) this.#reports.delete(nodeId);
+      if (memberOf(topology(), nodeId) === undefined) this.#reports.delete(nodeId);
     this.#reports.set(self, report());
     this.#sendDrops();
 
@@ -205,11 +204,11 @@ export class Moves {
   }
 
   #observation(topology: Topology): MoveObservation {
-    const persisted = new Map<NodeId, readonly Epoch[]>();
+    const persisted = new Map<NodeId, Readonly<Record<PartitionId, Epoch>>>();
     const matched = new Map<PartitionId, Set<NodeId>>();
     const opened = new Map<PartitionId, Epoch>();
     for (const [nodeId, report] of this.#reports) {
-      persisted.set(nodeId, report.partitions);
+      persisted.set(nodeId, report.held ?? report.partitions);
       for (const { partition, epoch, nodeIds } of report.matched) {
         if (topology.partitions[partition]?.epoch !== epoch) continue;
         matched.set(partition, new Set([...(matched.get(partition) ?? []), ...nodeIds]));

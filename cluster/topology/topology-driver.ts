@@ -38,7 +38,7 @@ import {
   TOPOLOGY_TOPIC,
   type TopologyMessage,
 } from "./topology-message.js";
-import { recordedTopology, TOPOLOGY_RECORD } from "./topology-record.js";
+import { PATCH_COUNT_RECORD, TOPOLOGY_RECORD, topologyRecordsIn } from "./topology-record.js";
 import type { TopologyRequestContext } from "./topology-request.js";
 import { reportOf, type TopologyReport } from "./topology-report.js";
 import { TopologyWriter } from "./topology-writer.js";
@@ -191,8 +191,7 @@ export class TopologyDriver {
 
   /** The highest epoch this node has seen, whether active, pending, or in its copy of the system group. */
   get newestEpoch(): Epoch {
-    const record = this.#options.systemGroup.get(TOPOLOGY_RECORD);
-    const recorded = record === undefined ? 1 : recordedTopology(record).epoch;
+    const recorded = this.#recorded?.epoch ?? 1;
     return Math.max(this.#applier.newestEpoch, recorded);
   }
 
@@ -222,8 +221,7 @@ export class TopologyDriver {
 
   /** Resolves once every seal that this node's copy of the system group has recorded is active on this node. */
   async untilSealsActive(): Promise<void> {
-    const record = this.#options.systemGroup.get(TOPOLOGY_RECORD);
-    const recorded = record && recordedTopology(record);
+    const recorded = this.#recorded;
     if (recorded !== undefined && recorded.partitionCount > this.topology.partitionCount)
       await this.take(recorded);
   }
@@ -288,7 +286,7 @@ export class TopologyDriver {
     await this.#applier.run(() => this.#findLeftovers());
     this.#stops.push(
       systemGroup.onChange((keys) => {
-        if (keys.includes(TOPOLOGY_RECORD)) this.#followRecord();
+        if (keys.includes(TOPOLOGY_RECORD) || keys.includes(PATCH_COUNT_RECORD)) this.#followRecord();
       }),
       () => this.#reporting.stop(),
     );
@@ -365,15 +363,19 @@ export class TopologyDriver {
     }
   }
 
+  get #recorded(): Topology | undefined {
+    return topologyRecordsIn(this.#options.systemGroup).topology;
+  }
+
   #followRecord(): void {
-    const record = this.#options.systemGroup.get(TOPOLOGY_RECORD);
-    if (record !== undefined) this.#applier.offer(recordedTopology(record));
+    if (this.#recorded !== undefined) this.#applier.offer(this.#recorded);
   }
 
   #changed(topology: Topology, before: Topology): void {
     // Notify removed members directly. They will be disconnected soon and cannot learn of their removal from the log.
+    const { self } = this.#options;
     for (const { nodeId } of before.members)
-      if (nodeId !== this.#options.self && memberOf(topology, nodeId) === undefined)
+      if (nodeId !== self && memberOf(topology, nodeId) === undefined)
         this.#send(nodeId, { kind: "document", topology });
     if (hasNewMoves(topology, before)) this.#sizes = undefined;
     this.#observeProgress();

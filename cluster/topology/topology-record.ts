@@ -2,27 +2,77 @@
  * The topology is stored in the system group, whose log orders its epochs (R29), and on each node's disk. The local
  * copy tells a starting node which partitions it holds, and keeps it from reverting to an epoch older than one it has
  * acted on (R30).
+ *
+ * Every member gets every write to the group. So from cluster version 2 on, the group has a snapshot and the patches since then,
+ * and a new snapshot is written only when the patches would be larger than it (S19).
  */
 import { decodeTopology, encodeTopology } from "../../ring/topology-codec.js";
 import type { Topology } from "../../ring/topology.js";
-import type { SystemRecord } from "../../replication/system-group/system-group.js";
+import {
+  countOf,
+  encodeCount,
+  type SystemChange,
+  type SystemGroup,
+} from "../../replication/system-group/system-group.js";
 import type { Store } from "../../storage/store.js";
+import { diffTopologies, patchTopology } from "../../ring/topology-patch.js";
+import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 
-/** Key of the topology record in the system group. The record does not exist until the initial topology is changed. */
+/** Key of the snapshot in the system group. The record does not exist until the initial topology is changed. */
 export const TOPOLOGY_RECORD = "topology";
+/** Key of the number of patches. Every change at cluster version 2 writes it, so of two concurrent changes one fails (R29). */
+export const PATCH_COUNT_RECORD = "topology-patches";
 
 const STORED_KEY = new TextEncoder().encode("topology");
 
-/** Cache keyed by a record's immutable bytes. Records are read several times a second and are slow to decode. */
-const decoded = new WeakMap<Uint8Array, Topology>();
+/** The topology in a node's copy of the system group, as of one moment. */
+export interface TopologyRecords {
+  /** Undefined if the initial topology has never been changed. */
+  readonly topology: Topology | undefined;
+  /** Returns the changes that record `next`. They are rejected if another topology has been recorded since. */
+  changesFor(next: Topology): SystemChange[];
+}
 
-/** Decodes the system group's topology record. */
-export function recordedTopology({ value }: SystemRecord): Topology {
-  const known = decoded.get(value);
+/** Cache keyed by the record that changes with every topology. It is read several times a second, and is slow to decode. */
+const decoded = new WeakMap<object, TopologyRecords>();
+
+/** Throws FormatError if the records are malformed. */
+export function topologyRecordsIn(group: Pick<SystemGroup, "get">): TopologyRecords {
+  const [snapshot, count] = [group.get(TOPOLOGY_RECORD), group.get(PATCH_COUNT_RECORD)];
+  const latest = count ?? snapshot;
+  const known = latest && decoded.get(latest);
   if (known !== undefined) return known;
-  const topology = decodeTopology(value);
-  decoded.set(value, topology);
-  return topology;
+  const patches = Array.from({ length: countOf(count?.value) }, (_, i) => group.get(patchKey(i))!);
+  const document =
+    snapshot &&
+    patchTopology(
+      snapshot.value,
+      patches.map(({ value }) => value),
+    );
+  const counted = (length: number): SystemChange => ({
+    key: PATCH_COUNT_RECORD,
+    expectedVersion: count?.version ?? 0,
+    value: encodeCount(length),
+  });
+  const changesFor = (next: Topology): SystemChange[] => {
+    const value = encodeTopology(next);
+    const whole = { key: TOPOLOGY_RECORD, expectedVersion: snapshot?.version ?? 0, value };
+    if (count === undefined) return next.clusterVersion < CLUSTER_VERSION_0_2 ? [whole] : [whole, counted(0)];
+    const patch = diffTopologies(document!, value);
+    if (patches.reduce((bytes, one) => bytes + one.value.length, patch.length) < value.length)
+      return [
+        { key: patchKey(patches.length), expectedVersion: 0, value: patch },
+        counted(patches.length + 1),
+      ];
+    return [whole, counted(0), ...patches.map(({ key, version }) => ({ key, expectedVersion: version }))];
+  };
+  const records = { topology: document && decodeTopology(document), changesFor };
+  if (latest !== undefined) decoded.set(latest, records);
+  return records;
+}
+
+function patchKey(index: number): string {
+  return `${PATCH_COUNT_RECORD}/${index}`;
 }
 
 /** Reads the topology stored on this node's disk. Throws FormatError if it is corrupt. */

@@ -3,12 +3,13 @@
  * A reported fact never becomes false later, except for `copied`, which is only for display.
  */
 import { z } from "zod";
-import { type PartitionId, SYSTEM_PARTITION } from "../../core/ids.js";
+import { type NodeId, type PartitionId, SYSTEM_PARTITION } from "../../core/ids.js";
 import { list } from "../../core/json-document.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import { isMoving } from "../../ring/configuration.js";
 import { epochSchema, nameSchema, partitionIdSchema } from "../../ring/topology-codec.js";
 import { TOPOLOGY_LIMITS, type Topology, openParentsOf, partitionsOf } from "../../ring/topology.js";
+import { CLUSTER_VERSION_0_2 } from "../../core/version.js";
 
 const { partitions: partitionsMax, replicationFactor } = TOPOLOGY_LIMITS;
 const count = z.int().min(0);
@@ -19,8 +20,10 @@ export const reportSchema = z.object({
   /** Epoch of the topology on the node's disk. */
   epoch: epochSchema,
   votersEpoch: epochSchema,
-  /** Each partition's epoch in that topology. */
+  /** Each partition's epoch in that topology. Empty from cluster version 2 on, where `held` replaces it. */
   partitions: list(epochSchema, 0, partitionsMax),
+  /** The same for only the partitions that the node takes part in, by number (S19). */
+  held: z.record(z.string().regex(/^\d{1,5}$/), epochSchema).optional(),
   /** Learners that have a full copy and are following the log, according to their partition's leader. */
   matched: list(step.extend({ nodeIds: list(nameSchema, 0, replicationFactor) }), 0, partitionsMax),
   /** Moving partitions for which this node, as leader, has committed an OPEN entry in the given epoch. */
@@ -85,7 +88,7 @@ export function reportOf(
   return {
     epoch: topology.epoch,
     votersEpoch: topology.votersEpoch,
-    partitions: topology.partitions.map(({ epoch }) => epoch),
+    ...epochsOf(topology, replication.self),
     matched,
     opened,
     copied,
@@ -95,6 +98,15 @@ export function reportOf(
       split: { id: topology.split.id, families, ...splitProgressOf(topology, replication) },
     }),
   };
+}
+
+function epochsOf(topology: Topology, self: NodeId): Pick<TopologyReport, "partitions" | "held"> {
+  const { clusterVersion, partitions } = topology;
+  if (clusterVersion < CLUSTER_VERSION_0_2) return { partitions: partitions.map(({ epoch }) => epoch) };
+  const held = partitionsOf(topology, self).map(
+    (partition) => [partition, partitions[partition]!.epoch] as const,
+  );
+  return { partitions: [], held: Object.fromEntries(held) };
 }
 
 function splitProgressOf(topology: Topology, replication: ReplicationDriver) {

@@ -6,9 +6,8 @@ import { CoveyError } from "../../core/errors.js";
 import type { SystemChange, SystemGroup } from "../../replication/system-group/system-group.js";
 import type { Refused } from "../changes/refusal.js";
 import { applyChanges, type ChangeOutcome, type TopologyChange } from "../changes/topology-change.js";
-import { encodeTopology } from "../../ring/topology-codec.js";
 import type { Topology } from "../../ring/topology.js";
-import { recordedTopology, TOPOLOGY_RECORD } from "./topology-record.js";
+import { topologyRecordsIn, type TopologyRecords } from "./topology-record.js";
 
 /** A change fails after this many conflicts with other writers. */
 const ATTEMPTS_MAX = 20;
@@ -18,8 +17,8 @@ export type Decide = (topology: Topology) => readonly TopologyChange[] | Refused
 
 interface Found {
   readonly topology: Topology;
-  /** Version of the record to replace, or 0 if there is none. */
-  readonly version: number;
+  /** What the change replaces. */
+  readonly records: TopologyRecords;
   readonly isRecorded: boolean;
 }
 
@@ -54,7 +53,7 @@ export class TopologyWriter {
    */
   async change(decide: Decide, { isAfterLoss = false } = {}): Promise<ChangeOutcome> {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      const { topology, version, isRecorded } = await this.#newest(isAfterLoss);
+      const { topology, records, isRecorded } = await this.#newest(isAfterLoss);
       const decision = decide(topology);
       if ("kind" in decision) return decision;
       if (decision.length === 0 && isRecorded) return { kind: "changed", topology };
@@ -65,8 +64,7 @@ export class TopologyWriter {
         const objection = await this.#options.checkFences(topology, outcome.topology);
         if (objection !== undefined) return objection;
       }
-      const value = encodeTopology(outcome.topology);
-      const changes: SystemChange[] = [{ key: TOPOLOGY_RECORD, expectedVersion: version, value }];
+      const changes = records.changesFor(outcome.topology);
       if (!isRecorded) changes.push(...this.#options.lineageChanges());
       if ((await this.#options.systemGroup.compareAndSet(changes)) !== undefined) return outcome;
       await this.#options.systemGroup.refresh();
@@ -88,8 +86,8 @@ export class TopologyWriter {
     await this.#options.systemGroup.refresh();
     const newer = this.#find() ?? this.#beginningOfLineage();
     if (newer !== undefined) return newer;
-    const version = this.#options.systemGroup.get(TOPOLOGY_RECORD)?.version ?? 0;
-    if (isAfterLoss) return { topology: this.#options.known(), version, isRecorded: true };
+    const records = topologyRecordsIn(this.#options.systemGroup);
+    if (isAfterLoss) return { topology: this.#options.known(), records, isRecorded: true };
     throw new CoveyError("ServiceUnavailable", "this node's copy of the system group is behind; try again");
   }
 
@@ -98,14 +96,14 @@ export class TopologyWriter {
    * newer one.
    */
   #find(): Found | undefined {
-    const record = this.#options.systemGroup.get(TOPOLOGY_RECORD);
+    const records = topologyRecordsIn(this.#options.systemGroup);
+    const { topology } = records;
     const known = this.#options.known();
     // The initial topology (epoch 1) has no record.
-    if (record === undefined)
-      return known.epoch === 1 ? { topology: known, version: 0, isRecorded: true } : undefined;
-    const topology = recordedTopology(record);
+    if (topology === undefined)
+      return known.epoch === 1 ? { topology: known, records, isRecorded: true } : undefined;
     if (topology.epoch < known.epoch) return undefined;
-    return { topology, version: record.version, isRecorded: true };
+    return { topology, records, isRecorded: true };
   }
 
   /**
@@ -116,7 +114,7 @@ export class TopologyWriter {
   #beginningOfLineage(): Found | undefined {
     const known = this.#options.known();
     if (known.lineage?.epoch !== known.epoch) return undefined;
-    const version = this.#options.systemGroup.get(TOPOLOGY_RECORD)?.version ?? 0;
-    return { topology: known, version, isRecorded: false };
+    const records = topologyRecordsIn(this.#options.systemGroup);
+    return { topology: known, records, isRecorded: false };
   }
 }

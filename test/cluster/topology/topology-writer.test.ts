@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { TOPOLOGY_RECORD } from "../../../cluster/topology/topology-record.js";
+import { TOPOLOGY_RECORD, topologyRecordsIn } from "../../../cluster/topology/topology-record.js";
 import { TopologyWriter } from "../../../cluster/topology/topology-writer.js";
 import type {
   SystemChange,
   SystemGroup,
   SystemRecord,
 } from "../../../replication/system-group/system-group.js";
-import { decodeTopology, encodeTopology } from "../../../ring/topology-codec.js";
+import { encodeTopology } from "../../../ring/topology-codec.js";
 import type { Topology } from "../../../ring/topology.js";
 import { changed, topologyOf } from "../../ring/topologies.js";
 
@@ -32,13 +32,13 @@ class FakeSystemGroup implements Pick<SystemGroup, "get" | "refresh" | "compareA
     if (!agrees) return Promise.resolve(undefined);
     this.#version++;
     for (const { key, value } of changes)
-      this.records.set(key, { key, value: value!, version: this.#version });
+      if (value === undefined) this.records.delete(key);
+      else this.records.set(key, { key, value, version: this.#version });
     return Promise.resolve(this.#version);
   }
 
   get recorded(): Topology | undefined {
-    const record = this.get(TOPOLOGY_RECORD);
-    return record && decodeTopology(record.value);
+    return topologyRecordsIn(this).topology;
   }
 }
 
@@ -100,4 +100,50 @@ it("the topology writer refuses to change a stored topology that is older than t
     code: "ServiceUnavailable",
   });
   expect(group.refreshes).toBe(1);
+});
+
+describe("the topology in the system group", () => {
+  const first = topologyOf(["a", "b", "c", "d", "e"]);
+  const fence = (topology: Topology) =>
+    changed(topology, { kind: "fence", storeId: `store-${topology.epoch}` });
+
+  it("is written as patches, with a snapshot whenever they would outgrow it, and always reads back as written", async () => {
+    const group = new FakeSystemGroup();
+    const split = { id: 1, count: 2 * first.partitionCount, openTo: first.partitionCount, isCanceled: false };
+    let snapshots = 0;
+    for (let epoch = 2; epoch < 200; epoch++) {
+      // Rows change, a list grows and shrinks, and a field comes and goes.
+      const topology: Topology = {
+        ...{ ...first, epoch, fenced: ["x", "y", "z"].slice(epoch % 4), ...(epoch % 3 === 0 && { split }) },
+        partitions: first.partitions.with(epoch % 2, { ...first.partitions[0]!, epoch }),
+      };
+      const changes = topologyRecordsIn(group).changesFor(topology);
+      if (changes.some(({ key }) => key === TOPOLOGY_RECORD)) snapshots++;
+      expect(await group.compareAndSet(changes)).toBeDefined();
+      expect(group.recorded).toEqual(topology);
+      const bytes = [...group.records.values()].reduce((sum, { value }) => sum + value.length, 0);
+      expect(bytes).toBeLessThan(2.5 * encodeTopology(topology).length);
+    }
+    expect(snapshots).toBeLessThan(60);
+  });
+
+  it("rejects a change that is based on any earlier state, whether patches or snapshots came in between", async () => {
+    const group = new FakeSystemGroup();
+    const stale: SystemChange[][] = [];
+    for (let topology = fence(first); topology.epoch < 100; topology = fence(topology)) {
+      stale.push(topologyRecordsIn(group).changesFor(topology));
+      await group.compareAndSet(stale.at(-1)!);
+      for (const changes of stale) expect(await group.compareAndSet(changes)).toBeUndefined();
+    }
+  });
+
+  it("stays one whole document while release 0.1.0 may have to read it", async () => {
+    const group = new FakeSystemGroup();
+    const old = fence({ ...first, clusterVersion: 1 });
+    for (const topology of [old, fence(old)])
+      await group.compareAndSet(topologyRecordsIn(group).changesFor(topology));
+    expect([...group.records.values()]).toMatchObject([
+      { key: TOPOLOGY_RECORD, value: encodeTopology(fence(old)) },
+    ]);
+  });
 });

@@ -83,7 +83,7 @@ it("does not show a session an old item on a node that has missed the split (L18
   const pk = keyIn(1, { options: cluster.options, partitionCount: 2 });
   await put(pk, "old");
   await startSplit();
-  const onDuty = cluster.nodeOf(cluster.nodes[0]!.services.topology.onDuty);
+  const onDuty = cluster.nodeOf(cluster.nodes[0]!.services.topology.onDuty!);
   const behind = cluster.nodes.findLast((node) => node !== onDuty && node !== cluster.leaderOf(0))!;
   const isCopied = ({ nodeId }: SimulatedNode): boolean =>
     onDuty.services.topology.moves.reports.get(nodeId)?.split?.twins[0]?.isComplete === true;
