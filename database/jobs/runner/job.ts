@@ -44,7 +44,7 @@ export interface Task {
 }
 
 export interface Job<T extends Task = Task> {
-  /** Labels the job's metrics and log lines. */
+  /** Labels the job's metrics, and the runner's log lines about its failures. */
   readonly name: string;
   readonly owner: Owner;
   /** Interval between calls to `find`. Jitter can stretch an interval to twice this length. */
