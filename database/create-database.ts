@@ -127,7 +127,7 @@ class Coordinator implements DatabaseWithJobs {
     const {
       isFirstReplica = () => true,
       isLinked = () => true,
-      keys = { secrets: undefined, membersBehind: () => [] },
+      keys = { secrets: undefined, membersBehind: async () => [] },
       meter = NO_METER,
       clockStepDelayMs: stepDelayMs = DEFAULT_STEP_DELAY_MS,
       indexes = "asynchronous",

@@ -1,6 +1,6 @@
 /** Drives the `Swim` state machine. Owns the sockets and a single timer, and contacts the seeds. */
 import type { Clock } from "../core/clock.js";
-import type { ClusterId, StoreId } from "../core/ids.js";
+import type { ClusterId, NodeId, StoreId } from "../core/ids.js";
 import type { NodeKey } from "../core/node-key.js";
 import { pause } from "../core/async/pause.js";
 import type { Random } from "../core/random.js";
@@ -153,6 +153,11 @@ export class GossipDriver {
    */
   members(): readonly Member[] {
     return this.#swim?.members() ?? [];
+  }
+
+  /** Returns one of `members`. */
+  member(nodeId: NodeId): Member | undefined {
+    return this.#swim?.get(nodeId);
   }
 
   /** This node as other members see it, with the port that was actually bound. Throws before `start`. */

@@ -100,7 +100,7 @@ class CoveyNode implements RunningNode {
     );
     this.#runtime = runtime;
     this.refused = runtime.refused;
-    const { nodeStore, transport, drain, database } = runtime;
+    const { nodeStore, network, drain, database } = runtime;
     registerNodeMetrics(this.#metrics.registry, {
       version: VERSION,
       isInsecure: config.insecure,
@@ -135,7 +135,7 @@ class CoveyNode implements RunningNode {
       memory,
       database,
       status,
-      transport,
+      transport: network,
       stores: createStoresService(
         directory.nodeId,
         (asker) => nodeStore.memory?.report(asker),
@@ -209,7 +209,7 @@ class CoveyNode implements RunningNode {
     });
     monitor.start();
     this.#monitor = monitor;
-    registerClusterMetrics(this.#metrics.registry, services, runtime.transport, this.#context.clock);
+    registerClusterMetrics(this.#metrics.registry, services, runtime.network, this.#context.clock);
     return () => monitor.stop();
   }
 

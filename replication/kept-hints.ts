@@ -4,7 +4,7 @@ import { replicasOf } from "./consensus/quorum.js";
 import type { Hints } from "./log/log-retention.js";
 import type { PartitionReplica } from "./partition/partition-replica.js";
 
-/** Returns the number and size of the hints kept for each peer. */
+/** Returns the number and size of the hints kept for each peer. `appliedBy` returns Infinity if none are kept for it. */
 export function keptHints(
   self: NodeId,
   replicas: Iterable<PartitionReplica>,
@@ -13,9 +13,10 @@ export function keptHints(
   const hints = new Map<NodeId, Hints>();
   for (const { partition, consensus, log } of replicas) {
     for (const peer of replicasOf(consensus.configuration)) {
-      if (peer === self) continue;
+      const applied = appliedBy(peer, partition);
+      if (peer === self || applied === Infinity) continue;
       const { commitIndex, lastIndex } = consensus;
-      const more = log.hintsAfter(appliedBy(peer, partition), commitIndex, lastIndex);
+      const more = log.hintsAfter(applied, commitIndex, lastIndex);
       const { entries, bytes } = hints.get(peer) ?? { entries: 0, bytes: 0 };
       hints.set(peer, { entries: entries + more.entries, bytes: bytes + more.bytes });
     }

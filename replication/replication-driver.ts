@@ -49,8 +49,10 @@ const UNKNOWN_PARTITION: Configuration = { epoch: 0, voters: [[]], learners: [] 
 export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
   /** Random hex digits, unique to this start (R38). */
   readonly startId: string;
+  /** Returns the nodes with which this one exchanges digests (S19). By default, or if it returns undefined, those are all. */
+  readonly neighbors?: () => ReadonlySet<NodeId> | undefined;
   /** If omitted, this node never acts as a stand-in. */
-  readonly neighbourhood?: RingView;
+  readonly ring?: RingView;
   /** Called at most once, when the store fails or an invariant breaks. The node must then stop (R15). */
   readonly onFailure: (error: unknown) => void;
   /**
@@ -147,11 +149,11 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
     };
     this.#replicas = new OpenReplicas(this.#context, options, () => this.#releaseMessages());
     this.#scrub = new Scrub(this.#context, () => this.#replicas.values());
-    const { neighbourhood } = options;
-    if (neighbourhood !== undefined) {
+    const { ring } = options;
+    if (ring !== undefined) {
       this.#standIns = new StandIns({
         context: this.#context,
-        neighbourhood,
+        ring,
         configurations: () => this.#replicas.configurations,
         replicaOf,
         appliedBy: (peer, partition) => this.appliedBy(peer, partition),
@@ -175,13 +177,13 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
       transport,
       digestMs: settings.digestMs,
       replicas: this.#replicas.byPartition,
-      peers: () => this.#replicas.peers,
+      peers: () => options.neighbors?.() ?? this.#replicas.peers,
     });
     this.#maintenance = new Maintenance({
       self,
       replicas: this.#replicas.byPartition,
       operationCountMax: settings.operationCountMax,
-      appliedBy: (peer, partition) => this.appliedBy(peer, partition),
+      appliedBy: (peer, partition) => this.#hintsBeginAfter(peer, partition),
       isLeaving: (nodeId) => this.#isLeaving(nodeId),
     });
   }
@@ -306,13 +308,17 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
   /** Returns how many milliseconds each linked peer's clock is ahead of ours, minus the latency of its last message. */
   clockOffsets(): Map<NodeId, number> {
     const { transport } = this.#options;
-    return new Map([...this.#context.agreedTime.offsets()].filter(([peer]) => transport.isLinked(peer)));
+    return new Map(
+      [...this.#context.agreedTime.offsets()].filter(
+        ([peer]) => this.#isNeighbor(peer) && transport.isLinked(peer),
+      ),
+    );
   }
 
   /** Returns, for each peer, the committed entries that our replicas keep because that peer has not applied them. */
   hints(): Map<NodeId, Hints> {
     return keptHints(this.#options.self, this.#replicas.values(), (peer, partition) =>
-      this.appliedBy(peer, partition),
+      this.#hintsBeginAfter(peer, partition),
     );
   }
 
@@ -445,7 +451,7 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
       this.#digests.linkBroke(peer);
     }
     for (const replica of this.#replicas.values()) replica.linkChanged(peer, up);
-    if (up) this.#digests.linkCameUp(peer);
+    if (up && this.#isNeighbor(peer)) this.#digests.linkCameUp(peer);
   }
 
   // Time.
@@ -468,6 +474,17 @@ export class ReplicationDriver implements PartitionRequests, LocalPartitions, Ca
       this.#standIns?.maintain(now);
     }
     return isBusy;
+  }
+
+  #isNeighbor(peer: NodeId): boolean {
+    return this.#options.neighbors?.()?.has(peer) !== false;
+  }
+
+  /** Every member follows the system group, but only neighbors say how far they are. The voters keep the hints for the rest. */
+  #hintsBeginAfter(peer: NodeId, partition: PartitionId): LogIndex {
+    return partition !== SYSTEM_PARTITION || this.#isNeighbor(peer)
+      ? this.appliedBy(peer, partition)
+      : Infinity;
   }
 
   #isLeaving(nodeId: NodeId): boolean {

@@ -11,7 +11,10 @@ export interface Transport {
   send(to: NodeId, message: PeerMessage): void;
   /** Like `send`, but uses a separate stream so that bulk transfers cannot delay writes. */
   sendBulk(to: NodeId, message: PeerMessage): void;
-  /** True if the link is up and has recently carried traffic in both directions. */
+  /**
+   * True if the link is up and has recently carried traffic in both directions. Also true if it is idle, and is expected to open
+   * for the next message (S19).
+   */
   isLinked(to: NodeId): boolean;
   /** Returns the bytes queued for a node, excluding bulk transfers. The link is reset if the queue grows too large. */
   waitingBytes(to: NodeId): number;

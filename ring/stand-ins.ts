@@ -7,14 +7,12 @@
  */
 import type { NodeId } from "../core/ids.js";
 import { votersOf, type Configuration } from "./configuration.js";
-import type { Topology, TopologyMember } from "./topology.js";
+import type { Topology } from "./topology.js";
 import { walkRing } from "./walk.js";
-
-export type RingNode = Pick<TopologyMember, "nodeId" | "machine">;
 
 /** A topology's members in ring order, starting from each partition's point. */
 export class RingOrder {
-  readonly #members: readonly RingNode[];
+  readonly #members: Topology["members"];
   readonly #walks: readonly Uint16Array[];
 
   constructor(topology: Topology) {
@@ -22,8 +20,18 @@ export class RingOrder {
     this.#walks = walkRing(topology.members, topology);
   }
 
-  of(partition: number): RingNode[] {
-    return Array.from(this.#walks[partition]!, (node) => this.#members[node]!);
+  /** Returns the order for a later topology. Most have the same, which is slow to compute for hundreds of members. */
+  after(topology: Topology): RingOrder {
+    const text = (members: Topology["members"]): string =>
+      members.map((one) => `${one.nodeId} ${one.weight}`).join();
+    const isSame =
+      topology.partitionCount === this.#walks.length && text(topology.members) === text(this.#members);
+    return isSame ? this : new RingOrder(topology);
+  }
+
+  /** Yields nothing for a child that this topology does not have yet. */
+  *of(partition: number): Iterable<NodeId> {
+    for (const node of this.#walks[partition] ?? []) yield this.#members[node]!.nodeId;
   }
 }
 
@@ -33,17 +41,20 @@ export class RingOrder {
  */
 export function standInsOf(
   configuration: Configuration,
-  ring: readonly RingNode[],
-  isAway: (nodeId: NodeId) => boolean,
+  ring: Iterable<NodeId>,
+  {
+    isAway,
+    machineOf,
+  }: { isAway: (nodeId: NodeId) => boolean; machineOf: (nodeId: NodeId) => string | undefined },
 ): Map<NodeId, NodeId> {
-  const replicas = [...votersOf(configuration), ...configuration.learners];
-  const used = new Set(ring.filter(({ nodeId }) => replicas.includes(nodeId)).map(({ machine }) => machine));
+  const used = new Set([...votersOf(configuration), ...configuration.learners].map(machineOf));
+  const away = votersOf(configuration).filter(isAway);
   const standIns = new Map<NodeId, NodeId>();
-  for (const voter of votersOf(configuration).filter(isAway)) {
-    const standIn = ring.find(({ nodeId, machine }) => !used.has(machine) && !isAway(nodeId));
-    if (standIn === undefined) break;
-    standIns.set(voter, standIn.nodeId);
-    used.add(standIn.machine);
+  for (const nodeId of ring) {
+    if (standIns.size === away.length) break;
+    if (used.has(machineOf(nodeId)) || isAway(nodeId)) continue;
+    standIns.set(away[standIns.size]!, nodeId);
+    used.add(machineOf(nodeId));
   }
   return standIns;
 }

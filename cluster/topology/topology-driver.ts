@@ -73,6 +73,8 @@ export interface TopologyDriverOptions
   readonly topology: Topology;
   readonly joining: Omit<JoinContext, "bytesOf" | "runningAs">;
   readonly runningAs: RunningAs;
+  /** Whether the link to a node stays open (S19). It changes with `onChange`. */
+  readonly isNeighbor: (nodeId: NodeId) => boolean;
   /** Whether this node's store has lost writes, and so perhaps topologies (R16, R42). */
   readonly mayBeOutdated: () => boolean;
   /**
@@ -373,9 +375,9 @@ export class TopologyDriver {
 
   #changed(topology: Topology, before: Topology): void {
     // Notify removed members directly. They will be disconnected soon and cannot learn of their removal from the log.
-    const { self } = this.#options;
+    const { self, isNeighbor } = this.#options;
     for (const { nodeId } of before.members)
-      if (nodeId !== self && memberOf(topology, nodeId) === undefined)
+      if (nodeId !== self && isNeighbor(nodeId) && memberOf(topology, nodeId) === undefined)
         this.#send(nodeId, { kind: "document", topology });
     if (hasNewMoves(topology, before)) this.#sizes = undefined;
     this.#observeProgress();

@@ -19,7 +19,7 @@ import type { TaskRunner } from "./runner/task-runner.js";
 /** Maximum keys per table. There is a limit because every key is stored in the table's record. */
 const KEYS_MAX = 256;
 const SPREAD_POLL_MS = 100;
-const SPREAD_POLLS_MAX = 100;
+const SPREAD_MS_MAX = 10_000;
 /** Kept small, because a page's rows are read together and each can be up to 400 KB. */
 const KEYS_PER_PAGE = 32;
 /** The kinds of rows to reseal, in storage key order. */
@@ -31,7 +31,7 @@ export interface KeyRotationOptions extends Pick<JobContext, "tables" | "partiti
    * Returns the names of the members, reachable or not, that have not confirmed having this version of the system
    * group.
    */
-  readonly membersBehind: (version: number) => readonly string[];
+  readonly membersBehind: (version: number) => Promise<readonly string[]>;
 }
 
 export interface KeyState {
@@ -191,12 +191,15 @@ export class KeyRotation implements WrappedKeys {
   }
 
   async #untilEverywhere(version: number, { pause }: Attempt): Promise<void> {
-    const { membersBehind } = this.#options;
-    for (let polls = 0; membersBehind(version).length > 0; polls++) {
-      if (polls === SPREAD_POLLS_MAX)
+    const { clock, membersBehind } = this.#options;
+    const deadlineMs = clock.monotonicMs() + SPREAD_MS_MAX;
+    for (;;) {
+      const behind = await membersBehind(version);
+      if (behind.length === 0) return;
+      if (clock.monotonicMs() >= deadlineMs)
         throw new CoveyError(
           "ServiceUnavailable",
-          `the new key has not reached ${membersBehind(version).join(", ")}, so it is not used yet: try again when every member is up`,
+          `the new key has not reached ${behind.join(", ")}, so it is not used yet: try again when every member is up`,
         );
       await pause(SPREAD_POLL_MS);
     }

@@ -7,6 +7,8 @@
  * is open, and the newer stream wins. Letting both sides dial would help only if connections could be made in just one
  * direction. But nodes must be able to reach each other anyway, and one-way packet loss breaks a connection no matter
  * who opened it.
+ *
+ * If the node with the greater id needs a link that opens on demand, it sends only a hello, and the other dials back.
  */
 import type { IssuedCertificate } from "../../access/tls/node-certificates.js";
 import { backoffMs } from "../../core/async/backoff.js";
@@ -49,6 +51,8 @@ export class Lane implements StreamOwner {
   readonly #context: PeerContext;
   readonly #owner: LaneOwner;
   #stream: PeerStream | undefined;
+  /** The stream of `requestDial`, until the peer closes it. */
+  #request: PeerStream | undefined;
   #attempts = 0;
   #failures = 0;
   #cancelRetry: (() => void) | undefined;
@@ -91,22 +95,22 @@ export class Lane implements StreamOwner {
   dial(): void {
     if (!this.opens || this.#released || this.#stream !== undefined || this.#cancelRetry !== undefined)
       return;
-    this.#attempts++;
-    const { peer } = this.#owner;
-    const { certificates, clock, streamLimits } = this.#context;
-    const tls = certificates && peerTlsOptions(peer, certificates);
-    const call = new OpenedCall({ address: peer.address, path: PEER_PATHS[this.kind], tls }, clock);
-    this.#stream = new PeerStream(call, streamLimits[this.kind], this, this.#context);
-    this.#context.track(this.#stream);
-    this.#stream.adopt(this, this.counters);
-    this.#stream.sendHello(this.#hello(this.#attempts));
+    this.#stream = this.#call();
+    this.#stream.sendHello(this.#hello(++this.#attempts));
+  }
+
+  /** Asks the peer, which is the opener, to dial. Does nothing if the lane is open, or such a request is under way. */
+  requestDial(): void {
+    if (this.#released || this.#stream !== undefined || this.#request !== undefined) return;
+    this.#request = this.#call();
+    this.#request.sendHello(this.#hello(0));
   }
 
   /** Cancels the backoff, because the peer is probably reachable again. */
   retryNow(): void {
     this.#stopRetrying();
     this.#failures = 0;
-    if (this.kind === "exchange") this.dial();
+    if (this.#staysOpen) this.dial();
   }
 
   /**
@@ -166,9 +170,11 @@ export class Lane implements StreamOwner {
   heartbeat(): void {
     if (this.#announced !== this.#context.certificates?.current) this.greetAgain();
     this.#stream?.heartbeat();
+    this.#request?.heartbeat();
   }
 
   close(reason: GoodbyeReason, detail: string): void {
+    this.#request?.close(reason, detail);
     this.#stream?.close(reason, detail);
   }
 
@@ -180,6 +186,7 @@ export class Lane implements StreamOwner {
   }
 
   onHello(stream: PeerStream, hello: Hello): void {
+    if (stream === this.#request) return stream.close("protocolError", "the peer should have dialed back");
     const refusal = validateHello(hello, {
       self: this.#context.identity(),
       peer: this.#owner.peer,
@@ -207,13 +214,32 @@ export class Lane implements StreamOwner {
   }
 
   onClosed(stream: PeerStream, goodbye: Goodbye, by: "us" | "peer" | "network"): void {
+    if (stream === this.#request) this.#request = undefined;
     if (stream !== this.#stream) return;
     this.#stream = undefined;
     this.dropped += stream.queuedMessages;
     this.#report(goodbye, by);
     this.lastGoodbye = goodbye;
-    if (this.opens && !this.#released) this.#retryLater();
+    // A link that opens on demand has no backoff, which would hold up the next message.
+    const isOnDemand = this.kind === "exchange" && !this.#staysOpen;
+    if (this.opens && !this.#released && !isOnDemand) this.#retryLater();
     this.#owner.onLaneChange(this);
+  }
+
+  /** The bulk lane reopens only on demand. */
+  get #staysOpen(): boolean {
+    return this.kind === "exchange" && this.#owner.peer.isOnDemand !== true;
+  }
+
+  #call(): PeerStream {
+    const { peer } = this.#owner;
+    const { certificates, clock, streamLimits } = this.#context;
+    const tls = certificates && peerTlsOptions(peer, certificates);
+    const call = new OpenedCall({ address: peer.address, path: PEER_PATHS[this.kind], tls }, clock);
+    const stream = new PeerStream(call, streamLimits[this.kind], this, this.#context);
+    this.#context.track(stream);
+    stream.adopt(this, this.counters);
+    return stream;
   }
 
   #open(stream: PeerStream): void {
@@ -251,8 +277,7 @@ export class Lane implements StreamOwner {
     const pauseMs = backoffMs({ minMs, maxMs }, this.#failures++, this.#context.random);
     this.#cancelRetry = this.#context.clock.after(pauseMs, () => {
       this.#cancelRetry = undefined;
-      // The bulk lane reopens only on demand.
-      if (this.kind === "exchange") this.dial();
+      if (this.#staysOpen) this.dial();
     });
   }
 

@@ -24,6 +24,8 @@ export interface PeerAddress {
   readonly storeId: StoreId | undefined;
   /** `host:port` or `[v6]:port`. */
   readonly address: string;
+  /** If true, the link opens only when either end calls `connect` (S19). */
+  readonly isOnDemand?: boolean | undefined;
 }
 
 export interface PeerContext {

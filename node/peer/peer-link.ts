@@ -76,14 +76,23 @@ export class PeerLink implements LaneOwner {
   moveTo(peer: PeerAddress): boolean {
     if (peer.storeId !== undefined && this.storeId !== undefined && peer.storeId !== this.storeId)
       return false;
-    const moved = peer.address !== this.#peer.address;
+    const moved = peer.address !== this.#peer.address || peer.isOnDemand !== this.#peer.isOnDemand;
     this.#peer = { ...peer, storeId: peer.storeId ?? this.#peer.storeId };
     if (moved) this.retryNow();
     return true;
   }
 
   start(): void {
-    this.#exchange.dial();
+    this.#exchange.retryNow();
+  }
+
+  connect(): void {
+    if (this.#exchange.opens) this.#exchange.dial();
+    else this.#exchange.requestDial();
+  }
+
+  disconnect(): void {
+    this.#exchange.close("released", "the link is idle");
   }
 
   send(message: PeerMessage): void {
@@ -114,7 +123,9 @@ export class PeerLink implements LaneOwner {
       if (refusal.reason === "protocolVersion" && !this.#up) this.#exchange.lastGoodbye = refusal;
       stream.close(refusal.reason, refusal.detail);
     } else if (this.#exchange.opens) {
-      stream.close("wrongNode", "only the node with the smaller id opens streams");
+      stream.close("released", "the node with the smaller id opens the streams, and does so now");
+      this.#exchange.retryNow();
+      this.#exchange.dial();
     } else if (kind === "exchange") {
       this.#exchange.accept(stream, hello);
     } else if (!this.#up) {

@@ -147,7 +147,10 @@ export class PeerTransport implements Transport {
    * different store. A new address takes effect on the next connection attempt.
    */
   setPeers(
-    peers: ReadonlyMap<NodeId, { readonly storeId?: StoreId | undefined; readonly address: string }>,
+    peers: ReadonlyMap<
+      NodeId,
+      Pick<PeerAddress, "address" | "isOnDemand"> & { readonly storeId?: StoreId | undefined }
+    >,
   ): void {
     if (this.#stopped) return;
     for (const [nodeId, link] of this.#links) {
@@ -155,14 +158,24 @@ export class PeerTransport implements Transport {
       this.#links.delete(nodeId);
       link.release("released", "the node is no longer a peer");
     }
-    for (const [nodeId, { storeId, address }] of peers) {
-      if (nodeId !== this.#context.self.nodeId) this.#setPeer({ nodeId, storeId, address });
+    for (const [nodeId, { storeId, address, isOnDemand }] of peers) {
+      if (nodeId !== this.#context.self.nodeId) this.#setPeer({ nodeId, storeId, address, isOnDemand });
     }
   }
 
   /** Reconnects without waiting for the backoff. Called when gossip sees the peer again. */
   peerAlive(nodeId: NodeId): void {
     this.#links.get(nodeId)?.retryNow();
+  }
+
+  /** Makes one attempt to open the link, unless it is open or opening. The peer must have cluster version 2. */
+  connect(nodeId: NodeId): void {
+    this.#links.get(nodeId)?.connect();
+  }
+
+  /** Closes a link that opens on demand. */
+  disconnect(nodeId: NodeId): void {
+    this.#links.get(nodeId)?.disconnect();
   }
 
   send(to: NodeId, message: PeerMessage): void {
@@ -280,7 +293,7 @@ export class PeerTransport implements Transport {
     by: "us" | "peer" | "network",
   ): void {
     const refusal = `${kind} ${peer} ${goodbye.reason}`;
-    if (refusal === this.#lastRefusal) return;
+    if (refusal === this.#lastRefusal || goodbye.reason === "released") return;
     this.#lastRefusal = refusal;
     this.#context.logger.warn({ peer, stream: kind, closedBy: by, ...goodbye }, "peer stream refused");
   }

@@ -26,7 +26,7 @@ import { skipLostNumbers } from "../../database/tables/lost-numbers.js";
 import { TableCatalog } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
-import { isLive } from "../../gossip/wire/member.js";
+import { isLive, type Member } from "../../gossip/wire/member.js";
 import { REPEATABLE, type PartitionRouter } from "../../replication/partitions.js";
 import { ReplicationDriver } from "../../replication/replication-driver.js";
 import type { RingView } from "../../replication/catch-up/stand-ins.js";
@@ -35,7 +35,7 @@ import { SystemMachine } from "../../replication/system-group/system-machine.js"
 import type { Transport } from "../../replication/transport.js";
 import { votersOf } from "../../ring/configuration.js";
 import { RingOrder } from "../../ring/stand-ins.js";
-import { fencedNodes, lastRecoveryOf, partitionsOf, type Topology } from "../../ring/topology.js";
+import { fencedNodes, lastRecoveryOf, memberOf, partitionsOf, type Topology } from "../../ring/topology.js";
 import type { CachedStore } from "../../storage/cache/cached-store.js";
 import { MajorityWatch } from "./majority-watch.js";
 import type { RuntimeContext } from "./platform.js";
@@ -50,6 +50,7 @@ import { TopologyDriver } from "../../cluster/topology/topology-driver.js";
 import { configurationsOf } from "../../cluster/topology/topology-applier.js";
 import { decodeSealTime } from "../../database/commands/split-commands.js";
 import { familyOf } from "../../storage/store.js";
+import { MemberProgress } from "./member-progress.js";
 
 /**
  * Time allowed after startup for gossip to discover all members. After that, an undiscovered member is considered dead.
@@ -67,7 +68,9 @@ export const CLIENTS_TOPIC = "clients";
 
 export interface ClusterServicesOptions extends RuntimeContext {
   readonly transport: Transport;
-  readonly gossip: Pick<GossipDriver, "self" | "members" | "updateSelf">;
+  readonly gossip: Pick<GossipDriver, "self" | "members" | "member" | "updateSelf">;
+  /** Returns the members whose links stay open, or undefined if all do (S19). */
+  readonly neighbors: () => ReadonlySet<NodeId> | undefined;
   readonly store: CachedStore;
   /** The newest known topology. This node is a member of it. */
   readonly topology: Topology;
@@ -89,6 +92,7 @@ export class ClusterServices {
   readonly background: Background;
   readonly replication: ReplicationDriver;
   readonly systemGroup: SystemGroupFollower;
+  readonly progress: MemberProgress;
   readonly topology: TopologyDriver;
   readonly recovery: Recovery;
   readonly admin: TopologyAdmin;
@@ -112,7 +116,7 @@ export class ClusterServices {
       percent: options.config.backgroundPercent,
       contention: options.platform.contention,
       announceClients: () => {
-        for (const peer of this.#linkedPeers())
+        for (const peer of this.#linkedNeighbors())
           options.transport.send(peer, { kind: "control", topic: CLIENTS_TOPIC, bytes: new Uint8Array() });
       },
     });
@@ -120,14 +124,22 @@ export class ClusterServices {
     this.systemGroup = new SystemGroupFollower({
       replication: this.replication,
       clock: options.clock,
-      peers: () => this.#linkedPeers(),
+      peers: () => this.#linkedNeighbors(),
+      untilOthers: (version) => (this.reliesOnVoters ? this.progress.membersAt(version) : undefined),
       fail: options.fail,
+    });
+    this.progress = new MemberProgress({
+      ...options,
+      newId: options.platform.newId,
+      hub: () => (this.reliesOnVoters ? this.topology.onDuty : undefined),
+      known: (version) => this.#memberIds().filter((nodeId) => this.#systemVersionOf(nodeId) >= version),
+      untilNeighbors: (version) => this.systemGroup.untilPeers(version),
     });
     this.topology = this.#createTopology();
     this.startupCatchUp = new StartupCatchUp({
       self: options.directory.nodeId,
       clock: options.clock,
-      isLive: (nodeId) => options.gossip.members().some((one) => one.nodeId === nodeId && isLive(one)),
+      isLive: (nodeId) => this.#liveMember(nodeId) !== undefined,
       isLinked: (nodeId) => options.transport.isLinked(nodeId),
       replicas: () => this.replication.replicas(),
       topology: () => this.topology.topology,
@@ -187,6 +199,21 @@ export class ClusterServices {
   /** The reason this node is still not ready after starting, or "". */
   get startupNotReadyReason(): string {
     return this.startupCatchUp.notReadyReason || (this.#options.secretLoader?.startupNotReadyReason() ?? "");
+  }
+
+  /** Whether this node leaves it to the system group's voters to be in touch with all members (S19). */
+  get reliesOnVoters(): boolean {
+    const { neighbors, directory } = this.#options;
+    return neighbors() !== undefined && !this.topology.topology.voters.includes(directory.nodeId);
+  }
+
+  /** Records that a member has clients (S25). A voter passes that on for a member that cannot tell all others itself. */
+  clientsAt(member: NodeId): void {
+    const { neighbors, clock } = this.#options;
+    const isHub = neighbors() !== undefined && !this.reliesOnVoters;
+    if (isHub && !this.topology.topology.voters.includes(member))
+      this.background.clientSeen(clock.monotonicMs());
+    else this.background.clientsElsewhere();
   }
 
   /** Available after `start`, like `tables`. Its jobs run once the caller has started it too. */
@@ -282,11 +309,12 @@ export class ClusterServices {
     };
     this.#tables = new TableCatalog(this.systemGroup, () => lastRecoveryOf(this.topology.topology), sealing);
     store.cache.admits = (key) => mayBeCached(this.#tables!, key);
-    const membersBehind = (version: number): string[] =>
-      this.topology.topology.members
-        .filter(({ nodeId }) => nodeId !== directory.nodeId)
-        .filter(({ nodeId }) => replication.appliedBy(nodeId, SYSTEM_PARTITION) < version)
+    const membersBehind = async (version: number): Promise<string[]> => {
+      const applied = await this.progress.membersAt(version);
+      return this.topology.topology.members
+        .filter(({ nodeId }) => !applied.has(nodeId))
         .map(({ name }) => name);
+    };
     this.#database = createDatabase({
       partitions: this.router,
       local: replication,
@@ -422,7 +450,8 @@ export class ClusterServices {
       systemMachine: new SystemMachine(),
       configurations: configurationsOf(topology),
       hasRoomForTwin: async (bytes) => (await platform.freeDiskBytes()) >= roomForTwins(bytes),
-      neighbourhood: this.#neighbourhood(),
+      neighbors: this.#options.neighbors,
+      ring: this.#ring(),
       isLeaving: (nodeId) => this.#isLeaving(nodeId),
       isFenced: (nodeId) => fencedNodes(this.topology.topology).has(nodeId),
       onFailure: fail,
@@ -437,19 +466,38 @@ export class ClusterServices {
     });
   }
 
-  #linkedPeers(): NodeId[] {
-    const { members } = this.topology.topology;
-    return members.map(({ nodeId }) => nodeId).filter((id) => this.#options.transport.isLinked(id));
+  #memberIds(): NodeId[] {
+    return this.topology.topology.members.map(({ nodeId }) => nodeId);
   }
 
-  #neighbourhood(): RingView {
+  #linkedNeighbors(): NodeId[] {
+    const { neighbors, transport } = this.#options;
+    return [...(neighbors() ?? this.#memberIds())].filter((nodeId) => transport.isLinked(nodeId));
+  }
+
+  /** Returns how far a member has said that it has applied the system group's log. */
+  #systemVersionOf(nodeId: NodeId): number {
+    const { replication, systemGroup } = this;
+    return nodeId === replication.self
+      ? systemGroup.version
+      : replication.appliedBy(nodeId, SYSTEM_PARTITION);
+  }
+
+  #liveMember(nodeId: NodeId): Member | undefined {
+    const member = this.#options.gossip.member(nodeId);
+    return member !== undefined && isLive(member) ? member : undefined;
+  }
+
+  #ring(): RingView {
     let known: { readonly topology: Topology; readonly ring: RingOrder } | undefined;
     return {
       ringOf: (partition) => {
         const { topology } = this.topology;
-        if (known?.topology !== topology) known = { topology, ring: new RingOrder(topology) };
+        if (known?.topology !== topology)
+          known = { topology, ring: known?.ring.after(topology) ?? new RingOrder(topology) };
         return known.ring.of(partition);
       },
+      machineOf: (nodeId) => memberOf(this.topology.topology, nodeId)?.machine,
       isDead: (nodeId) => this.#isDead(nodeId),
     };
   }
@@ -462,14 +510,14 @@ export class ClusterServices {
   }
 
   #isLeaving(nodeId: NodeId): boolean {
-    const member = this.#options.gossip.members().find((known) => known.nodeId === nodeId);
+    const member = this.#options.gossip.member(nodeId);
     return member !== undefined && (!isLive(member) || member.status.draining);
   }
 
   #isDead(nodeId: NodeId): boolean {
     const { gossip, transport, clock } = this.#options;
     if (transport.isLinked(nodeId)) return false;
-    const member = gossip.members().find((known) => known.nodeId === nodeId);
+    const member = gossip.member(nodeId);
     if (member !== undefined) return !isLive(member);
     // Gossip does not know this node. Treat it as dead only after the discovery period, because it may be alive but not
     // yet discovered.
@@ -514,8 +562,8 @@ export class ClusterServices {
         if (!this.#options.isDraining()) this.replication.resume();
       },
       lineageChanges: () => skipLostNumbers(this.systemGroup),
-      runningAs: (nodeId) =>
-        this.#options.gossip.members().find((one) => one.nodeId === nodeId && isLive(one)),
+      runningAs: (nodeId) => this.#liveMember(nodeId),
+      isNeighbor: (nodeId) => this.#options.neighbors()?.has(nodeId) !== false,
       onChange: (after, before) => {
         onTopology(after, before);
         if (after.clusterVersion > before.clusterVersion)

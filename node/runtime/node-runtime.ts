@@ -17,7 +17,7 @@ import { CAPACITY_TOPIC } from "../../database/capacity/grant-exchange.js";
 import { OPERATIONS } from "../../database/operations/index.js";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
 import type { IdentityConflictEvent, MemberEvent, StoreFencedEvent } from "../../gossip/swim/gossip-event.js";
-import type { Member } from "../../gossip/wire/member.js";
+import { isLive, type Member } from "../../gossip/wire/member.js";
 import { FailedAssertion } from "../../replication/consensus/assertion.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import { hasHandedOver, memberOf, type Topology } from "../../ring/topology.js";
@@ -38,6 +38,9 @@ import { NodeStore } from "./node-store.js";
 import { PeerLinks, storePeersOf } from "./peer-links.js";
 import type { PeerNetwork, RuntimeContext } from "./platform.js";
 import { REFUSALS_TOPIC, RefusedAttempts } from "../refused-attempts.js";
+import { neighborsOf, type Neighbors } from "../../ring/neighbors.js";
+import { PROGRESS_TOPIC } from "./member-progress.js";
+import { OnDemandLinks } from "./on-demand-links.js";
 
 /**
  * How long a restarted member waits for its seeds to reply before it starts serving. A seed may report that the member
@@ -71,7 +74,9 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   readonly refused: Promise<StartError>;
   readonly database = new GatedDatabase(new Set(OPERATIONS.map(({ name }) => name)), () => this.waitingFor());
   readonly nodeStore: NodeStore;
-  readonly transport: T;
+  /** Has the open links. Send with `transport` instead. */
+  readonly network: T;
+  readonly transport: OnDemandLinks;
   readonly drain: Drain;
   readonly refusedAttempts: RefusedAttempts;
   #refuse: (why: StartError) => void = () => undefined;
@@ -91,6 +96,8 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   #topology: Topology | undefined;
   /** Node ids of the members of `#topology`. */
   #memberIds: ReadonlySet<NodeId> = new Set();
+  /** Undefined in a full mesh. */
+  #neighbors: Neighbors | undefined;
   /** Set once the replicas are loaded. */
   #services: ClusterServices | undefined;
   /** Cleanups for the started parts, in start order. */
@@ -114,7 +121,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
     this.#logger = logger;
     this.#directory = directory;
     this.#clock = clock;
-    this.transport = platform.createTransport({
+    this.network = platform.createTransport({
       self: directory,
       versions: () => ({
         ...directory.build.supported,
@@ -125,6 +132,12 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
         onMessage: (from, message) => this.#onMessage(from, message),
         onLink: (peer, up) => this.#onLink(peer, up),
       },
+    });
+    this.transport = new OnDemandLinks({
+      clock,
+      network: this.network,
+      idleMs: platform.tuning?.linkIdleMs,
+      onFailed: (peer) => this.#services?.replication.onLink(peer, false),
     });
     this.nodeStore = new NodeStore({
       ...context,
@@ -146,13 +159,21 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
       fail: (error) => this.fail(error),
     });
     this.#links = new PeerLinks({
+      self: directory.nodeId,
       clock,
-      transport: this.transport,
+      transport: this.network,
+      onDemand: this.transport,
+      neighbors: () => this.#neighbors,
       members: () => this.members(),
       topology: () => this.#topology,
       fence: (stores) => this.#gossip!.setFencedStores(stores),
     });
-    this.#epochs = new EpochGossip(clock, (epoch) => this.#gossip!.updateSelf({ status: { epoch } }));
+    this.#epochs = new EpochGossip({
+      clock,
+      send: (epoch) => this.#gossip!.updateSelf({ status: { epoch } }),
+      leavesItToVoters: () => this.#services?.reliesOnVoters === true,
+      isAnnounced: (epoch) => this.members().some((one) => isLive(one) && one.status.epoch >= epoch),
+    });
     this.#control = new ControlMessages(
       { clock, logger, isMember: (nodeId) => this.#memberIds.has(nodeId) },
       {
@@ -166,7 +187,10 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
           if (this.#memberIds.has(from)) this.refusedAttempts.receive(from, bytes);
         },
         [CLIENTS_TOPIC]: (from) => {
-          if (this.#memberIds.has(from)) this.#services?.background.clientsElsewhere();
+          if (this.#memberIds.has(from)) this.#services?.clientsAt(from);
+        },
+        [PROGRESS_TOPIC]: (from, bytes) => {
+          if (this.#memberIds.has(from)) this.#services?.progress.receive(from, bytes);
         },
         [RECOVERY_TOPIC]: (from, bytes) => this.#services?.recovery.receive(from, bytes),
         [TOPOLOGY_TOPIC]: (from, bytes) => {
@@ -192,8 +216,12 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
     // Open the store before starting gossip, because opening it may raise the boot count.
     const { cluster } = this.#directory;
     if (cluster !== undefined) await this.#openStore();
+    const stored = this.#store && (await readStoredTopology(this.#store));
+    // Gossip finds all members before this node has entered its cluster again. It must not dial them all.
+    if (stored !== undefined) this.#setNeighbors(stored);
+    this.#cleanups.push(async () => this.transport.stop());
     await this.#startGossip(ports);
-    await this.#startMembership();
+    await this.#startMembership(stored);
   }
 
   /** Hands over leadership and finishes requests in flight before stopping replication, the store and gossip. */
@@ -209,7 +237,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   /** Resolves when requests in flight have finished, or cannot finish because all other members are unreachable. */
   #finishRequests(): Promise<void> {
     const hasOthers = (this.#topology?.members.length ?? 1) > 1;
-    return this.#hooks.finishRequests(() => hasOthers && !this.transport.links().some(({ up }) => up));
+    return this.#hooks.finishRequests(() => hasOthers && !this.network.links().some(({ up }) => up));
   }
 
   /** All nodes that gossip knows. */
@@ -263,11 +291,11 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
 
   #onMember({ kind, member }: MemberEvent): void {
     if (this.#gossip === undefined) return;
-    this.#links.refresh();
+    this.#links.refreshSoon();
     if (this.transport.isLinked(member.nodeId))
       this.#services?.topology.onPeerEpoch(member.nodeId, member.status.epoch);
     this.#hooks.onChange();
-    if (kind === "joined" || kind === "returned") this.transport.peerAlive(member.nodeId);
+    if (kind === "joined" || kind === "returned") this.network.peerAlive(member.nodeId);
   }
 
   /**
@@ -328,8 +356,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   }
 
   /** Resumes the stored cluster if there is one. Otherwise bootstraps a cluster or joins an existing one. */
-  async #startMembership(): Promise<void> {
-    const stored = this.#store && (await readStoredTopology(this.#store));
+  async #startMembership(stored: Topology | undefined): Promise<void> {
     this.#cleanups.push(() => this.#membership.stop());
     if (stored === undefined) return this.#membership.start(stored);
     // The node may have been removed while it was down. Ask the reachable seeds before serving any request.
@@ -359,6 +386,12 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   #setTopology(topology: Topology): void {
     this.#topology = topology;
     this.#memberIds = new Set(topology.members.map(({ nodeId }) => nodeId));
+    this.#setNeighbors(topology);
+  }
+
+  #setNeighbors(topology: Topology): void {
+    const { tuning } = this.#context.platform;
+    this.#neighbors = neighborsOf(topology, this.#directory.nodeId, tuning?.meshNodesMax);
   }
 
   async #openStore(): Promise<CachedStore> {
@@ -393,6 +426,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
       ...this.#context,
       transport: this.transport,
       gossip: this.#gossip!,
+      neighbors: () => this.#neighbors?.all,
       store,
       topology,
       distrusted: () => this.nodeStore.distrusted,
@@ -415,7 +449,7 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
     this.#gossip!.updateSelf({ status: { formatted: true, epoch: services.topology.topology.epoch } });
     // Setting the cluster id enables peer links. Do it only after the services have started, because peers send their
     // initial messages only once.
-    this.transport.setClusterId(clusterId);
+    this.network.setClusterId(clusterId);
     this.nodeStore.watch(services.replication, () => this.#storePeers());
     if (this.#directory.hasUnrecordedLoss)
       this.#recordLoss(services).catch((error: unknown) => this.fail(error));
@@ -446,8 +480,17 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
 
   // Normal operation as a cluster member.
 
+  /**
+   * In a large cluster, a store is remembered by the nodes that count its votes (S19). Any other node that refuses a link is asked
+   * too, because it may remember the store from an earlier time.
+   */
   #storePeers(): StorePeer[] {
-    return storePeersOf(this.#directory.nodeId, this.members(), this.#topology!);
+    const replicas = this.#neighbors?.replicas;
+    const mayRefuse = (node: Member): boolean =>
+      this.#services !== undefined && isLive(node) && !this.transport.isLinked(node.nodeId);
+    const isAsked = (node: Member): boolean =>
+      replicas?.has(node.nodeId) !== false || !this.#memberIds.has(node.nodeId) || mayRefuse(node);
+    return storePeersOf(this.#directory.nodeId, this.members().filter(isAsked), this.#topology!);
   }
 
   #onTopology(topology: Topology, before: Topology): void {
@@ -462,13 +505,15 @@ export class NodeRuntime<T extends PeerNetwork = PeerNetwork> {
   }
 
   #onMessage(from: NodeId, message: PeerMessage): void {
+    this.transport.heard(from);
     if (message.kind === "control") this.#control.receive(from, message);
     // Drop replication messages from non-members, which are linked only so that they can ask to join.
     else if (this.#memberIds.has(from)) this.#services?.replication.onMessage(from, message);
   }
 
   #onLink(peer: NodeId, up: boolean): void {
-    const member = this.members().find(({ nodeId }) => nodeId === peer);
+    this.transport.onLink(peer, up);
+    const member = this.#gossip?.member(peer);
     if (up && member !== undefined) this.#services?.topology.onPeerEpoch(peer, member.status.epoch);
     this.#logger.info({ peer, peerName: member?.name }, up ? "peer connected" : "peer disconnected");
     this.#services?.replication.onLink(peer, up);

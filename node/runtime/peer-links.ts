@@ -1,23 +1,28 @@
 /** Decides which nodes to link to, based on gossip and the topology. */
-import { isIPv6 } from "node:net";
 import type { Clock } from "../../core/clock.js";
 import type { NodeId, StoreId } from "../../core/ids.js";
 import { isLive, type Member } from "../../gossip/wire/member.js";
 import type { StorePeer } from "../../cluster/peer-store-tracker.js";
-import type { MemberDescription, Topology } from "../../ring/topology.js";
+import { memberOf, type MemberDescription, type Topology } from "../../ring/topology.js";
 import type { PeerNetwork } from "./platform.js";
+import type { Neighbors } from "../../ring/neighbors.js";
+import type { LinkedPeer, OnDemandLinks } from "./on-demand-links.js";
 
 /** Maximum time that a removed node stays linked, so that it can learn of its removal. */
 const REMOVAL_GRACE_MS = 5_000;
 
-interface Peer {
+interface Peer extends LinkedPeer {
   readonly storeId?: StoreId | undefined;
   readonly address: string;
 }
 
 interface PeerLinksOptions {
+  readonly self: NodeId;
   readonly clock: Clock;
   readonly transport: Pick<PeerNetwork, "isLinked" | "links" | "setFencedStores" | "setPeers">;
+  readonly onDemand: Pick<OnDemandLinks, "setPeers">;
+  /** Returns undefined in a full mesh. */
+  readonly neighbors: () => Neighbors | undefined;
   readonly members: () => readonly Member[];
   readonly topology: () => Topology | undefined;
   /** Makes gossip refuse these stores. */
@@ -34,13 +39,14 @@ export class PeerLinks {
   #fenced = "";
   /** Stores of recently removed nodes that are still linked. They are fenced once the link closes. */
   readonly #removedPeers = new Map<NodeId, StoreId>();
+  #isScheduled = false;
 
   constructor(options: PeerLinksOptions) {
     this.#options = options;
   }
 
   refresh(): void {
-    const { transport, fence } = this.#options;
+    const { self, transport, onDemand, fence } = this.#options;
     const topology = this.#options.topology();
     const members = this.#options.members();
     const fenced = `${topology?.epoch} ${this.#removedPeers.size}`;
@@ -51,13 +57,27 @@ export class PeerLinks {
       transport.setFencedStores(stores);
       fence(stores);
     }
-    const peers = peersOf(members, topology);
+    const neighbors = this.#options.neighbors();
+    const peers = peersOf(members, topology, neighbors);
     for (const member of members) {
       const { nodeId, storeId } = member;
       if (this.#removedPeers.get(nodeId) === storeId)
-        peers.set(nodeId, { storeId, address: addressOf(member) });
+        peers.set(nodeId, { storeId, address: addressOf(member), isOnDemand: false, isLive: isLive(member) });
     }
+    peers.delete(self);
     transport.setPeers(peers);
+    onDemand.setPeers(neighbors === undefined ? new Map() : peers);
+  }
+
+  /** Like `refresh`. In a large cluster it waits for the end of the turn, because one gossip packet can change hundreds of members. */
+  refreshSoon(): void {
+    if (this.#options.neighbors() === undefined) return this.refresh();
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    this.#options.clock.atTurnEnd(() => {
+      this.#isScheduled = false;
+      this.refresh();
+    });
   }
 
   /** Keeps newly removed members linked briefly, so that they receive the topology that removes them. */
@@ -93,18 +113,24 @@ export class PeerLinks {
  * Returns the nodes to link to. Before there is a topology, these are all nodes known to gossip. Afterwards they are
  * the cluster's members, plus any nodes that may want to join or that have a newer topology. A member's store id comes from the
  * topology (R16) and its address from gossip. Dead members are included, so that they reconnect as soon as they return.
+ * In a large cluster, the link to a member that is no neighbor opens on demand, once that member knows its cluster (S19).
  */
-function peersOf(members: readonly Member[], topology: Topology | undefined): Map<NodeId, Peer> {
+function peersOf(
+  members: readonly Member[],
+  topology: Topology | undefined,
+  neighbors?: Neighbors,
+): Map<NodeId, Peer> {
   const peers = new Map<NodeId, Peer>();
   for (const node of members) {
-    const { nodeId, storeId, grpcAddress, state, status } = node;
+    const { nodeId, grpcAddress, state, status } = node;
     if (grpcAddress === "" || state === "left") continue;
-    const address = addressOf(node);
-    const member = topology?.members.find((known) => known.nodeId === nodeId);
-    const mayJoin = status.clusterId === "" && isLive({ state });
-    if (member !== undefined) peers.set(nodeId, { storeId: member.storeId, address });
-    else if (topology === undefined || mayJoin || isAhead(node, topology))
-      peers.set(nodeId, { storeId, address });
+    const member = topology && memberOf(topology, nodeId);
+    const isOutsider = topology !== undefined && member === undefined;
+    const mayJoin = status.clusterId === "" && isLive(node);
+    if (isOutsider && !mayJoin && !isAhead(node, topology)) continue;
+    const isOnDemand = neighbors?.all.has(nodeId) === false && !isOutsider && !mayJoin;
+    const { storeId } = member ?? node;
+    peers.set(nodeId, { storeId, address: addressOf(node), isOnDemand, isLive: isLive(node) });
   }
   return peers;
 }
@@ -119,7 +145,7 @@ function isAhead(node: Member, { clusterId, epoch }: Topology): boolean {
  * that still resolves to a pod's old address for half a minute after a restart.
  */
 function addressOf({ host, grpcAddress }: Member): string {
-  return `${isIPv6(host) ? `[${host}]` : host}${grpcAddress.slice(grpcAddress.lastIndexOf(":"))}`;
+  return `${host.includes(":") ? `[${host}]` : host}${grpcAddress.slice(grpcAddress.lastIndexOf(":"))}`;
 }
 
 /** Returns the other members and the nodes that have a newer topology, because each may remember this node's store. */

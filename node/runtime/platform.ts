@@ -69,7 +69,12 @@ export type TransportOptions = Required<
 
 /** The links to other nodes; see `PeerTransport`. */
 export interface PeerNetwork
-  extends Transport, Pick<PeerTransport, "setClusterId" | "setFencedStores" | "setPeers" | "peerAlive"> {
+  extends
+    Transport,
+    Pick<
+      PeerTransport,
+      "setClusterId" | "setFencedStores" | "setPeers" | "peerAlive" | "connect" | "disconnect"
+    > {
   links(): readonly {
     readonly nodeId: NodeId;
     readonly up: boolean;
@@ -92,6 +97,9 @@ export interface StoreFiles {
 /** Limits that have no setting. The simulator makes them small, so that a run reaches them within seconds. */
 export interface Tuning {
   readonly replication?: Partial<ReplicationSettings>;
+  /** See `neighborsOf` and `OnDemandLinks`. */
+  readonly meshNodesMax?: number;
+  readonly linkIdleMs?: number;
   readonly gossip?: Partial<GossipConfig>;
   readonly archive?: Partial<ArchiveTuning>;
   /** See `BackupDependencies`. */

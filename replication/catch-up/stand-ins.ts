@@ -14,7 +14,7 @@
 import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
 import { reached } from "../../core/reached.js";
 import { votersOf, type Configuration } from "../../ring/configuration.js";
-import { standInsOf, type RingNode } from "../../ring/stand-ins.js";
+import { standInsOf } from "../../ring/stand-ins.js";
 import type { Mutation, Row } from "../../storage/store.js";
 import type { Hints, LogRetention } from "../log/log-retention.js";
 import { pagesOf } from "../log/pages.js";
@@ -40,7 +40,8 @@ const ROWS_PER_BATCH = 1_000;
 /** Cluster information that the layer above provides, as plain data. */
 export interface RingView {
   /** Returns all members in ring order, starting at the partition's position. */
-  ringOf(partition: PartitionId): readonly RingNode[];
+  ringOf(partition: PartitionId): Iterable<NodeId>;
+  readonly machineOf: (nodeId: NodeId) => string | undefined;
   /** Whether gossip considers the node dead. */
   isDead(nodeId: NodeId): boolean;
 }
@@ -69,7 +70,7 @@ interface HintRange {
 
 export interface StandInsOptions {
   readonly context: NodeContext;
-  readonly neighbourhood: RingView;
+  readonly ring: RingView;
   /** Indexed by partition number. Excludes the system group, which every node follows anyway. */
   readonly configurations: () => readonly Configuration[];
   readonly replicaOf: (partition: PartitionId) => HintSource | undefined;
@@ -216,7 +217,7 @@ export class StandIns {
     for (const { voters: sets } of configurations)
       for (const set of sets) for (const nodeId of set) voters.add(nodeId);
     for (const nodeId of voters) {
-      if (nodeId === this.#context.self || !this.#options.neighbourhood.isDead(nodeId))
+      if (nodeId === this.#context.self || !this.#options.ring.isDead(nodeId))
         this.#deadSinceMs.delete(nodeId);
       else if (!this.#deadSinceMs.has(nodeId)) this.#deadSinceMs.set(nodeId, nowMs);
     }
@@ -233,7 +234,8 @@ export class StandIns {
     const { self } = this.#context;
     const isAway = (nodeId: NodeId): boolean => this.#isAway(nodeId);
     if (isReplica(configuration, self) || !votersOf(configuration).some(isAway)) return;
-    const standIns = standInsOf(configuration, this.#options.neighbourhood.ringOf(partition), isAway);
+    const { ring } = this.#options;
+    const standIns = standInsOf(configuration, ring.ringOf(partition), { isAway, machineOf: ring.machineOf });
     for (const [target, standIn] of standIns) {
       if (standIn === self) this.#keptFor(partition, target, configuration.epoch);
       else this.#dropFor(partition, target);

@@ -22,8 +22,10 @@ type Changes = Map<string, SystemRecord | undefined>;
 interface FollowerOptions {
   readonly replication: ReplicationDriver;
   readonly clock: Clock;
-  /** Returns the other members that are currently reachable. */
+  /** Returns the other members that are currently reachable and send digests to this node. */
   readonly peers: () => Iterable<NodeId>;
+  /** Waits for the members that send none, or returns undefined if there are no such members (S19). Never rejects. */
+  readonly untilOthers?: (version: LogIndex) => Promise<unknown> | undefined;
   readonly fail: (error: unknown) => void;
 }
 
@@ -97,8 +99,12 @@ export class SystemGroupFollower implements SystemGroup {
     if (!(await this.#reach(version))) throw new CoveyError("ServiceUnavailable", notApplied(version));
   }
 
-  untilEverywhere(): Promise<void> {
-    const version = this.#version;
+  async untilEverywhere(): Promise<void> {
+    await Promise.all([this.untilPeers(this.#version), this.#options.untilOthers?.(this.#version)]);
+  }
+
+  /** Like `untilEverywhere`, but for any version, and only for `peers`. */
+  untilPeers(version: LogIndex): Promise<void> {
     if (this.#peersToAwait(version).length === 0) return Promise.resolve();
     return new Promise((resolve) => {
       const finish = (): void => {

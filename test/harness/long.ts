@@ -5,6 +5,7 @@
 import { spawnSync } from "node:child_process";
 import { freshSeed, wholeNumber } from "../simulator/seeds/seed-arguments.js";
 import { orUsage } from "../simulator/seeds/usage.js";
+import { HEAP_FLAGS } from "../simulator/seeds/heap-flags.js";
 
 interface LongTest {
   readonly summary: string;
@@ -28,6 +29,10 @@ const LONG_TESTS: Readonly<Record<string, LongTest>> = {
   mutants: {
     summary: "removes one protocol rule at a time and checks that a simulation notices",
     command: () => ["node", "dist/test/mutants/main.js"],
+  },
+  scale: {
+    summary: "counts what a node sends in simulated clusters of 10, 100 and 500 nodes, and lets a zone fail",
+    command: () => ["node", ...HEAP_FLAGS, "--max-old-space-size=8192", "dist/test/simulator/scale/main.js"],
   },
   fuzz: {
     summary: "feeds every parser of untrusted bytes with inputs that a coverage-guided fuzzer makes",

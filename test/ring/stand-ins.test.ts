@@ -7,11 +7,10 @@ const RING = ["a", "b", "c", "d", "e", "f"];
 const STABLE: Configuration = { epoch: 1, voters: [["b", "a", "c"]], learners: [] };
 
 function standIns(configuration: Configuration, ...away: string[]): string {
-  const found = standInsOf(
-    configuration,
-    RING.map((nodeId) => ({ nodeId, machine: nodeId })),
-    (nodeId) => away.includes(nodeId),
-  );
+  const found = standInsOf(configuration, RING, {
+    isAway: (nodeId) => away.includes(nodeId),
+    machineOf: (nodeId) => nodeId,
+  });
   return [...found].map(([target, standIn]) => `${standIn} for ${target}`).join(", ");
 }
 
@@ -33,11 +32,11 @@ describe("the node chosen to keep hints for a replica that is down", () => {
   });
 
   it("is not on the same machine as a replica or another node that keeps hints (S17)", () => {
-    const ring = ["a", "a2", "b", "b2", "c", "c2", "d", "d2", "e"].map((nodeId) => ({
-      nodeId,
-      machine: nodeId[0]!,
-    }));
-    const found = standInsOf(STABLE, ring, (nodeId) => nodeId === "a" || nodeId === "b");
+    const ring = ["a", "a2", "b", "b2", "c", "c2", "d", "d2", "e"];
+    const found = standInsOf(STABLE, ring, {
+      isAway: (nodeId) => nodeId === "a" || nodeId === "b",
+      machineOf: (nodeId) => nodeId[0],
+    });
     expect(Object.fromEntries(found)).toEqual({ b: "d", a: "e" });
   });
 
@@ -63,10 +62,15 @@ describe("a partition's preference list on the hash ring", () => {
   it("contains every node once, and starts at different nodes for different partitions", () => {
     const topology = topologyOf(RING, { partitionCount: 16 });
     const order = new RingOrder(topology);
-    const orders = Array.from({ length: 16 }, (_, partition) =>
-      order.of(partition).map(({ nodeId }) => nodeId),
-    );
+    const orders = Array.from({ length: 16 }, (_, partition) => [...order.of(partition)]);
     for (const each of orders) expect(each.toSorted()).toEqual(RING);
     expect(new Set(orders.map((each) => each[0])).size).toBeGreaterThan(2);
+  });
+
+  it("is computed again only if the members or the number of partitions change", () => {
+    const order = new RingOrder(topologyOf(RING, { partitionCount: 16 }));
+    expect(order.after(topologyOf(RING, { partitionCount: 16 }))).toBe(order);
+    expect(order.after(topologyOf(RING, { partitionCount: 32 }))).not.toBe(order);
+    expect(order.after(topologyOf(RING.slice(1), { partitionCount: 16 }))).not.toBe(order);
   });
 });

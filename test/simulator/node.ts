@@ -36,13 +36,17 @@ import { INLINE_COMPRESSION } from "../support/memory-objects.js";
 import { MemoryScratch } from "../support/memory-scratch.js";
 import { seededBytes } from "../support/seeded-keys.js";
 import { isInjected, SimulatedProcess, type Environment } from "./process.js";
-import type { SimulatedClock, Skew } from "./world/clock.js";
+import { SimulatedClock, type Skew } from "./world/clock.js";
 import type { SimulatedGossipNetwork } from "./world/gossip-network.js";
 import type { SimulatedObjectStore } from "./world/object-store.js";
-import { SimulatedTransport } from "./world/transport.js";
+import { nameOf, SimulatedTransport } from "./world/transport.js";
+import { storeTopology } from "../../cluster/topology/topology-record.js";
+import { admitStore } from "../../storage/directory/store-admission.js";
 
 const PORTS = { grpcPort: 7000, httpPort: 8000, adminPort: 9000 };
 const STORE_REPLY_MS = 2;
+/** About the size of a real query and its reply. */
+const STORE_QUERY_BYTES = 150;
 const REOPEN_MS_MAX = 400;
 const DRAIN_POLL_MS = 20;
 const NEVER_ABORTED = new AbortController().signal;
@@ -56,6 +60,7 @@ export interface NodeEnvironment extends Environment {
   readonly secret: ClusterSecret | undefined;
   /** The size of each node's disk. */
   readonly diskBytes: number;
+  nodeOf(name: string): SimulatedNode;
   /** These two are called at every start. */
   configOf(node: SimulatedNode): NodeConfig;
   tuningOf(node: SimulatedNode): Tuning;
@@ -119,7 +124,8 @@ export class SimulatedNode extends SimulatedProcess {
   constructor(cluster: NodeEnvironment, name: string, skew: Skew) {
     super(cluster, name, skew);
     this.#cluster = cluster;
-    this.host = `10.0.0.${cluster.nodes.length + 1}`;
+    const number = cluster.nodes.length + 1;
+    this.host = `10.0.${number >> 8}.${number & 255}`;
   }
 
   /** The name for the first data directory, and `name.2` and so on for later ones. */
@@ -166,6 +172,10 @@ export class SimulatedNode extends SimulatedProcess {
   /** Why the node is not ready, or "" if it is. */
   get waitingFor(): string {
     return this.#parts?.runtime.waitingFor() ?? "a start";
+  }
+
+  get openLinks(): number {
+    return this.running(this.#parts).runtime.network.links().length;
   }
 
   /** True if requests are running or hold memory. */
@@ -259,6 +269,18 @@ export class SimulatedNode extends SimulatedProcess {
         );
     });
     await clock.ended;
+  }
+
+  /** Gives a node that has never run the data directory of a member. */
+  async format(topology: Topology): Promise<void> {
+    const clock = new SimulatedClock(this.#cluster.world, this.skew);
+    const identity = await this.#openIdentity(clock, seededBytes(this.random));
+    await identity.joinCluster(topology);
+    const store = this.disk.open(clock);
+    await admitStore(store, identity);
+    await storeTopology(store, topology);
+    await store.close();
+    await identity.close();
   }
 
   /** Deletes the data directory. The node must be down. */
@@ -407,7 +429,7 @@ export class SimulatedNode extends SimulatedProcess {
         new SimulatedTransport({
           ...{ ...options, name, clock, network: cluster.network },
           afterMessage: () => cluster.options.observer?.messageHandled(this),
-          at: (peer) => cluster.nodes.find((node) => node.name === peer)!.#parts?.runtime.transport,
+          at: (peer) => cluster.nodeOf(peer).#parts?.runtime.network,
         }),
       gossipNetwork: cluster.gossipNetwork.seenBy(name, clock),
       askStore: (peer) => this.#askStore(clock, peer),
@@ -453,9 +475,10 @@ export class SimulatedNode extends SimulatedProcess {
     };
   }
 
-  async #askStore(clock: SimulatedClock, { nodeId, address }: Parameters<AskStore>[0]): ReturnType<AskStore> {
-    const { nodes, network } = this.#cluster;
-    const peer = nodes.find(({ host }) => address.startsWith(`${host}:`))!;
+  async #askStore(clock: SimulatedClock, { nodeId }: Parameters<AskStore>[0]): ReturnType<AskStore> {
+    const { network } = this.#cluster;
+    const peer = this.#cluster.nodeOf(nameOf(nodeId));
+    network.tapOther?.(this.name, "store query", STORE_QUERY_BYTES);
     const parts = peer.#parts;
     const isThere = parts?.identity.nodeId === nodeId && !network.isCut(this.name, peer.name);
     const report = isThere

@@ -25,6 +25,7 @@ export abstract class ProcessGroup<
   readonly nodes: Node[] = [];
   /** Counters of the processes that have exited. */
   readonly integrity = { scrubs: 0, scrubsGivenUp: 0, rowsHealed: 0, quarantines: 0 };
+  readonly #byName = new Map<string, Node>();
   readonly #clocks: Random;
 
   constructor(world: World, options: Options) {
@@ -60,7 +61,8 @@ export abstract class ProcessGroup<
   }
 
   nodeOf(name: string): Node {
-    return this.nodes.find((node) => node.name === name)!;
+    if (!this.#byName.has(name)) for (const node of this.nodes) this.#byName.set(node.name, node);
+    return this.#byName.get(name)!;
   }
 
   /** Returns a random node that is up, if there is one. */

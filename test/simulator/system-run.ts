@@ -2,7 +2,7 @@
  * One seed of a simulation of whole nodes. The workloads run, first alone and then under faults. When the faults have
  * ended, the cluster must settle, every workload checks its data, and nothing may be left behind.
  */
-import { nextBetween, type Random } from "../../core/random.js";
+import { nextBetween, nextInteger, type Random } from "../../core/random.js";
 import { RecordKind } from "../../core/record-kind.js";
 import { derivedDataOf } from "../../database/tables/derived-data.js";
 import { checkReplicaStates } from "../checkers/replica-states.js";
@@ -26,6 +26,7 @@ import { World } from "./world/world.js";
 const CALM_MS = 1_500;
 /** Only catches a step that hangs. The steps have shorter limits of their own, with better messages. */
 const STEP_MS = 900_000;
+const LINK_IDLE_MS = 2_000;
 const PROBE_TABLE = "Probe";
 /** Gossip that declares a node dead within two seconds, so that it happens during short faults. */
 const QUICK_GOSSIP = {
@@ -113,6 +114,9 @@ function makeEventful(run: Run): void {
     targetBytesMax: OUTBOX_BYTES,
     ...(random.next() < 0.4 && smallest),
   }));
+  // Some small clusters behave like large ones from this size on (S19). Their links close after a moment.
+  const meshNodesMax = [3, 5, Infinity, 3][nextInteger(world.stream("mesh"), 4)]!;
+  cluster.tunings.push(() => ({ meshNodesMax, linkIdleMs: LINK_IDLE_MS }));
   cluster.disturbances.add(lateCopies(run));
   if (run.has("smallBacklog")) cluster.diskBytes = Math.round(nextBetween(random, 50_000, 250_000));
 }

@@ -59,7 +59,7 @@ async function start(encryptAtRest = true, cacheBytes = ROOMY_CACHE_BYTES): Prom
   const { jobContext, secrets } = node;
   const runner = new TaskRunner("key-rotation", jobContext);
   runner.start();
-  rotation = new KeyRotation({ ...jobContext, secrets, membersBehind: () => behind }, runner);
+  rotation = new KeyRotation({ ...jobContext, secrets, membersBehind: async () => behind }, runner);
   await createTable(node, TableName, "pk:S sk:S", {
     localIndexes: ["local n:N ALL"],
     globalIndexes: ["global color:S - ALL"],

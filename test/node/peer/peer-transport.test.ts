@@ -287,3 +287,27 @@ describe("stopping the peer transport", () => {
     expect(a.transport.links()).toEqual([]);
   });
 });
+
+it.each([
+  ["smaller", "a", "b"],
+  ["greater", "b", "a"],
+])("the node with the %s id can open a link on demand, close it and open it again", async (_, own, other) => {
+  const [caller, callee] = [await peers.node(own), await peers.node(other)];
+  const onDemand = ({ nodeId, storeId, address }: PeerNode) =>
+    new Map([[nodeId, { storeId, address, isOnDemand: true }]]);
+  caller.transport.setPeers(onDemand(callee));
+  callee.transport.setPeers(onDemand(caller));
+  for (const round of [1, 2]) {
+    // Two other nodes link meanwhile, which gives these the time to do the same by mistake.
+    await peers.pair();
+    expect(caller.isLinked(callee)).toBe(false);
+    caller.transport.connect(other);
+    await linked(caller, callee);
+    caller.transport.sendBulk(other, numbered(round));
+    await until(() => callee.received.length === round);
+    caller.transport.disconnect(other);
+    await until(() => !callee.isLinked(caller));
+  }
+  expect(callee.linkChanges.map(({ up }) => up)).toEqual([true, false, true, false]);
+  expect([...caller.logged, ...callee.logged]).toEqual([]);
+});

@@ -99,8 +99,9 @@ export class ReplicaNode extends SimulatedProcess {
       ...layer,
       systemMachine: new SystemMachine(),
       configurations,
-      neighbourhood: {
-        ringOf: (partition) => this.#cluster.ringOf(partition).map((nodeId) => ({ nodeId, machine: nodeId })),
+      ring: {
+        ringOf: (partition) => this.#cluster.ringOf(partition),
+        machineOf: (nodeId) => nodeId,
         isDead: (nodeId) => !transport.isLinked(nodeId),
       },
       distrusted: () => this.distrusted,

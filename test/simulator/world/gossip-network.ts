@@ -42,7 +42,7 @@ export class SimulatedGossipNetwork {
           send: (to, bytes) => {
             const other = this.#bound.get(to.host);
             if (other !== undefined && this.#random.next() >= this.#network.faults.lossRate)
-              this.#carry(self, other, () => other.handlers.datagram(bytes, address));
+              this.#carry(self, other, bytes, () => other.handlers.datagram(bytes, address));
           },
           exchange: (to, bytes, timeoutMs) =>
             this.#exchange(self, this.#bound.get(to.host), bytes, timeoutMs),
@@ -58,15 +58,16 @@ export class SimulatedGossipNetwork {
         other === undefined || (other.clock.stopped && !this.#network.isCut(self.name, other.name));
       self.clock.after(isRefused ? 1 : timeoutMs, () => resolve(undefined));
       if (isRefused || this.#network.isCut(self.name, other.name)) return;
-      this.#carry(self, other, () => {
+      this.#carry(self, other, bytes, () => {
         const reply = other.handlers.request(bytes, self.address);
-        this.#carry(other, self, () => resolve(reply));
+        this.#carry(other, self, reply, () => resolve(reply));
       });
     });
   }
 
-  #carry(from: Bound, to: Bound, deliver: () => void): void {
+  #carry(from: Bound, to: Bound, bytes: Uint8Array | undefined, deliver: () => void): void {
     if (from.clock.stopped || this.#network.isCutOneWay(from.name, to.name)) return;
+    this.#network.tapOther?.(from.name, "gossip", bytes?.length ?? 0);
     this.#world.after(nextBetween(this.#random, ...this.#network.faults.delayMs), () =>
       to.clock.deliver(deliver),
     );

@@ -61,6 +61,8 @@ export class Network {
   waitingBytes = 0;
   /** Test hook called for every delivered message. */
   tap: ((from: NodeId, to: NodeId, message: PeerMessage) => void) | undefined;
+  /** Test hook called for what nodes send beside their links: gossip, and queries about stores. */
+  tapOther: ((from: NodeId, kind: string, bytes: number) => void) | undefined;
   /**
    * Called for every outgoing message. Returning true suppresses delivery, and the hook may then call `deliverLater`.
    */

@@ -1,6 +1,7 @@
 /**
  * A node's links to its peers, on top of the simulated network. As with `PeerTransport`, a link opens only if both ends
  * list each other and accept each other's hello, and it carries only control messages until both belong to a cluster.
+ * If the end with the smaller id lists the other as on demand, the link also needs a `connect` from either end.
  */
 import type { ClusterId, NodeId, StoreId } from "../../../core/ids.js";
 import { validateHello, type Hello } from "../../../node/peer/hello.js";
@@ -13,6 +14,10 @@ import type { Network } from "./network.js";
 
 /** How often a node dials the peers that have refused it. */
 const REDIAL_MS = 500;
+/** How long it takes to open a link on demand. */
+const HANDSHAKE_MS = 5;
+const FEW_PEERS = 16;
+const NONE = new Uint8Array();
 
 export interface SimulatedTransportOptions extends TransportOptions {
   /** The node's address in the network. */
@@ -39,7 +44,11 @@ export class SimulatedTransport implements PeerNetwork {
   readonly #byId = new Map<NodeId, Link>();
   /** The addresses that the network connects this node to. */
   readonly #connected = new Set<string>();
+  /** The other ends of the links that open and close at both ends together, as those on demand do. */
+  readonly #dialed = new Set<SimulatedTransport>();
   #peers: Parameters<PeerNetwork["setPeers"]>[0] = new Map();
+  /** The addresses of the peers whose links stay open. Undefined if all do. */
+  #kept: readonly string[] | undefined;
   #fenced: ReadonlySet<StoreId> = new Set();
   #clusterId: ClusterId = "";
 
@@ -60,7 +69,7 @@ export class SimulatedTransport implements PeerNetwork {
       },
     });
     clock.every(REDIAL_MS, () => {
-      for (const peer of this.#connected) if (!this.#byName.has(peer)) this.#refresh(peer);
+      for (const peer of this.#watched()) if (!this.#byName.has(peer)) this.#refresh(peer);
     });
   }
 
@@ -101,18 +110,79 @@ export class SimulatedTransport implements PeerNetwork {
   }
 
   setPeers(peers: Parameters<PeerNetwork["setPeers"]>[0]): void {
+    const before = this.#peers;
     this.#peers = peers;
-    this.#changed();
+    const hasOnDemand = [...peers.values()].some(({ isOnDemand }) => isOnDemand);
+    this.#kept = hasOnDemand
+      ? [...peers.keys()].filter((id) => !peers.get(id)!.isOnDemand).map(nameOf)
+      : undefined;
+    if (peers.size <= FEW_PEERS) return this.#changed();
+    // Looking at all links after every gossip event would take most of the time of a large cluster.
+    const differs = (id: NodeId): boolean =>
+      peers.get(id)?.storeId !== before.get(id)?.storeId ||
+      peers.get(id)?.isOnDemand !== before.get(id)?.isOnDemand;
+    const kept = [...peers.keys()].filter((id) => !peers.get(id)!.isOnDemand);
+    this.#changed([...kept, ...this.#byId.keys()].filter(differs).map(nameOf));
   }
 
   peerAlive(): void {
-    this.#changed();
+    if (this.#peers.size <= FEW_PEERS) this.#changed();
+  }
+
+  connect(nodeId: NodeId): void {
+    const { name, at, clock, network } = this.#options;
+    clock.after(HANDSHAKE_MS, () => {
+      const other = at(nameOf(nodeId));
+      // A paused process accepts nothing until it resumes.
+      if (other !== undefined)
+        other.#options.clock.deliver(() => {
+          if (clock.stopped || !network.isLinked(name, nameOf(nodeId)) || network.isCut(name, nameOf(nodeId)))
+            return;
+          this.#pair(other);
+          other.#refresh(name);
+          clock.deliver(() => this.#refresh(nameOf(nodeId)));
+        });
+    });
+  }
+
+  disconnect(nodeId: NodeId): void {
+    const link = this.#byId.get(nodeId);
+    if (link === undefined) return;
+    this.#pair(link.other);
+    this.#close(link);
+  }
+
+  /** Returns the addresses whose link may have to open or close. */
+  #watched(): Iterable<string> {
+    return this.#kept === undefined ? this.#connected : new Set([...this.#kept, ...this.#byName.keys()]);
+  }
+
+  #pair(other: SimulatedTransport): void {
+    this.#dialed.add(other);
+    other.#dialed.add(this);
+  }
+
+  #close(link: Link): void {
+    if (this.#byName.get(link.name) !== link) return;
+    const { other } = link;
+    const theirs = other.#byName.get(this.#options.name);
+    if (this.#dialed.delete(other) && other.#dialed.delete(this) && theirs?.other === this)
+      other.#options.clock.after(HANDSHAKE_MS / 2, () => other.#close(theirs));
+    this.#byName.delete(link.name);
+    this.#byId.delete(link.nodeId);
+    if (link.up) this.#options.listener.onLink(link.nodeId, false);
+  }
+
+  #isDialed(other: SimulatedTransport): boolean {
+    const [opener, acceptor] =
+      this.#options.self.nodeId < other.#options.self.nodeId ? [this, other] : [other, this];
+    return this.#dialed.has(other) || opener.#peers.get(acceptor.#options.self.nodeId)?.isOnDemand === false;
   }
 
   /** Makes both ends of every connection look at their link again. */
-  #changed(): void {
+  #changed(peers = this.#watched()): void {
     const { name, at, clock } = this.#options;
-    for (const peer of this.#connected) {
+    for (const peer of peers) {
       clock.after(0, () => this.#refresh(peer));
       const other = at(peer);
       if (other !== undefined) other.#options.clock.after(0, () => other.#refresh(name));
@@ -125,16 +195,18 @@ export class SimulatedTransport implements PeerNetwork {
     const other = this.#connected.has(name) ? at(name) : undefined;
     // A hello is checked when a stream opens, and when it announces a cluster. A store that is outdated is refused only then.
     const isSettled = before?.other === other && before?.up === true;
-    const isOpen = other !== undefined && this.#accepts(other, isSettled) && other.#accepts(this, isSettled);
-    if (before !== undefined && (!isOpen || before.other !== other)) {
-      this.#byName.delete(name);
-      this.#byId.delete(before.nodeId);
-      if (before.up) listener.onLink(before.nodeId, false);
-    }
+    const isWanted = other !== undefined && (before?.other === other || this.#isDialed(other));
+    const isOpen = isWanted && this.#accepts(other, isSettled) && other.#accepts(this, isSettled);
+    if (before !== undefined && (!isOpen || before.other !== other)) this.#close(before);
     if (!isOpen) return;
     const link = this.#byName.get(name) ?? { nodeId: other.#options.self.nodeId, name, other, up: false };
     this.#byName.set(name, link);
     this.#byId.set(link.nodeId, link);
+    if (link !== before && (this.#kept ?? other.#kept) !== undefined) {
+      // The other end may not be watching this link.
+      this.#pair(other);
+      other.#options.clock.after(0, () => other.#refresh(this.#options.name));
+    }
     if (link.up || this.#clusterId === "" || other.#clusterId === "") return;
     link.up = true;
     listener.onLink(link.nodeId, true);
@@ -156,11 +228,26 @@ export class SimulatedTransport implements PeerNetwork {
   #helloTo(targetNodeId: NodeId): Hello {
     const { nodeId, storeId, bootCount, startId, startGeneration } = this.#options.self;
     const { min: clusterVersionMin, max: clusterVersionMax } = this.#options.versions();
-    const none = new Uint8Array();
     return {
-      ...{ nodeId, storeId, bootCount, startId, startGeneration, clusterVersionMin, clusterVersionMax },
-      ...{ protocolVersion: PROTOCOL_VERSION, clusterId: this.#clusterId, attempt: 0, targetNodeId },
-      ...{ targetStoreId: "", proof: none, certificate: none },
+      nodeId,
+      storeId,
+      bootCount,
+      startId,
+      startGeneration,
+      clusterVersionMin,
+      clusterVersionMax,
+      protocolVersion: PROTOCOL_VERSION,
+      clusterId: this.#clusterId,
+      attempt: 0,
+      targetNodeId,
+      targetStoreId: "",
+      proof: NONE,
+      certificate: NONE,
     };
   }
+}
+
+/** A simulated node's id is its address, perhaps with a suffix for its data directory. */
+export function nameOf(nodeId: NodeId): string {
+  return nodeId.split(".")[0]!;
 }

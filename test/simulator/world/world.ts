@@ -23,11 +23,13 @@ export class World {
   readonly seed: number;
   readonly random: Random;
   #events = 0;
+  readonly #eventsMax: number;
   readonly #queue = new EventQueue();
   readonly #trace = createHash("sha256");
   #failure: unknown;
 
-  constructor(seed: number) {
+  constructor(seed: number, eventsMax = EVENTS_MAX) {
+    this.#eventsMax = eventsMax;
     this.seed = seed;
     this.random = new SeededRandom(seed);
   }
@@ -85,7 +87,7 @@ export class World {
       if (this.#failure !== undefined) throw this.#failure;
       if (done()) return;
       if (!this.#queue.runOne(untilMs)) return;
-      if (++this.#events > EVENTS_MAX) throw new Error(`${EVENTS_MAX} events by ${this.nowMs} ms`);
+      if (++this.#events > this.#eventsMax) throw new Error(`${this.#eventsMax} events by ${this.nowMs} ms`);
     }
   }
 
