@@ -40,6 +40,7 @@ export async function createMonitor(options: NodeMonitorOptions): Promise<Cluste
     members,
     inspector: services.database.inspector,
     topology: () => services.topology.topology,
+    reliesOnVoters: () => services.reliesOnVoters,
     hasLostMajority: () => services.majority.isLost,
     isStarting: () => services.startupNotReadyReason !== "",
     clockOffsets: () => services.replication.clockOffsets(),

@@ -1,7 +1,7 @@
 /** Serves the admin routes under `/cluster`: it polls all nodes, and keeps the last hour. See README.md. */
 import { refusalOf } from "../../access/policies/authorizer.js";
 import type { Caller } from "../../access/principal.js";
-import { sharedResult } from "../../core/async/single-flight.js";
+import { sharedResult, singleFlight } from "../../core/async/single-flight.js";
 import { within } from "../../core/async/within.js";
 import { CoveyError } from "../../core/errors.js";
 import type { NodeId } from "../../core/ids.js";
@@ -17,7 +17,7 @@ import { hotReplyOf, hotSpotsOf } from "./hot-spots.js";
 import { LoadHistory, STEP_MS } from "./load-history.js";
 import { loadOf } from "./load.js";
 import { REPLY_TIMEOUT_MS, PeerPoll, type PeerPollOptions } from "./peer-poll.js";
-import type { PollReply, PollRequest, Reading } from "./poll-requests.js";
+import type { PollReply, PollRequest, Reading, Summary } from "./poll-requests.js";
 import { MINUTE_MS, UsageLedger } from "./usage-ledger.js";
 
 const TICK_MS = 1_000;
@@ -31,6 +31,8 @@ const PAST_MS_MIN = 2_000;
 const PAST_TIMEOUT_MS = 10_000;
 /** For how long a node keeps trying to get a history. */
 const PAST_ATTEMPTS_MS = 60_000;
+/** A voter may have to wait for a history, and then for a poll. */
+const SUMMARY_TIMEOUT_MS = 3 * REPLY_TIMEOUT_MS;
 const DRAIN_TIMEOUT_MS = 8_000;
 /** A node gives the object store this long to respond to a check. */
 export const STORE_CHECK_MS = 5_000;
@@ -40,6 +42,8 @@ export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "replies"> 
   readonly topology: () => Topology;
   /** The nodes that gossip knows. */
   readonly members: () => readonly Member[];
+  /** Whether this node leaves the polls to the system group's voters (S19). */
+  readonly reliesOnVoters: () => boolean;
   readonly hasLostMajority: () => boolean;
   /** True until this node has caught up with what happened while it was away. */
   readonly isStarting: () => boolean;
@@ -58,7 +62,7 @@ export interface ClusterMonitorOptions extends Omit<PeerPollOptions, "replies"> 
 export class ClusterMonitor {
   readonly #options: ClusterMonitorOptions;
   readonly #poll: PeerPoll;
-  readonly #history = new LoadHistory();
+  #history = new LoadHistory();
   readonly #ledger = new UsageLedger();
   readonly #log: EventLog;
   readonly #startedAtMs: number;
@@ -77,6 +81,20 @@ export class ClusterMonitor {
   readonly #usage;
   readonly #sizes;
   readonly #past;
+  readonly #summaries: { readonly [Name in Summary]: (about?: string) => Promise<PollReply<Name>> } = {
+    allNodes: () => this.#allNodes(),
+    allPartitions: () => this.#allPartitions(),
+    allLoad: (afterMs) => this.#allLoad(Number(afterMs)),
+    allHeat: (afterMs) => this.#allHeat(Number(afterMs)),
+    allEvents: (afterMs) => this.#allEvents(Number(afterMs)),
+    allUsage: async () => {
+      const { sums } = await this.#usage();
+      return { windowMs: Math.min(HISTORY_MS, this.#historyMs), tables: [...sums.values()] };
+    },
+    allHot: async () => [...(await this.#hot())],
+    allBackups: (storeId) => this.#allBackups(REPLY_TIMEOUT_MS, storeId),
+    allStoreChecks: (storeId) => this.#allBackups(REPLY_TIMEOUT_MS + STORE_CHECK_MS, storeId),
+  };
 
   constructor(options: ClusterMonitorOptions) {
     const { self, clock, inspector, own, topology } = options;
@@ -87,6 +105,7 @@ export class ClusterMonitor {
     this.#poll = new PeerPoll({
       ...options,
       replies: {
+        ...this.#summaries,
         reading: () => ({
           ...own.reading(),
           accesses: this.#ownAccesses(),
@@ -121,22 +140,18 @@ export class ClusterMonitor {
       async () => (this.#lastSizes = await inspector.sizes()),
       ({ size }) => size * topology().partitionCount,
     );
-    this.#past = sharedResult(
-      clock,
-      () => this.#fetchPast(),
-      () => (this.#hasPast ? Infinity : 0),
-    );
+    this.#past = singleFlight(() => this.#fetchPast());
   }
 
   start(): void {
-    const { clock } = this.#options;
+    const { clock, reliesOnVoters } = this.#options;
     this.#timers.push(
       clock.every(TICK_MS, () => {
         this.noticeChanges();
         void this.#past();
       }),
-      clock.every(STEP_MS, () => void this.#record()),
-      clock.every(MINUTE_MS, () => void this.#usage()),
+      clock.every(STEP_MS, () => reliesOnVoters() || void this.#record()),
+      clock.every(MINUTE_MS, () => reliesOnVoters() || void this.#usage()),
     );
   }
 
@@ -166,88 +181,47 @@ export class ClusterMonitor {
   }
 
   async nodes(): Promise<RouteOutput<"nodes">> {
-    const { self, clock, members, clockOffsets } = this.#options;
-    const { intervals } = await this.#readings();
-    const topology = this.#options.topology();
-    const gossiped = new Map(members().map((member) => [member.nodeId, member]));
-    const offsets = new Map([[self, 0], ...clockOffsets()]);
-    const replicas = new Map<NodeId, number>();
-    for (const partition of topology.partitions)
-      for (const nodeId of partition.replicas) replicas.set(nodeId, (replicas.get(nodeId) ?? 0) + 1);
-    const nodes = topology.members.map(({ nodeId, name, zone, machine, state: membership }) => {
-      const { state = "dead", status, adminAddress = "" } = gossiped.get(nodeId) ?? {};
-      const interval = intervals.get(nodeId);
-      const offsetMs = offsets.get(nodeId);
-      return {
-        nodeId,
-        name,
-        zone,
-        machine,
-        state,
-        membership,
-        draining: status?.draining ?? false,
-        adminAddress,
-        replicas: replicas.get(nodeId) ?? 0,
-        reachable: interval !== undefined,
-        ...(interval && {
-          clockOffsetMs: offsetMs && Math.round(offsetMs),
-          details: interval.after.details,
-          load: loadOf([interval]),
-        }),
-      };
-    });
-    // Put node-9 before node-10.
-    const order = new Intl.Collator("en", { numeric: true });
-    return {
-      nodeId: self,
-      atMs: clock.wallMs(),
-      nodes: nodes.sort((a, b) => order.compare(a.name, b.name)),
-      total: loadOf([...intervals.values()]),
-    };
+    const { self, clock } = this.#options;
+    const { nodes, total } = await this.#summary("allNodes");
+    // A voter gives the offsets from its own clock.
+    const ownMs = nodes.find(({ nodeId }) => nodeId === self)?.clockOffsetMs ?? 0;
+    const shifted = nodes.map((node) =>
+      node.clockOffsetMs === undefined ? node : { ...node, clockOffsetMs: node.clockOffsetMs - ownMs },
+    );
+    return { nodeId: self, atMs: clock.wallMs(), nodes: shifted, total };
   }
 
   async history({ afterMs, perNode }: ParsedInput<"history">): Promise<RouteOutput<"history">> {
-    await this.#briefly(this.#past());
-    const points = this.#history.load.filter(({ atMs }) => atMs > afterMs);
-    return { stepMs: STEP_MS, points: perNode ? points : points.map(({ atMs, total }) => ({ atMs, total })) };
+    const { stepMs, points } = await this.#summary("allLoad", `${afterMs}`);
+    return { stepMs, points: perNode ? points : points.map(({ atMs, total }) => ({ atMs, total })) };
   }
 
-  async heat({ afterMs }: ParsedInput<"heat">): Promise<RouteOutput<"heat">> {
-    await this.#briefly(this.#past());
-    this.#history.setPartitionsPerRow(this.#partitionsPerRow);
-    const points = this.#history.heat.filter(({ atMs }) => atMs > afterMs);
-    return { stepMs: STEP_MS, partitionsPerRow: this.#partitionsPerRow, points };
+  heat({ afterMs }: ParsedInput<"heat">): Promise<RouteOutput<"heat">> {
+    return this.#summary("allHeat", `${afterMs}`);
   }
 
-  async events({ afterMs }: ParsedInput<"events">): Promise<RouteOutput<"events">> {
-    await this.#briefly(this.#past());
-    this.noticeChanges();
-    return { events: this.#log.events.filter(({ atMs }) => atMs > afterMs) };
+  events({ afterMs }: ParsedInput<"events">): Promise<RouteOutput<"events">> {
+    return this.#summary("allEvents", `${afterMs}`);
   }
 
-  async partitions(): Promise<RouteOutput<"partitions">> {
-    const claims = [...(await this.#leading())].flatMap(([leader, led]) =>
-      led.map((one) => ({ ...one, leader })),
-    );
-    // A deposed leader may not know it yet. The claim with the highest round comes last, and wins.
-    const newest = new Map(claims.sort((a, b) => a.round - b.round).map((claim) => [claim.partition, claim]));
-    const partitions = this.#options.topology().partitions.map((_, partition) => {
-      const { leader, hints = [] } = newest.get(partition) ?? {};
-      return { leader, hints };
-    });
-    return { partitions };
+  partitions(): Promise<RouteOutput<"partitions">> {
+    return this.#summary("allPartitions");
   }
 
   async tables(): Promise<RouteOutput<"tables">> {
     const sizing = this.#sizes();
-    const [{ sums }] = await Promise.all([this.#usage(), this.#lastSizes ? this.#briefly(sizing) : sizing]);
+    const [usage] = await Promise.all([
+      this.#summary("allUsage"),
+      this.#lastSizes ? this.#briefly(sizing) : sizing,
+    ]);
+    const sums = new Map(usage.tables.map((row) => [row[0], row]));
     const tables = this.#options.inspector.tables().map(({ id, name }) => {
       const [, requests = 0, throttles = 0, readUnits = 0, writeUnits = 0] = sums.get(name) ?? [];
       const { count: items = 0, bytes = 0 } = this.#lastSizes!.get(id) ?? {};
       return { name, requests, throttles, readUnits, writeUnits, items, bytes };
     });
     return {
-      windowMs: Math.min(HISTORY_MS, this.#historyMs),
+      windowMs: usage.windowMs,
       tables: tables.sort((a, b) => (a.name < b.name ? -1 : 1)),
     };
   }
@@ -255,7 +229,7 @@ export class ClusterMonitor {
   /** `caller` is undefined if the node does not verify signatures. */
   async hot(caller: Caller | undefined): Promise<RouteOutput<"hot">> {
     const { clock, inspector, topology } = this.#options;
-    const replies = await this.#hot();
+    const replies = new Map(await this.#summary("allHot"));
     // Evaluate the policies directly: hiding a key is not a refused request, and must not reach the audit log.
     const spots = hotSpotsOf(
       [...replies.values()],
@@ -301,19 +275,15 @@ export class ClusterMonitor {
   }
 
   /** Resolves to the state of backups on each member that responds. They need longer if they check the object store. */
-  async backupNodes(checksStore: boolean, storeId?: string): Promise<RouteOutput<"backupStatus">["nodes"]> {
-    const timeoutMs = REPLY_TIMEOUT_MS + (checksStore ? STORE_CHECK_MS : 0);
-    const replies = await this.#poll.ask("backup", this.#memberIds(), timeoutMs, storeId);
-    const { members } = this.#options.topology();
-    return members.flatMap(({ nodeId, name }) =>
-      replies.has(nodeId) ? { name, ...replies.get(nodeId)! } : [],
-    );
+  backupNodes(checksStore: boolean, storeId?: string): Promise<RouteOutput<"backupStatus">["nodes"]> {
+    if (!checksStore) return this.#summary("allBackups", storeId);
+    return this.#summary("allStoreChecks", storeId, SUMMARY_TIMEOUT_MS + STORE_CHECK_MS);
   }
 
   /** Resolves to a lookup of each node's free disk space, which is unknown if the node has not replied. */
   async freeBytes(): Promise<(nodeId: NodeId) => number | undefined> {
-    const { readings } = await this.#readings();
-    return (nodeId) => readings.get(nodeId)?.details.diskBytesAvailable;
+    const { nodes } = await this.nodes();
+    return (id) => nodes.find(({ nodeId }) => nodeId === id)?.details?.diskBytesAvailable;
   }
 
   /** Returns the names of the tables that have a stream, in order. */
@@ -322,6 +292,102 @@ export class ClusterMonitor {
       .tables()
       .filter((table) => enabledStream(derivedDataOf(table)) !== undefined);
     return tables.map(({ name }) => name).sort();
+  }
+
+  /** Asks a voter if this node relies on them. If none replies, this node polls all members itself, so that an outage can be seen. */
+  async #summary<Name extends Summary>(
+    name: Name,
+    about?: string,
+    timeoutMs = SUMMARY_TIMEOUT_MS,
+  ): Promise<PollReply<Name>> {
+    const { reliesOnVoters, topology, transport } = this.#options;
+    const voter = reliesOnVoters()
+      ? topology().voters.find((nodeId) => transport.isLinked(nodeId))
+      : undefined;
+    const reply =
+      voter === undefined ? undefined : (await this.#poll.ask(name, [voter], timeoutMs, about)).get(voter);
+    return reply ?? this.#summaries[name](about);
+  }
+
+  async #allNodes(): Promise<RouteOutput<"nodes">> {
+    const { self, clock, members, clockOffsets } = this.#options;
+    const { intervals } = await this.#readings();
+    const topology = this.#options.topology();
+    const gossiped = new Map(members().map((member) => [member.nodeId, member]));
+    const offsets = new Map([[self, 0], ...clockOffsets()]);
+    const replicas = new Map<NodeId, number>();
+    for (const partition of topology.partitions)
+      for (const nodeId of partition.replicas) replicas.set(nodeId, (replicas.get(nodeId) ?? 0) + 1);
+    const nodes = topology.members.map(({ nodeId, name, zone, machine, state: membership }) => {
+      const { state = "dead", status, adminAddress = "" } = gossiped.get(nodeId) ?? {};
+      const interval = intervals.get(nodeId);
+      const offsetMs = offsets.get(nodeId);
+      return {
+        nodeId,
+        name,
+        zone,
+        machine,
+        state,
+        membership,
+        draining: status?.draining ?? false,
+        adminAddress,
+        replicas: replicas.get(nodeId) ?? 0,
+        reachable: interval !== undefined,
+        ...(interval && {
+          clockOffsetMs: offsetMs && Math.round(offsetMs),
+          details: interval.after.details,
+          load: loadOf([interval]),
+        }),
+      };
+    });
+    // Put node-9 before node-10.
+    const order = new Intl.Collator("en", { numeric: true });
+    return {
+      nodeId: self,
+      atMs: clock.wallMs(),
+      nodes: nodes.sort((a, b) => order.compare(a.name, b.name)),
+      total: loadOf([...intervals.values()]),
+    };
+  }
+
+  async #allLoad(afterMs: number): Promise<RouteOutput<"history">> {
+    await this.#briefly(this.#past());
+    const points = this.#history.load.filter(({ atMs }) => atMs > afterMs);
+    return { stepMs: STEP_MS, points };
+  }
+
+  async #allHeat(afterMs: number): Promise<RouteOutput<"heat">> {
+    await this.#briefly(this.#past());
+    this.#history.setPartitionsPerRow(this.#partitionsPerRow);
+    const points = this.#history.heat.filter(({ atMs }) => atMs > afterMs);
+    return { stepMs: STEP_MS, partitionsPerRow: this.#partitionsPerRow, points };
+  }
+
+  async #allEvents(afterMs: number): Promise<RouteOutput<"events">> {
+    await this.#briefly(this.#past());
+    this.noticeChanges();
+    return { events: this.#log.events.filter(({ atMs }) => atMs > afterMs) };
+  }
+
+  async #allPartitions(): Promise<RouteOutput<"partitions">> {
+    const claims = [...(await this.#leading())].flatMap(([leader, led]) =>
+      led.map((one) => ({ ...one, leader })),
+    );
+    // A deposed leader may not know it yet. The claim with the highest round comes last, and wins.
+    const newest = new Map(claims.sort((a, b) => a.round - b.round).map((claim) => [claim.partition, claim]));
+    const partitions = this.#options.topology().partitions.map((_, partition) => {
+      const { leader, hints = [] } = newest.get(partition) ?? {};
+      return { leader, hints };
+    });
+    return { partitions };
+  }
+
+  async #allBackups(timeoutMs: number, storeId: string | undefined): Promise<PollReply<"allBackups">> {
+    const replies = await this.#poll.ask("backup", this.#memberIds(), timeoutMs, storeId);
+    const { members } = this.#options.topology();
+    return members.flatMap(({ nodeId, name }) =>
+      replies.has(nodeId) ? { name, ...replies.get(nodeId)! } : [],
+    );
   }
 
   get #historyMs(): number {
@@ -376,7 +442,14 @@ export class ClusterMonitor {
 
   /** Takes over the longest history of the other nodes, so that a restart does not empty the charts. */
   async #fetchPast(): Promise<void> {
-    const { self, clock, transport } = this.#options;
+    const { self, clock, transport, reliesOnVoters } = this.#options;
+    if (reliesOnVoters()) {
+      // This node records nothing. If it becomes a voter, it starts over with another voter's history.
+      [this.#sinceMs, this.#firstLinkMs, this.#hasPast] = [clock.monotonicMs(), undefined, false];
+      if (this.#history.load.length > 0) this.#history = new LoadHistory();
+      return;
+    }
+    if (this.#hasPast) return;
     const others = this.#memberIds().filter((nodeId) => nodeId !== self);
     if (!others.some((nodeId) => transport.isLinked(nodeId))) return;
     this.#firstLinkMs ??= clock.monotonicMs();

@@ -27,7 +27,7 @@ export interface PeerPollOptions {
   readonly clock: Clock;
   readonly transport: Pick<Transport, "send" | "isLinked">;
   /**
-   * This node's own replies. They never reject. Only those about the object store may wait, so that a node with a stalled
+   * This node's own replies. They never reject. Only those about the object store or other nodes may wait, so that a node with a stalled
    * disk can still say so.
    */
   readonly replies: {

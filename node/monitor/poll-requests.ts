@@ -34,7 +34,36 @@ const reading = z.object({
 const usageRows = z.array(z.tuple([z.string(), count, count, count, count]));
 const usage = z.object({ run: z.string(), uptimeMs: count, tables: usageRows });
 
+const hot = z.object({
+  perSecond: count,
+  tables: z.array(
+    traffic.extend({ tableId: count, readUnits: count, writeUnits: count, throttledUnits: count }),
+  ),
+  partitions: z.array(traffic.extend({ partition: count })),
+  keys: z.array(
+    traffic.extend({ tableId: count, indexId: count, partition: count, values: z.array(z.string()) }),
+  ),
+});
+
+/** What a node gathers from all members. In a large cluster, the other nodes ask a voter of the system group for these (S19). */
+const SUMMARIES = {
+  allNodes: api.nodes,
+  allPartitions: api.partitions,
+  /** These three are about the time after which to begin. */
+  allLoad: api.history,
+  allHeat: api.heat,
+  allEvents: api.events,
+  allUsage: z.object({ windowMs: count, tables: usageRows }),
+  allHot: z.array(z.tuple([z.string(), hot])),
+  /** These two can name a store, like `backup`. The second waits for slow checks of the store. */
+  allBackups: z.array(backupNode.extend({ name: z.string() })),
+  allStoreChecks: z.array(backupNode.extend({ name: z.string() })),
+};
+
+export type Summary = keyof typeof SUMMARIES;
+
 export const REPLIES = {
+  ...SUMMARIES,
   reading,
   /** Totals since the node started. */
   usage,
@@ -42,16 +71,7 @@ export const REPLIES = {
   leading: z.array(
     z.object({ partition: count, round: count, hints: api.partitions.shape.partitions.element.shape.hints }),
   ),
-  hot: z.object({
-    perSecond: count,
-    tables: z.array(
-      traffic.extend({ tableId: count, readUnits: count, writeUnits: count, throttledUnits: count }),
-    ),
-    partitions: z.array(traffic.extend({ partition: count })),
-    keys: z.array(
-      traffic.extend({ tableId: count, indexId: count, partition: count, values: z.array(z.string()) }),
-    ),
-  }),
+  hot,
   /** The request can name the id of a store that the cluster has not recorded yet (B18). */
   backup: backupNode,
   /** These two change the node. They reply whether it is draining now. */

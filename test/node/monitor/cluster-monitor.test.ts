@@ -34,6 +34,8 @@ async function start() {
     }),
     frozen: new Set<string>(),
     states: new Map<string, Member["state"]>(),
+    /** The nodes that leave the polls to the voters. */
+    relying: new Set<string>(),
     diskProblem: "",
     hasLostMajority: false,
     sent: [] as string[],
@@ -63,6 +65,7 @@ async function start() {
             ({ nodeId, state: world.states.get(nodeId) ?? "alive", status: { draining: false } }) as Member,
         ),
       hasLostMajority: () => world.hasLostMajority,
+      reliesOnVoters: () => world.relying.has(self),
       isStarting: () => false,
       clockOffsets: () => new Map(),
       own: {
@@ -229,4 +232,34 @@ it("the heat map gains rows in a split, and starts over once a row has to hold m
   expect(await heatWith(11)).toEqual([1, 4, 11]);
   expect(await heatWith(257)).toEqual([4, 2, 65]);
   expect(await heatWith(512)).toEqual([4, 4, 128]);
+});
+
+it("an ordinary node of a large cluster polls nobody, and shows what a voter of the system group has gathered", async () => {
+  const { at, pass, world } = await start();
+  world.relying = new Set(["b", "c"]);
+  await pass(3);
+  world.sent.length = 0;
+  await pass(10);
+  expect(world.sent).toEqual(["b", "c", "a", "a"]);
+  const all = (monitor: ClusterMonitor) =>
+    Promise.all([
+      monitor.nodes().then(({ nodes, total }) => ({ nodes, total })),
+      monitor.history({ afterMs: 0, perNode: true }),
+      ...[monitor.heat({ afterMs: 0 }), monitor.events({ afterMs: 0 })],
+      ...[monitor.partitions(), monitor.tables(), monitor.hot(undefined), monitor.backupNodes(true)],
+    ]);
+  expect(await all(at("c"))).toEqual(await all(at("a")));
+
+  world.relying.delete("c");
+  await pass(2);
+  expect((await at("c").history({ afterMs: 0, perNode: false })).points).toHaveLength(1);
+});
+
+it("an ordinary node of a large cluster polls all members itself if the voter that it asks is frozen", async () => {
+  const { at, pass, world } = await start();
+  world.relying.add("c");
+  world.frozen.add("a");
+  const response = at("c").nodes();
+  await pass(6);
+  expect((await response).nodes.map(({ reachable }) => reachable)).toEqual([false, true, true]);
 });
